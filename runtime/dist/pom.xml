@@ -117,6 +117,12 @@
         </dependency>
         <dependency>
           <groupId>kontor</groupId>
+          <artifactId>kontor-vocabulary</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>kontor</groupId>
           <artifactId>kontor-testkit</artifactId>
           <scope>test</scope>
         </dependency>

@@ -24,7 +24,7 @@ public final class MailConnector implements Connector {
 
     private static final Pattern ONE_CLICK = Pattern.compile("https://[!-~&&[^<>\"]]{1,1900}");
 
-    private final Templates templates;
+    private final Renderer templates;
     private final @Nullable MailServer server;
 
     /**
@@ -35,6 +35,11 @@ public final class MailConnector implements Connector {
      * @param settings the server, null when none is configured: then mails are held
      */
     public MailConnector(Templates templates, @Nullable MailSettings settings) {
+        this((Renderer) templates, settings);
+    }
+
+    /** The same with templates that a deployment replaces. */
+    public MailConnector(Renderer templates, @Nullable MailSettings settings) {
         this.templates = templates;
         this.server = settings == null ? null : new MailServer(settings);
     }

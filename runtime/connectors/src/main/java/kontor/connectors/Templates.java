@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * HTML part is escaped. Variables are strict: a misspelt one is an error. What a template sees is the mail's
  * {@code data} as JSON, and the filters {@code day}, {@code time} and {@code money}.
  */
-public final class Templates {
+public final class Templates implements Renderer {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
     // Far above any sensible mail; a template that loops must not fill the memory.
     private static final int MOST_CHARACTERS = 1_000_000;
@@ -87,6 +87,7 @@ public final class Templates {
      * Renders a template. Refused with KON-4101 (no such template), KON-4102 (it uses what the data does not have),
      * KON-4103 (it cannot be read), KON-4104 (it has no subject).
      */
+    @Override
     public Rendered render(String template, Map<String, ?> data) {
         if (!NAME.matcher(template).matches()) {
             throw new KontorException(

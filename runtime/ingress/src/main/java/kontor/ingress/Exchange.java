@@ -38,7 +38,7 @@ final class Exchange implements Filter {
     private static final String NO_ROUTE = "none";
     private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
 
-    private final Router router;
+    private volatile Router router;
     private final Gate gate;
     private final InFlight inFlight;
     private final Metrics metrics;
@@ -50,6 +50,11 @@ final class Exchange implements Filter {
         this.inFlight = inFlight;
         this.metrics = metrics;
         this.watch = watch;
+    }
+
+    /** Answers further requests by other routes. */
+    void route(Router next) {
+        router = next;
     }
 
     /** A request's body, opened when it is first asked for. */

@@ -65,7 +65,7 @@ final class HistoryRoutes {
         var next = page.isEmpty() || page.getLast().version() >= newest
                 ? null
                 : Long.toString(page.getLast().version());
-        return Reply.json(200, Views.list(page, next, event -> Views.history(noun.name(), event)));
+        return Reply.json(200, Views.list(page, next, event -> Views.history(noun, event)));
     }
 
     private static KontorException unknown(NounModel noun, String id) {
@@ -82,7 +82,7 @@ final class HistoryRoutes {
                 LINES,
                 out -> versions.each(noun, id, after, event -> {
                     try {
-                        out.write(Json.bytes(Views.history(noun.name(), event)));
+                        out.write(Json.bytes(Views.history(noun, event)));
                         out.write('\n');
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);

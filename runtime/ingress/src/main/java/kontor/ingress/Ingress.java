@@ -36,29 +36,36 @@ public final class Ingress implements AutoCloseable {
     private static final Duration LAST_REQUESTS = Duration.ofSeconds(10);
 
     private final IngressSettings settings;
-    private final Store store;
+
     private final InFlight inFlight = new InFlight();
     private final Metrics metrics;
     private final IoWatch watch = new IoWatch(SLOWEST);
     private final Streams streams;
     private final Samples samples;
     private final WebServer server;
+    private final Exchange exchange;
+    private final Function<Deployed, Router> routers;
+    private final Answers answers = new Answers();
+    private final Tokens tokens;
+    private volatile List<String> problems = List.of();
 
     private Ingress(
             IngressSettings settings,
-            Model model,
+            Deployed first,
             Gateway gateway,
             Store store,
             InstantSource clock,
             Embedder embedder,
-            Function<RuleModel, List<Does>> does,
             NodeMeters meters) {
         this.settings = settings;
-        this.store = store;
+
         this.metrics = new Metrics(meters);
         this.streams = new Streams(settings.limits().streams());
         var waiters = new Waiters(gateway, settings.limits().waiters());
-        var node = new Node(settings, model, gateway, store.forPeople(), clock, waiters, new NewIds(clock));
+        var ids = new NewIds(clock);
+        var jwt = settings.jwt();
+        // Customers of the business call, too: they do not wait for what people ask.
+        this.tokens = new Tokens(store, jwt == null ? null : new Jwts(jwt, clock));
         metrics.gauge("http.waiters", "Requests that wait for their runs", waiters::waiting);
         metrics.gauge("http.streams", "Event streams that are open", streams::count);
         metrics.gauge("http.in.flight", "Requests that are being answered", inFlight::count);
@@ -69,8 +76,26 @@ public final class Ingress implements AutoCloseable {
                 metrics.latencies(),
                 () -> clock.instant().getEpochSecond(),
                 System::nanoTime);
-        this.server =
-                server(new Exchange(new Router(routes(node, rates, embedder, does)), gate, inFlight, metrics, watch));
+        this.routers = deployed -> {
+            meters.add(deployed.model());
+            return new Router(routes(
+                    new Node(settings, deployed.model(), gateway, store.forPeople(), clock, waiters, ids),
+                    rates,
+                    embedder,
+                    deployed));
+        };
+        this.exchange = new Exchange(routers.apply(first), gate, inFlight, metrics, watch);
+        this.server = server(exchange);
+    }
+
+    /** Serves another release. Connections and streams stay open. */
+    public void serve(Deployed next) {
+        exchange.route(routers.apply(next));
+    }
+
+    /** Shows in the console what is wrong with the last edit; nothing for an empty list. */
+    public void show(List<String> lines) {
+        problems = List.copyOf(lines);
     }
 
     private static Map<String, Double> figures(Gateway gateway, Store store) {
@@ -102,8 +127,20 @@ public final class Ingress implements AutoCloseable {
             Embedder embedder,
             Function<RuleModel, List<Does>> does,
             NodeMeters meters) {
+        return start(settings, new Deployed(model, does, null), gateway, store, clock, embedder, meters);
+    }
+
+    /** The same for a node that keeps releases. */
+    public static Ingress start(
+            IngressSettings settings,
+            Deployed deployed,
+            Gateway gateway,
+            Store store,
+            InstantSource clock,
+            Embedder embedder,
+            NodeMeters meters) {
         settings.check();
-        var ingress = new Ingress(settings, model, gateway, store, clock, embedder, does, meters);
+        var ingress = new Ingress(settings, deployed, gateway, store, clock, embedder, meters);
         try {
             ingress.server.start();
             // The server logs why it cannot listen, and returns.
@@ -143,12 +180,9 @@ public final class Ingress implements AutoCloseable {
     }
 
     // The order counts: a path that two patterns match belongs to the earlier one.
-    private List<Route> routes(Node node, Rates rates, Embedder embedder, Function<RuleModel, List<Does>> does) {
+    private List<Route> routes(Node node, Rates rates, Embedder embedder, Deployed deployed) {
         var versions = new Versions(node.store());
-        var jwt = settings.jwt();
-        // Customers of the business call, too: they do not wait for what people ask.
-        var tokens = new Tokens(store, jwt == null ? null : new Jwts(jwt, node.clock()));
-        var answers = new Answers();
+        var does = deployed.does();
         var routes = new ArrayList<Route>();
         routes.addAll(new StreamRoutes(node, streams).routes());
         routes.addAll(new EventsRoutes(node, tokens).routes());
@@ -166,6 +200,9 @@ public final class Ingress implements AutoCloseable {
                 .routes());
         routes.addAll(new HealthRoutes(node, inFlight, metrics).routes());
         routes.addAll(new OverviewRoutes(node, samples, does).routes());
+        if (deployed.inventory() != null) {
+            routes.addAll(new ReleaseRoutes(node, deployed.inventory(), () -> problems).routes());
+        }
         routes.addAll(new ConsoleFiles().routes());
         routes.addAll(new McpRoutes(node, routes).routes());
         routes.add(description(node, routes));

@@ -78,6 +78,8 @@ final class Metrics implements AutoCloseable {
 
     /** A figure that is read whenever it is asked for. */
     void gauge(String name, String description, Supplier<Number> figure) {
+        // Routes are made again for each release.
+        registry.find("kontor." + name).gauges().forEach(registry::remove);
         Gauge.builder("kontor." + name, figure).description(description).register(registry);
     }
 

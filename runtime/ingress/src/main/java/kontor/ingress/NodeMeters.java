@@ -5,17 +5,13 @@ import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import kontor.kernel.model.Model;
-import kontor.kernel.model.NounModel;
-import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Meters;
 import kontor.kernel.port.Spans;
 import kontor.kernel.run.RunState;
@@ -45,11 +41,13 @@ public final class NodeMeters implements Meters {
     private final Timer reads;
 
     /** Meters that are looked up by a name of the model. */
-    private record Named<T>(Map<String, T> known, T other) {
-        static <T> Named<T> of(Collection<String> names, Function<String, T> meter) {
-            var known = new HashMap<String, T>();
-            names.forEach(name -> known.put(name, meter.apply(name)));
-            return new Named<>(Map.copyOf(known), meter.apply(OTHER));
+    private record Named<T>(Map<String, T> known, T other, Function<String, T> meter) {
+        static <T> Named<T> of(Function<String, T> meter) {
+            return new Named<>(new ConcurrentHashMap<>(), meter.apply(OTHER), meter);
+        }
+
+        void add(String name) {
+            known.computeIfAbsent(name, meter);
         }
 
         T get(String name) {
@@ -67,16 +65,22 @@ public final class NodeMeters implements Meters {
     /** Meters for what the model names, all at zero, and where single messages and runs are told of. */
     public NodeMeters(Model model, Spans spans) {
         this.spans = spans;
-        accepted = Named.of(
-                model.types(), type -> counter("messages.accepted", "Messages that were accepted", "type", type));
-        written = Named.of(
-                model.nouns().stream().map(NounModel::name).toList(),
-                noun -> counter("entity.writes", "Events of entities that are durable", "noun", noun));
-        rules = Named.of(model.rules().stream().map(RuleModel::name).toList(), this::ofRule);
+        accepted = Named.of(type -> counter("messages.accepted", "Messages that were accepted", "type", type));
+        written = Named.of(noun -> counter("entity.writes", "Events of entities that are durable", "noun", noun));
+
+        rules = Named.of(this::ofRule);
         records = counter("journal.records", "Records of shards that are durable");
         events = counter("journal.events", "Events in records of shards that are durable");
         commits = timer("store.commit", "How long the store took to make a batch of writes durable", Buckets.SHORT);
         reads = timer("store.read", "How long the store took to answer", Buckets.SHORT);
+        add(model);
+    }
+
+    /** Adds the meters of a release. */
+    void add(Model model) {
+        model.types().forEach(accepted::add);
+        model.nouns().forEach(noun -> written.add(noun.name()));
+        model.rules().forEach(rule -> model.lineage().part(rule.name()).names().forEach(rules::add));
     }
 
     /** Where everything is registered. */

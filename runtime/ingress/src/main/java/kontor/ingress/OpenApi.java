@@ -42,6 +42,11 @@ final class OpenApi {
             Map.entry("at", new Parameter("query", "string", "The entity as it was at this time, in RFC 3339")),
             Map.entry("state", new Parameter("query", "string", "Only runs in this state")),
             Map.entry("rule", new Parameter("query", "string", "Only runs of this rule")),
+            Map.entry("release", new Parameter("query", "string", "Only runs that follow this release")),
+            Map.entry(
+                    "retry:newest",
+                    new Parameter(
+                            "query", "boolean", "Move the run to the newest code, whatever the values of its steps")),
             Map.entry("traceparent", new Parameter("header", "string", "Where in which trace the caller is (W3C)")),
             Map.entry("Idempotency-Key", new Parameter("header", "string", "The same key again gets the same answer")),
             Map.entry("Prefer", new Parameter("header", "string", "wait=0 to wait=60: seconds to wait for the runs")),
@@ -58,6 +63,11 @@ final class OpenApi {
     static boolean isQuery(String name) {
         var known = PARAMETERS.get(name);
         return known != null && known.in.equals("query");
+    }
+
+    /** The name on the wire. Where two calls mean different things by one, a key has its call before a colon. */
+    static String nameOf(String key) {
+        return key.substring(key.indexOf(':') + 1);
     }
 
     private final Model model;
@@ -155,7 +165,7 @@ final class OpenApi {
                 throw new IllegalArgumentException("the parameter " + name + " is not described");
             }
             all.addObject()
-                    .put("name", name)
+                    .put("name", nameOf(name))
                     .put("in", known.in)
                     .put("description", known.description)
                     .set("schema", Schemas.typed(known.schema));

@@ -204,6 +204,8 @@ final class OpenApiSchemas {
                 "startedAt":{"type":"string","format":"date-time"},"endedAt":{"type":["string","null"]},
                 "wakeAt":{"type":["string","null"]},"error":{"anyOf":[{"$ref":"#Refusal"},{"type":"null"}]},
                 "result":{},"trace":{"type":["string","null"]},
+                 "release":{"type":["string","null"]},"stays":{"type":["string","null"]},
+                 "moves":{"type":"array","items":{"$ref":"#AnyObject"}},
                 "steps":{"type":"array","items":{"$ref":"#Step"}},
                 "operations":{"type":"array","items":{"$ref":"#Operation"}},
                 "each":{"type":"object","description":"How far the each is that the run waits for","properties":{
@@ -216,6 +218,9 @@ final class OpenApiSchemas {
                 "target":{"type":"string"},"request":{},"result":{},"startedAt":{"type":"string"},
                 "endedAt":{"type":["string","null"]},"attempts":{"type":"integer"}}}""");
         all.set(OWN + "Runs", list(Schemas.ref(OWN + "Run")));
+        own("Releases", """
+                {"type":"object","properties":{"items":{"type":"array","items":{"$ref":"#AnyObject"}},"running":{"type":"string"},
+                 "report":{"type":"array","items":{"type":"string"}},"problems":{"type":"array","items":{"type":"string"}}}}""");
         own("RunStates", """
                 {"type":"object","properties":{"items":{"type":"array","items":{"type":"object","properties":{
                 "state":{"$ref":"#State"},"count":{"type":"integer","maximum":10000},

@@ -55,7 +55,11 @@ final class OverviewRoutes {
         does.apply(rule).stream()
                 .filter(one -> !one.equals(Flow.ACCOUNT))
                 .forEach(one -> list.addObject().put("kind", one.kind()).put("target", one.target()));
-        return view.put("open", open.getOrDefault(rule.name(), 0L));
+        return view.put(
+                "open",
+                node.model().lineage().part(rule.name()).names().stream()
+                        .mapToLong(name -> open.getOrDefault(name, 0L))
+                        .sum());
     }
 
     private Reply figures(Call call) {

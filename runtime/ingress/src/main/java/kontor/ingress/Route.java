@@ -42,7 +42,10 @@ record Route(String method, String pattern, About about, Handler handler) {
     void checkQuery(Call call) {
         if (!ANY_QUERY.contains(call.path().getFirst())) {
             call.query()
-                    .only(about.parameters().stream().filter(OpenApi::isQuery).toList());
+                    .only(about.parameters().stream()
+                            .filter(OpenApi::isQuery)
+                            .map(OpenApi::nameOf)
+                            .toList());
         }
     }
 

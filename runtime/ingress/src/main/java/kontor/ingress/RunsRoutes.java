@@ -16,6 +16,11 @@ final class RunsRoutes {
     private final Node node;
     private final Answers answers;
 
+    private enum Flag {
+        TRUE,
+        FALSE
+    }
+
     RunsRoutes(Node node, Answers answers) {
         this.node = node;
         this.answers = answers;
@@ -23,7 +28,16 @@ final class RunsRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.get("/runs", "Runs, newest first", "Runs", this::list, "state", "rule", "limit", "cursor"),
+                Route.get(
+                        "/runs",
+                        "Runs, newest first",
+                        "Runs",
+                        this::list,
+                        "state",
+                        "rule",
+                        "release",
+                        "limit",
+                        "cursor"),
                 Route.get("/runs/states", "How many runs are in each state", "RunStates", this::states, "rule"),
                 Route.get("/runs/{id}", "A run with every step", "Run", this::one),
                 operation("retry", "Tries a failed run again", Operation.RETRY),
@@ -35,20 +49,32 @@ final class RunsRoutes {
         return Route.of(
                 "POST",
                 "/runs/{id}/" + word,
-                new Route.About(summary, List.of("Idempotency-Key"), null, 200, "RunState"),
+                new Route.About(
+                        summary,
+                        operation == Operation.RETRY
+                                ? List.of("Idempotency-Key", "retry:newest")
+                                : List.of("Idempotency-Key"),
+                        null,
+                        200,
+                        "RunState"),
                 call -> answers.once(call, one -> operate(one, operation)));
     }
 
     private Reply operate(Call call, Operation operation) {
         var id = call.variable("id");
-        var state = Stages.join(node.gateway().operate(id, operation, call.by()));
+        var newest = call.query().choice("newest", Flag.class) == Flag.TRUE;
+        var state = Stages.join(node.gateway().operate(id, newest ? Operation.NEWEST : operation, call.by()));
         return Reply.json(200, Json.object().put("id", id).put("state", state.word()));
     }
 
     private Reply list(Call call) {
         var query = call.query();
-        var page = Stages.join(node.store()
-                .runs(query.choice("state", RunState.class), query.text("rule"), query.limit(), query.text("cursor")));
+        var state = query.choice("state", RunState.class);
+        var release = query.text("release");
+        var page = Stages.join(
+                release == null
+                        ? node.store().runs(state, query.text("rule"), query.limit(), query.text("cursor"))
+                        : node.store().runsOf(release, state, query.text("rule"), query.limit(), query.text("cursor")));
         return Reply.json(200, Views.page(page, Views::run));
     }
 

@@ -61,7 +61,7 @@ final class SchedulesRoutes {
     }
 
     private ObjectNode view(ScheduleView schedule, Map<String, ScheduleRow> rows) {
-        var row = rows.get(schedule.rule());
+        var row = rows.get(node.model().firstNameOf(schedule.rule()));
         var view = Views.schedule(schedule, row == null ? List.of() : row.ticks());
         var upcoming = view.put("skipped", row == null ? 0 : row.skipped()).putArray("upcoming");
         var rule = node.model().rule(schedule.rule());
@@ -88,7 +88,7 @@ final class SchedulesRoutes {
         var rule = call.variable("rule");
         var schedules = Stages.join(node.gateway().schedules());
         return schedules.stream()
-                .filter(one -> one.rule().equals(rule))
+                .filter(one -> node.model().lineage().part(rule).names().contains(one.rule()))
                 .findFirst()
                 .orElseThrow(() -> new KontorException(
                         "KON-1404",

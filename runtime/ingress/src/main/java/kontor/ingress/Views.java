@@ -13,6 +13,8 @@ import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.TraceContext;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Translation;
 import kontor.kernel.port.Gateway.Admitted;
 import kontor.kernel.port.Gateway.RunView;
 import kontor.kernel.port.Gateway.ScheduleView;
@@ -59,6 +61,11 @@ final class Views {
                 .put("createdAt", time(entity.createdAt()))
                 .put("updatedAt", time(entity.updatedAt()))
                 .set("state", entity.state());
+    }
+
+    /** An event in today's names. Its hash is that of the names it was written with. */
+    static ObjectNode history(NounModel noun, EntityEvent event) {
+        return history(noun.name(), event).set("change", Translation.members(noun.shape(), event.change()));
     }
 
     static ObjectNode history(String noun, EntityEvent event) {
@@ -169,6 +176,7 @@ final class Views {
                 .put("type", run.type())
                 .put("subject", run.subject())
                 .put("row", run.row())
+                .put("release", release(run.release().id()))
                 .put("attempts", run.attempts())
                 .put("startedAt", time(run.startedAt()))
                 .put("endedAt", time(run.endedAt()))
@@ -190,7 +198,18 @@ final class Views {
         steps.forEach(step -> array.add(step(step)));
         var operations = view.putArray("operations");
         run.operations().forEach(one -> operations.add(operation(one.operation().word(), one.by(), one.at())));
+        var moves = view.put("stays", run.release().stays()).putArray("moves");
+        run.release()
+                .moves()
+                .forEach(move -> moves.addObject()
+                        .put("from", release(move.from()))
+                        .put("to", move.to())
+                        .put("at", time(move.at())));
         return view;
+    }
+
+    private static @Nullable String release(String id) {
+        return id.isEmpty() ? null : id;
     }
 
     /** What somebody did by hand with a run or a schedule. */

@@ -1,6 +1,7 @@
 package kontor.node;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -13,11 +14,14 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.function.Function;
 import kontor.kernel.builtin.BuiltIn;
+import kontor.kernel.lint.BusinessCode;
+import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.ModelBuilder;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
 import kontor.sdk.words.Index;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The businesses of a node, with the class loader that holds them.
@@ -33,9 +37,9 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
      * <p>Refused with KON-1033 when a jar is not there, or a business in it cannot be loaded.
      */
     public static Businesses load(List<Path> jars) {
-        var urls = jars.stream().map(Businesses::url).toArray(URL[]::new);
+
         ClassLoader parent = Businesses.class.getClassLoader();
-        var loader = urls.length == 0 ? parent : new URLClassLoader("businesses", urls, parent);
+        var loader = jars.isEmpty() ? parent : new Jars(jars, parent);
         var classes = new ArrayList<Class<? extends Business>>();
         classes.add(BuiltIn.class);
         try {
@@ -88,19 +92,47 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
                 .anyMatch(one -> one.name().equals(verb));
     }
 
-    /** The generated classes {@code $} of their vocabularies. */
-    List<Class<?>> vocabularies() {
-        var found = new ArrayList<Class<?>>();
-        for (var index : indexes()) {
-            var name = index.getClass().getPackageName() + ".$";
-            try {
-                found.add(Class.forName(name, true, index.getClass().getClassLoader()));
-            } catch (ClassNotFoundException e) {
-                throw new KontorException(
-                        "KON-1033", "the vocabulary " + name + " is not there; build its jar anew", e);
-            }
+    /** Their model with all that their class files tell. */
+    public BusinessCode code() {
+        return new BusinessCode(indexes(), classes, this::classFile);
+    }
+
+    private byte @Nullable [] classFile(String internalName) {
+        try (var in = loader.getResourceAsStream(internalName + ".class")) {
+            return in == null ? null : in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        return found;
+    }
+
+    /** The jars and folders that they were loaded from; none where they are on this program's own class path. */
+    public List<Path> jars() {
+        return loader instanceof Jars jars ? jars.paths : List.of();
+    }
+
+    /** Closes their jars. */
+    public void unload() {
+        try {
+            if (loader instanceof Jars jars) {
+                jars.close();
+                Json.forgetClasses();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static final class Jars extends URLClassLoader {
+        static {
+            registerAsParallelCapable();
+        }
+
+        private final List<Path> paths;
+
+        Jars(List<Path> paths, ClassLoader parent) {
+            super("businesses", paths.stream().map(Businesses::url).toArray(URL[]::new), parent);
+            this.paths = List.copyOf(paths);
+        }
     }
 
     private List<Index> indexes() {

@@ -8,23 +8,23 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import kontor.connectors.KeysConnector;
 import kontor.connectors.MailConnector;
+import kontor.connectors.Renderer;
 import kontor.connectors.SlackConnector;
-import kontor.connectors.Templates;
 import kontor.connectors.ai.AiConnector;
 import kontor.connectors.ai.MiniLm;
 import kontor.ingress.Ingress;
 import kontor.ingress.NodeMeters;
-import kontor.kernel.model.Model;
 import kontor.kernel.port.Connector;
 import kontor.kernel.port.Embedder;
 import kontor.kernel.port.Spans;
 import kontor.kernel.port.Store;
-import kontor.kernel.run.RunRecord;
+import kontor.kernel.release.ChangeReport;
 import kontor.node.config.NodeConfig;
-import kontor.node.text.SavedText;
+import kontor.node.release.Candidate;
+import kontor.node.release.Deployments;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
 import kontor.store.embedded.EmbeddedStore;
@@ -45,6 +45,7 @@ public final class KontorNode implements AutoCloseable {
     private final Ingress ingress;
     private final ScheduledExecutorService housekeeping;
     private final Spans spans;
+    private final Deployments deployments;
     private boolean closed;
 
     private KontorNode(
@@ -53,22 +54,23 @@ public final class KontorNode implements AutoCloseable {
             PekkoNode pekko,
             Vendors vendors,
             Ingress ingress,
-            ScheduledExecutorService housekeeping,
+            Deployments deployments,
             Spans spans) {
+        this.deployments = deployments;
         this.spans = spans;
         this.config = config;
         this.store = store;
         this.pekko = pekko;
         this.vendors = vendors;
         this.ingress = ingress;
-        this.housekeeping = housekeeping;
+        this.housekeeping = housekeeping(config, store);
     }
 
     /**
      * Starts a node and waits until it takes messages.
      *
      * <p>Refused with KON-1033 (a business cannot be loaded), KON-11xx (businesses do not fit together), KON-1112 (open
-     * runs of a rule that is gone), KON-1201 and KON-1231 (open to others), KON-1205 to KON-1207 (the cluster), KON-30xx (the store),
+     * runs of a rule that is gone), KON-1119 (rows that cannot be read), KON-1201 and KON-1231 (open to others), KON-1205 to KON-1207 (the cluster), KON-30xx (the store),
      * KON-4401 (the language models).
      */
     public static KontorNode start(NodeConfig config, Businesses businesses) throws InterruptedException {
@@ -83,23 +85,22 @@ public final class KontorNode implements AutoCloseable {
     }
 
     private static KontorNode start(NodeConfig config, Businesses businesses, Spans spans) throws InterruptedException {
-        var fingerprints = new Fingerprints(businesses);
-        var model = businesses.model(fingerprints);
-        var meters = new NodeMeters(model, spans);
+        var candidate = candidate(businesses);
+        var meters = new NodeMeters(candidate.code().model(), spans);
         var cluster = config.cluster() == null ? null : config.cluster().get();
-        var store = OpenStore.of(config, model, meters);
+        var store = OpenStore.withoutNouns(config, meters);
+        Deployments deployments = null;
         Vendors vendors = null;
         PekkoNode pekko = null;
         try {
-            if (!config.allowLostRules()) {
-                refuseLostRules(model, store);
-            }
+
             var embedder = new MiniLm();
             vendors = Vendors.open(config);
+            deployments = new Deployments(config, store, candidate);
             pekko = PekkoNode.start(
-                    model,
+                    deployments.live(),
                     store,
-                    connectors(config, businesses, embedder, vendors),
+                    connectors(config, deployments, embedder, vendors),
                     config.node(),
                     cluster,
                     meters,
@@ -110,20 +111,18 @@ public final class KontorNode implements AutoCloseable {
                         "the node is not ready after " + START.toSeconds() + " s: "
                                 + pekko.gateway().notReady() + "; see the log");
             }
-            var ingress = Ingress.start(
-                    config.http(),
-                    model,
-                    pekko.gateway(),
-                    store,
-                    PekkoNode.CLOCK,
-                    embedder,
-                    fingerprints::does,
-                    meters);
+            var deployed = deployments.deployed();
+            var ingress =
+                    Ingress.start(config.http(), deployed, pekko.gateway(), store, PekkoNode.CLOCK, embedder, meters);
+            deployments.listen(deployed, ingress::serve);
             ingress.keepFigures(config.data(), cluster == null ? null : cluster.host() + "-" + cluster.port());
-            return new KontorNode(config, store, pekko, vendors, ingress, housekeeping(config, store), spans);
+            return new KontorNode(config, store, pekko, vendors, ingress, deployments, spans);
         } catch (RuntimeException | InterruptedException e) {
             if (pekko != null) {
                 pekko.close();
+            }
+            if (deployments != null) {
+                deployments.close();
             }
             if (vendors != null) {
                 vendors.close();
@@ -134,9 +133,9 @@ public final class KontorNode implements AutoCloseable {
     }
 
     private static List<Connector> connectors(
-            NodeConfig config, Businesses businesses, Embedder embedder, Vendors vendors) {
+            NodeConfig config, Renderer templates, Embedder embedder, Vendors vendors) {
         var settings = config.connectors();
-        var templates = new Templates(List.of(businesses.loader()), settings.templates(), SavedText::of);
+
         var connectors = new ArrayList<>(vendors.connectors());
         connectors.add(new MailConnector(templates, settings.mail()));
         connectors.add(new SlackConnector(settings.slack()));
@@ -145,32 +144,26 @@ public final class KontorNode implements AutoCloseable {
         return connectors;
     }
 
-    // A run whose rule is gone would wait for ever without anybody noticing.
-    private static void refuseLostRules(Model model, Store store) {
-        var open = store.openRuns().toCompletableFuture().join();
-        var lost = open.entrySet().stream()
-                .filter(entry -> entry.getValue() > 0 && model.rule(entry.getKey()) == null)
-                .map(entry ->
-                        entry.getKey() + " (" + entry.getValue() + " open: " + someRuns(store, entry.getKey()) + ")")
-                .collect(Collectors.joining(", "));
-        if (!lost.isEmpty()) {
-            throw new KontorException(
-                    "KON-1112",
-                    "runs are not ended whose rules are gone: " + lost
-                            + ". Either load the business that has them (or give the"
-                            + " rule its old name again), or start once with --allow-lost-rules, which leaves the runs blocked,"
-                            + " and cancel them: ./kontor cancel RUN");
-        }
+    private static Candidate candidate(Businesses businesses) {
+        var candidate = new Candidate(businesses);
+        candidate.code().refuseFutileWaits();
+        candidate.code().findings().forEach(finding -> LOG.warn("a rule is not the same on every replay: {}", finding));
+        return candidate;
     }
 
-    private static String someRuns(Store store, String rule) {
-        var runs =
-                store.runs(null, rule, 100, null).toCompletableFuture().join().items();
-        return runs.stream()
-                .filter(run -> !run.state().ended())
-                .limit(10)
-                .map(RunRecord::id)
-                .collect(Collectors.joining(" "));
+    /** Swaps the businesses while the node runs, and tells what that means. Refused as a start is; then those before go on. */
+    public ChangeReport deploy(Businesses businesses) {
+        return deployments.deploy(candidate(businesses));
+    }
+
+    /** The node's releases. */
+    public Deployments deployments() {
+        return deployments;
+    }
+
+    /** Shows in the console what is wrong with the last edit; nothing for an empty list. */
+    public void show(List<String> problems) {
+        ingress.show(problems);
     }
 
     // Each node of a cluster deletes what is old in the shards that it has.
@@ -208,7 +201,7 @@ public final class KontorNode implements AutoCloseable {
 
     /** Completes with the reason when the cluster has gone on without this node: it is to be closed and started anew. */
     public CompletionStage<String> lost() {
-        return pekko.lost();
+        return pekko.lost().applyToEither(deployments.lost(), Function.identity());
     }
 
     /** Stops taking messages, lets what is at work finish, and stops. What does not finish goes on after the next start. */
@@ -230,6 +223,7 @@ public final class KontorNode implements AutoCloseable {
         }
         housekeeping.shutdownNow();
         pekko.close();
+        deployments.close();
         vendors.close();
         spans.close();
         store.close();

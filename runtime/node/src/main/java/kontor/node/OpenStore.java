@@ -1,6 +1,9 @@
 package kontor.node;
 
+import java.util.Collection;
+import java.util.List;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
 import kontor.node.config.NodeConfig;
 import kontor.store.cassandra.CassandraStore;
@@ -14,11 +17,20 @@ public final class OpenStore {
 
     /** Opens it; refused with KON-30xx. To be closed by the caller. */
     public static JournalStore of(NodeConfig config, Model model, Meters meters) {
+        return of(config, model.nouns(), meters);
+    }
+
+    /** Opens it without nouns, which leaves their tables as they are: the stored releases tell which names are one. */
+    public static JournalStore withoutNouns(NodeConfig config, Meters meters) {
+        return of(config, List.of(), meters);
+    }
+
+    private static JournalStore of(NodeConfig config, Collection<NounModel> nouns, Meters meters) {
         int shards = config.node().shards();
         if (config.cassandra() != null) {
-            return CassandraStore.open(config.cassandra(), model.nouns(), shards, meters);
+            return CassandraStore.open(config.cassandra(), nouns, shards, meters);
         }
         var settings = config.acceptLoss() ? Settings.standard().acceptingLoss() : Settings.standard();
-        return EmbeddedStore.open(config.data(), model.nouns(), shards, settings, meters);
+        return EmbeddedStore.open(config.data(), nouns, shards, settings, meters);
     }
 }

@@ -2,7 +2,6 @@ package kontor.node;
 
 import java.util.ArrayList;
 import java.util.List;
-import kontor.kernel.lint.RuleCode;
 import kontor.kernel.model.Model;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
@@ -11,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Rules that a node does not run yet: whether they fit together, and what they mean for the runs that it has. So an edit can
  * be refused while the node goes on with the rules before.
+ *
+ * @deprecated {@link KontorNode#deploy} and {@link kontor.kernel.release.ChangeCheck} tell what becomes of each run
  */
+@Deprecated
 public final class RulesCheck {
     private static final int MOST_RUNS = 100;
 
@@ -33,8 +35,7 @@ public final class RulesCheck {
 
     /** Checks businesses as a start does. Refused with KON-1033 or KON-11xx. */
     public static RulesCheck of(Businesses businesses) {
-        var code = new RuleCode(name -> Fingerprints.bytes(businesses.loader(), name));
-        return new RulesCheck(businesses.model(lambda -> code.read(lambda).fingerprint()));
+        return new RulesCheck(businesses.code().model());
     }
 
     /** The rules that have changed under runs of this node which are not ended. */

@@ -12,6 +12,7 @@ import { Nouns, Rows } from "./rows.js";
 import { Entity } from "./entity.js";
 import { Deliveries } from "./deliveries.js";
 import { Tasks } from "./tasks.js";
+import { EditProblems, Releases } from "./releases.js";
 import { NodePage } from "./node.js";
 
 const places = [
@@ -23,6 +24,7 @@ const places = [
   ["db", "Entities"],
   ["deliveries", "Deliveries"],
   ["tasks", "Tasks"],
+  ["releases", "Releases"],
   ["node", "Node"],
 ];
 
@@ -64,6 +66,8 @@ function page({ parts, query }) {
       return h(Deliveries, { query });
     case "tasks":
       return h(Tasks);
+    case "releases":
+      return h(Releases);
     case "node":
       return h(NodePage);
     default:
@@ -130,6 +134,7 @@ function App() {
       key() ? h("button", { class: "plain", onClick: () => (setKey(""), location.reload()) }, "Leave") : null,
     ),
     h(Development),
+    h(EditProblems),
     h("main", { id: "main", tabindex: -1 }, page(place)),
   );
 }

@@ -16,12 +16,12 @@ export function allowed(state) {
       return ["retry"];
     case "failed":
     case "retrying":
+    case "blocked":
       return ["retry", "cancel"];
     case "sleeping":
     case "waiting":
       return ["wake", "cancel"];
     case "running":
-    case "blocked":
       return ["cancel"];
     default:
       return [];

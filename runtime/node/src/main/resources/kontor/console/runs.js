@@ -4,23 +4,25 @@ import { Action, Failure, Json, Page, State, Table, Time, h, link, options, shor
 import { Bulk, allowed, operate } from "./bulk.js";
 import { Cause } from "./events.js";
 import { counted, runStates } from "./overview.js";
+import { Release, useReleases } from "./releases.js";
 
 const states = ["running", "sleeping", "waiting", "retrying", "blocked", "failed", "refused", "completed", "cancelled"];
 
 /** How many runs are in each state, each leading to them. */
-function States({ counts, state, rule }) {
-  const one = (word, title, number) => h("a", { key: word, class: "chip", href: link.runs(rule, word), "aria-current": state === word ? "true" : undefined }, title, " ", number === null ? null : h("b", null, number));
-  return h("nav", { class: "chips", "aria-label": "States" }, one("", "all", null), states.map((word) => one(word, word, counts ? counted(counts[word]) : "–")));
+function States({ counts, state, rule, release }) {
+  const one = (word, title, number) => h("a", { key: word, class: "chip", href: link.runs(rule, word, release), "aria-current": state === word ? "true" : undefined }, title, " ", number === null ? null : h("b", null, number));
+  return h("nav", { class: "chips", "aria-label": "States" }, one("", "all", null), states.map((word) => one(word, word, release ? null : counts ? counted(counts[word]) : "–")));
 }
 
 export function RunList({ query }) {
   const [chosen, setChosen] = useState(new Set());
   const [every, setEvery] = useState(false);
-  const { state = "", rule = "" } = query;
-  const pages = usePages([state, rule]);
-  const { data, error, reload } = useLoad((signal) => get("/runs", { state, rule, cursor: pages.cursor, limit: 50 }, signal), [state, rule, pages.cursor], 3000);
+  const { state = "", rule = "", release = "" } = query;
+  const pages = usePages([state, rule, release]);
+  const { data, error, reload } = useLoad((signal) => get("/runs", { state, rule, release, cursor: pages.cursor, limit: 50 }, signal), [state, rule, release, pages.cursor], 3000);
   const { data: counts } = useLoad((signal) => runStates(rule, signal), [rule], 3000);
   const { data: rules } = useLoad((signal) => get("/rules", {}, signal), []);
+  const { data: releases } = useReleases();
   const choose = (ids) => {
     setChosen(ids);
     setEvery(false);
@@ -39,19 +41,20 @@ export function RunList({ query }) {
   };
   return h(
     Page,
-    { title: "Runs", actions: words.length ? h(Bulk, { ids: every ? null : chosen, filter: { state, rule }, words, onDone: done }) : null },
-    h(States, { counts, state, rule }),
+    { title: "Runs", actions: words.length ? h(Bulk, { ids: every ? null : chosen, filter: { state, rule, release }, words, onDone: done }) : null },
+    h(States, { counts, state, rule, release }),
     h(
       "div",
       { class: "filters" },
-      h("label", null, "Rule", h("select", { value: rule, onChange: (e) => (choose(new Set()), (location.hash = link.runs(e.target.value, state))) }, h("option", { value: "" }, "all"), options((rules?.items || []).map((one) => ({ name: one.rule, builtIn: one.builtIn }))))),
+      h("label", null, "Rule", h("select", { value: rule, onChange: (e) => (choose(new Set()), (location.hash = link.runs(e.target.value, state, release))) }, h("option", { value: "" }, "all"), options((rules?.items || []).map((one) => ({ name: one.rule, builtIn: one.builtIn }))))),
+      h("label", null, "Release", h("select", { value: release, onChange: (e) => (choose(new Set()), (location.hash = link.runs(rule, state, e.target.value))) }, h("option", { value: "" }, "all"), (releases?.items || []).map((one) => h("option", { value: one.id }, one.id, one.id === releases.running ? " (newest)" : "")))),
       all && state && (data.cursor || pages.cursor) ? h("button", { "aria-pressed": String(every), onClick: () => setEvery(!every) }, `All that are ${state}, not only these ${items.length}`) : null,
     ),
     h(Failure, { error }),
     h(Table, {
       columns: [
         { title: h("input", { type: "checkbox", "aria-label": "Choose all", checked: all, onChange: (e) => choose(new Set(e.target.checked ? items.map((run) => run.id) : [])) }) },
-        { title: "Rule" }, { title: "State" }, { title: "Event" }, { title: "About" }, { title: "Began" }, { title: "Goes on" }, { title: "Tries", class: "right" },
+        { title: "Rule" }, { title: "State" }, { title: "Event" }, { title: "About" }, { title: "Began" }, { title: "Goes on" }, { title: "Release" }, { title: "Tries", class: "right" },
       ],
       rows: items.map((run) => ({
         key: run.id,
@@ -63,6 +66,7 @@ export function RunList({ query }) {
           h("span", { class: "cell narrow", title: run.subject }, run.subject),
           h(Time, { at: run.startedAt }),
           run.wakeAt ? h(Time, { at: run.wakeAt }) : null,
+          h(Release, { id: run.release }),
           run.attempts,
         ],
       })),
@@ -99,6 +103,7 @@ function Step({ step, from, length }) {
 
 export function RunPage({ id }) {
   const { data: run, error, reload } = useLoad((signal) => get(`/runs/${encode(id)}`, {}, signal), [id], 1500);
+  const { data: releases } = useReleases();
   if (!run) return h(Page, { title: "Run" }, h(Failure, { error }));
   const may = (word) => async () => {
     await operate(id, word);
@@ -115,6 +120,9 @@ export function RunPage({ id }) {
     ["Ended", run.endedAt ? [h(Time, { at: run.endedAt }), ` after ${span(new Date(run.endedAt) - new Date(run.startedAt))}`] : null],
     ["Goes on", run.wakeAt ? h(Time, { at: run.wakeAt }) : null],
     ["Tries", run.attempts],
+    ["Release", h(Release, { id: run.release })],
+    ["Moved", run.moves.length ? run.moves.map((move) => h("div", null, "from ", h(Release, { id: move.from }), " to ", h(Release, { id: move.to }), " ", h(Time, { at: move.at }))) : null],
+    ["Stays because", run.stays],
     ["Trace", run.trace ? h("code", null, run.trace) : null],
     ["By hand", run.operations?.length ? run.operations.map((one) => [one.operation, one.by ? ` by ${one.by} ` : " ", h(Time, { at: one.at }), " "]) : null],
     ["Cause", run.cause ? h(Cause, { cause: run.cause }) : null],
@@ -125,8 +133,11 @@ export function RunPage({ id }) {
     {
       title: run.rule,
       actions: [
-        ["failed", "refused", "retrying"].includes(run.state) ? h(Action, { label: "Retry", kind: "primary", run: may("retry") }) : null,
+        ["failed", "refused", "retrying", "blocked"].includes(run.state) ? h(Action, { label: "Retry", kind: "primary", run: may("retry") }) : null,
         run.state === "sleeping" || (run.state === "waiting" && run.wakeAt) ? h(Action, { label: "Wake", kind: "primary", run: may("wake") }) : null,
+        releases && run.release !== releases.running && !["running", "completed", "cancelled"].includes(run.state)
+          ? h(Action, { label: "Move to newest", ask: "Go on with the newest code, although steps so far had other values?", run: may("retry?newest=true") })
+          : null,
         run.state === "failed" ? h(Action, { label: "Dismiss", run: may("cancel") }) : null,
         ["completed", "failed", "refused", "cancelled"].includes(run.state) ? null : h(Action, { label: "Cancel", kind: "danger", ask: "Cancel this run at its next step?", run: may("cancel") }),
       ],

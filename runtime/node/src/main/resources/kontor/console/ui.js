@@ -120,7 +120,7 @@ export function Time({ at }) {
 export const link = {
   event: (id) => `#/events/${encode(id)}`,
   run: (id) => `#/runs/${encode(id)}`,
-  runs: (rule, state) => `#/runs?${new URLSearchParams({ ...(rule ? { rule } : {}), ...(state ? { state } : {}) })}`,
+  runs: (rule, state, release) => `#/runs?${new URLSearchParams({ ...(rule ? { rule } : {}), ...(state ? { state } : {}), ...(release ? { release } : {}) })}`,
   noun: (noun, query = {}) => {
     const given = new URLSearchParams(Object.entries(query).filter(([, value]) => value)).toString();
     return `#/db/${encode(noun)}${given ? `?${given}` : ""}`;

@@ -66,7 +66,7 @@ final class Duplicates {
         return parts.store().message(message.source(), message.id()).thenCompose(found -> {
             var first = found.orElseThrow(() -> new KontorException(
                     "KON-1503", "the first message with the id '" + message.id() + "' cannot be read yet; try again"));
-            refuseConflict(message, first.message());
+            refuseConflict(message, parts.model().translate(first.message()));
             var open = first.runs().stream().filter(run -> !run.state().ended()).findFirst();
             var left = Duration.ofNanos(untilNanos - System.nanoTime());
             return open.isEmpty() || !left.isPositive()

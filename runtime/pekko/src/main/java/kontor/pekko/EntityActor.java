@@ -6,6 +6,7 @@ import java.util.function.Function;
 import kontor.kernel.entity.EntityInput;
 import kontor.kernel.entity.EntityMachine;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.EntityWrites;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.entity.UniqueValues.Value;
 import kontor.kernel.model.NounModel;
@@ -44,8 +45,7 @@ final class EntityActor extends EventSourcedBehavior<Routed, Stored, EntityState
     private final Parts parts;
     private final NounModel noun;
     private final String id;
-    private final int shard;
-    private final long epoch;
+    private final EntityWrites writes;
     private Incarnation current;
     private int steps;
     private boolean passivating;
@@ -63,8 +63,7 @@ final class EntityActor extends EventSourcedBehavior<Routed, Stored, EntityState
             Parts parts,
             NounModel noun,
             String id,
-            int shard,
-            long epoch) {
+            EntityWrites writes) {
         super(
                 PersistenceId.ofUniqueId("entity|" + noun.name() + "|" + id),
                 SupervisorStrategy.restartWithBackoff(Duration.ofMillis(100), Duration.ofSeconds(5), 0.2));
@@ -73,8 +72,7 @@ final class EntityActor extends EventSourcedBehavior<Routed, Stored, EntityState
         this.parts = parts;
         this.noun = noun;
         this.id = id;
-        this.shard = shard;
-        this.epoch = epoch;
+        this.writes = writes;
         this.current = new Incarnation(EntityState.NONE);
     }
 
@@ -83,12 +81,11 @@ final class EntityActor extends EventSourcedBehavior<Routed, Stored, EntityState
             Parts parts,
             NounModel noun,
             String id,
-            int shard,
-            long epoch) {
+            EntityWrites writes) {
         Behavior<Routed> entity = Behaviors.setup(context -> {
             var idle = parts.settings().idle();
             context.setReceiveTimeout(idle.compareTo(ONCE) < 0 ? idle : ONCE, new Routed.Idle(noun.name(), id));
-            return new EntityActor(context, shardActor, parts, noun, id, shard, epoch);
+            return new EntityActor(context, shardActor, parts, noun, id, writes);
         });
         // The journal has told why: another node has the shard now.
         return Behaviors.supervise(entity)
@@ -123,7 +120,7 @@ final class EntityActor extends EventSourcedBehavior<Routed, Stored, EntityState
 
     private Effect<Stored, EntityState> handle(EntityState state, Routed message) {
         switch (message) {
-            case Routed.ForEntity asked when !parts.store().owns(shard, epoch) -> handOver(asked);
+            case Routed.ForEntity asked when isOutdated() -> handOver(asked);
             case Routed.Step(var request, var replyTo) -> {
                 stayIfAskedAgain();
                 current.handle(new EntityInput.Step(request, replyTo));
@@ -164,7 +161,13 @@ final class EntityActor extends EventSourcedBehavior<Routed, Stored, EntityState
         }
     }
 
-    // Fenced: another node has claimed the shard. The next actor begins with a claim of its own.
+    /** Whether another node has claimed the shard, or another release was deployed. */
+    private boolean isOutdated() {
+        return !parts.store().owns(writes.shard(), writes.epoch())
+                || !parts.models().isCurrent(writes.model());
+    }
+
+    // The next actor begins with a claim and a model of its own.
     private void handOver(Routed.ForEntity asked) {
         passivate();
         if (!(asked instanceof Routed.Idle)) {
@@ -209,7 +212,7 @@ final class EntityActor extends EventSourcedBehavior<Routed, Stored, EntityState
         private boolean stopped;
 
         Incarnation(EntityState state) {
-            machine = new EntityMachine(noun, id, state, parts.writes(shard, epoch), this);
+            machine = new EntityMachine(noun, id, state, writes, this);
         }
 
         void handle(EntityInput input) {
@@ -247,7 +250,7 @@ final class EntityActor extends EventSourcedBehavior<Routed, Stored, EntityState
         public void askOwner(String owner, Value value) {
             report(AskPattern.<Routed, Object>ask(
                             parts.region(),
-                            replyTo -> new Routed.Holds(noun.name(), owner, value, replyTo.narrow()),
+                            replyTo -> new Routed.Holds(noun.firstName(), owner, value, replyTo.narrow()),
                             parts.settings().patience(),
                             parts.system().scheduler())
                     .thenApply(answer -> EntityInput.fromOwner(owner, answer)));

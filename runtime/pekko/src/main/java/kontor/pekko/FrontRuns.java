@@ -8,7 +8,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import kontor.kernel.message.Outcome;
-import kontor.kernel.model.RuleModel;
 import kontor.kernel.run.RunTrace;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.shard.EachPage;
@@ -77,18 +76,13 @@ final class FrontRuns {
         if (!open) {
             return;
         }
-        var rule = parts.model().rule(ticket.run().rule());
-        if (rule == null) {
-            throw new IllegalStateException("a run of an unknown rule is blocked, not started: "
-                    + ticket.run().rule());
-        }
         var one = new AtWork(ticket.run().id(), token);
         atWork.put(one.run, one);
         parts.status().started();
-        Thread.ofVirtual().name(rule.name() + " ", 0).start(() -> execute(ticket, rule, one));
+        Thread.ofVirtual().name(ticket.run().rule() + " ", 0).start(() -> execute(ticket, one));
     }
 
-    private void execute(Ticket ticket, RuleModel rule, AtWork one) {
+    private void execute(Ticket ticket, AtWork one) {
         // An attempt that timed out may still be in its call: the same call is not made beside it.
         var earlier = calls.get(one.run);
         if (earlier != null) {
@@ -96,11 +90,12 @@ final class FrontRuns {
         }
         var spans = parts.status().meters().spans();
         var trace = RunTrace.of(ticket.run(), ticket.message(), spans::samples);
-        var host = new PekkoRunHost(parts, this, one, trace, front);
-        if (rule.options().timeout() != null) {
+        var host = new PekkoRunHost(parts, this, one, ticket, trace, front);
+        var rule = parts.model().ruleOf(ticket.run());
+        if (rule != null && rule.options().timeout() != null) {
             host.limit(rule.options().timeout());
         }
-        host.execute(ticket, rule);
+        host.execute();
     }
 
     /** Notes a call of a connector; the caller completes the result when the call has ended. */

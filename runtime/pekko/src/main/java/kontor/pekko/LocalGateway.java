@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import kontor.kernel.entity.EntityState;
@@ -18,6 +19,8 @@ import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.port.Store.ScheduleRow;
+import kontor.kernel.run.DryRun;
+import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Effect.Result;
@@ -70,7 +73,8 @@ final class LocalGateway implements Gateway {
                         var before = found.get(i);
                         if (before.isPresent()) {
                             Duplicates.refuseConflict(
-                                    messages.get(i), before.get().message());
+                                    messages.get(i),
+                                    parts.model().translate(before.get().message()));
                         }
                     }
                     return submitNew(messages, found, wait);
@@ -148,10 +152,30 @@ final class LocalGateway implements Gateway {
                 return CompletableFuture.failedStage(ShardMachine.noRun(run));
             }
             int shard = found.get().run().shard();
-            return fronts.<Effect.Operated>ask(
-                            replyTo -> new Routed.Operate(shard, run, operation, by, replyTo), Fronts.PATIENCE)
+            var checked =
+                    operation == Operation.NEWEST ? requireForcible(run) : CompletableFuture.<Void>completedStage(null);
+            return checked.thenCompose(_ -> fronts.<Effect.Operated>ask(
+                            replyTo -> new Routed.Operate(shard, run, operation, by, replyTo), Fronts.PATIENCE))
                     .thenApply(LocalGateway::operated);
         });
+    }
+
+    private CompletionStage<Void> requireForcible(String run) {
+        return OpenRun.read(parts.store(), run)
+                .thenCompose(open -> DryRun.obstacleToForcing(
+                                parts.model(),
+                                open.orElseThrow(() -> ShardMachine.noRun(run)),
+                                Thread::startVirtualThread)
+                        .completeOnTimeout(
+                                Optional.of("its replay does not end"), Fronts.PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                .thenAccept(obstacle -> {
+                    if (obstacle.isPresent()) {
+                        throw new KontorException(
+                                "KON-1410",
+                                "the run cannot be moved to the newest code: " + obstacle.get()
+                                        + ". Only the values of recorded steps may differ; leave it with its release, or cancel it");
+                    }
+                });
     }
 
     private static RunState operated(Effect.Operated operated) {
@@ -172,7 +196,8 @@ final class LocalGateway implements Gateway {
             var views = new ArrayList<ScheduleView>();
             for (var rule : parts.model().rules()) {
                 if (rule.listens() instanceof Listens.Ticks ticks) {
-                    var row = known.getOrDefault(rule.name(), new ScheduleRow(rule.name(), false, List.of()));
+                    var row = known.getOrDefault(
+                            parts.model().firstNameOf(rule.name()), new ScheduleRow(rule.name(), false, List.of()));
                     var cron = ticks.cron();
                     var next = row.paused() ? null : cron.next(now).orElse(null);
                     views.add(new ScheduleView(
@@ -189,7 +214,8 @@ final class LocalGateway implements Gateway {
     }
 
     @Override
-    public CompletionStage<Admitted> tickNow(String rule, @Nullable String by) {
+    public CompletionStage<Admitted> tickNow(String name, @Nullable String by) {
+        var rule = parts.model().firstNameOf(name);
         return fronts.<Object>ask(
                         replyTo -> new Routed.Command(shard(rule), new ShardCommand.TickNow(rule, by, replyTo)),
                         Fronts.PATIENCE)
@@ -211,7 +237,8 @@ final class LocalGateway implements Gateway {
     }
 
     @Override
-    public CompletionStage<Void> pause(String rule, boolean paused, @Nullable String by) {
+    public CompletionStage<Void> pause(String name, boolean paused, @Nullable String by) {
+        var rule = parts.model().firstNameOf(name);
         return fronts.<Effect.Operated>ask(
                         replyTo -> new Routed.Command(shard(rule), new ShardCommand.Pause(rule, paused, by, replyTo)),
                         Fronts.PATIENCE)
@@ -253,7 +280,8 @@ final class LocalGateway implements Gateway {
         if (model == null || model.fact()) {
             return parts.store().entity(noun, id);
         }
-        return fronts.<EntityState>ask(replyTo -> new Routed.Look(noun, id, replyTo.narrow()), Fronts.PATIENCE)
+        return fronts.<EntityState>ask(
+                        replyTo -> new Routed.Look(model.firstName(), id, replyTo.narrow()), Fronts.PATIENCE)
                 .thenApply(Optional::of);
     }
 

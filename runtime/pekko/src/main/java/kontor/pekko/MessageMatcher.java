@@ -6,6 +6,7 @@ import java.util.TreeSet;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.shard.ShardCommand;
+import kontor.kernel.where.WaitQueries;
 import kontor.kernel.where.Wanted;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +24,8 @@ final class MessageMatcher {
 
     /** A message has been written: tells the runs that wait for it, which may be other nodes'. */
     static void announce(Parts parts, Message message) {
-        var known = parts.settings().clustered() || parts.awaited().contains(message.type());
+        var known = parts.settings().clustered()
+                || parts.model().lineage().spellings(message.type()).stream().anyMatch(parts.awaited()::contains);
         if (known && parts.awaited().queue(message)) {
             look(parts, message.type());
         }
@@ -37,15 +39,17 @@ final class MessageMatcher {
     }
 
     private static void look(Parts parts, String type, List<Message> messages) {
-        parts.store().waiting(type).whenComplete((waits, failure) -> {
+        var model = parts.model();
+        new WaitQueries(model, parts.store()).waiting(type).whenComplete((waits, failure) -> {
             if (failure != null) {
                 LOG.warn("waits for {} could not be read; tried again", type, failure);
                 later(parts, () -> look(parts, type, messages));
                 return;
             }
             for (var message : messages) {
+                var translated = model.translate(message);
                 waits.stream()
-                        .filter(wait -> matches(parts, wait, message))
+                        .filter(wait -> matches(parts, wait, translated))
                         .forEach(wait -> matched(parts, wait, message));
             }
             look(parts, type);
@@ -61,7 +65,7 @@ final class MessageMatcher {
     /** A wait has been written: looks for a message that came before it. */
     static void search(Parts parts, Waiting wait) {
         parts.awaited().add(wait.type());
-        var arrived = parts.store().arrived(wait.type(), Wanted.fields(wait), wait.since(), Wanted.limit(wait));
+        var arrived = new WaitQueries(parts.model(), parts.store()).arrived(wait);
         arrived.whenComplete((found, failure) -> {
             if (failure != null) {
                 try (var _ = MDC.putCloseable("run", wait.run())) {
@@ -69,7 +73,7 @@ final class MessageMatcher {
                 }
                 later(parts, () -> search(parts, wait));
             } else {
-                Wanted.first(wait, found).ifPresent(message -> matched(parts, wait, message));
+                found.ifPresent(message -> matched(parts, wait, message));
             }
         });
     }
@@ -98,7 +102,7 @@ final class MessageMatcher {
     }
 
     private static void searchAll(Parts parts, String type) {
-        parts.store().waiting(type).whenComplete((waits, failure) -> {
+        new WaitQueries(parts.model(), parts.store()).waiting(type).whenComplete((waits, failure) -> {
             if (failure != null) {
                 LOG.warn("waits for {} could not be read; tried again", type, failure);
                 later(parts, () -> searchAll(parts, type));

@@ -88,7 +88,7 @@ final class NodeJson {
     // Whoever waits for an answer (an Object to the kernel) is an actor.
     private static SimpleModule references(ExtendedActorSystem system) {
         var resolver = ActorRefResolver.get(Adapter.toTyped(system));
-        var model = system.settings().setup().get(Vocabulary.class);
+        var model = system.settings().setup().get(LiveModel.class);
         var actors = new JsonDeserializer<>() {
             @Override
             public Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
@@ -105,7 +105,7 @@ final class NodeJson {
             @Override
             public NounModel deserialize(JsonParser in, DeserializationContext context) throws IOException {
                 var name = in.getValueAsString();
-                var noun = model.isEmpty() ? null : model.get().model().noun(name);
+                var noun = model.isEmpty() ? null : model.get().get().noun(name);
                 if (noun == null) {
                     throw new IOException("no loaded vocabulary has the noun '" + name + "'");
                 }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.NotSerializableException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -13,8 +15,11 @@ import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.ShardCommand;
 import kontor.sdk.Allowance;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.cluster.sharding.ClusterSharding;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What crosses from node to node, as JSON under logical names that carry a version. Everything else stays at home: sending it is
@@ -55,11 +60,18 @@ final class NodeSerializer extends SerializerWithStringManifest {
             ShardCommand.TickNow.class,
             ShardCommand.Pause.class);
 
+    /** A message begins with the sender's deployment, so that it can be put aside unread. */
+    private static final String DEPLOYMENT = "{\"deployment\":";
+
     private final JsonMapper mapper;
+    private final ExtendedActorSystem system;
+    private final @Nullable LiveModel models;
 
     /** Made by Pekko. */
     NodeSerializer(ExtendedActorSystem system) {
         this.mapper = NodeJson.mapper(system);
+        this.system = system;
+        this.models = system.settings().setup().get(LiveModel.class).orElse(null);
     }
 
     @Override
@@ -83,7 +95,7 @@ final class NodeSerializer extends SerializerWithStringManifest {
             throw new IllegalArgumentException(command.getClass().getName() + " is not for other nodes");
         }
         try {
-            return mapper.writeValueAsBytes(message);
+            return stamped(mapper.writeValueAsBytes(message));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a message for another node cannot be written: " + e.getMessage(), e);
         }
@@ -96,11 +108,47 @@ final class NodeSerializer extends SerializerWithStringManifest {
             throw new NotSerializableException(
                     "another node sent a '" + manifest + "', which this version does not know");
         }
+        if (models != null && deploymentOf(bytes) > models.get().deployment().number()) {
+            // An answer goes to its run, which starts again before it acts on it.
+            var reached = models.reach(deploymentOf(bytes));
+            if (Routed.class.isAssignableFrom(type)) {
+                var _ = reached.thenRun(() -> route(bytes, manifest));
+                return new Routed.Ping(0, null);
+            }
+        }
         try {
             return Objects.requireNonNull(mapper.readValue(bytes, type));
         } catch (IOException e) {
             throw new NotSerializableException(
                     "what another node sent as '" + manifest + "' cannot be read: " + e.getMessage());
+        }
+    }
+
+    private byte[] stamped(byte[] json) {
+        long deployment = models == null ? 0 : models.get().deployment().number();
+        if (deployment == 0 || json.length <= "{}".length()) {
+            return json;
+        }
+        var stamp = (DEPLOYMENT + deployment + ",").getBytes(StandardCharsets.US_ASCII);
+        return ByteBuffer.allocate(stamp.length + json.length - 1)
+                .put(stamp)
+                .put(json, 1, json.length - 1)
+                .array();
+    }
+
+    private static long deploymentOf(byte[] json) {
+        var start = new String(json, 0, Math.min(json.length, DEPLOYMENT.length() + 20), StandardCharsets.ISO_8859_1);
+        return start.startsWith(DEPLOYMENT) ? Long.parseLong(start, DEPLOYMENT.length(), start.indexOf(','), 10) : 0;
+    }
+
+    /** Delivers a message that was put aside; to its sender the network was slow. */
+    private void route(byte[] bytes, String manifest) {
+        try {
+            ClusterSharding.get(system)
+                    .shardRegion(PekkoNode.KEY.name())
+                    .tell(fromBinary(bytes, manifest), ActorRef.noSender());
+        } catch (NotSerializableException e) {
+            system.log().warning(e.getMessage());
         }
     }
 }

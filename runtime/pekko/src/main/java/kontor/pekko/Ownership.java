@@ -17,6 +17,7 @@ final class Ownership {
     private static final Duration PAUSE = Duration.ofSeconds(3);
 
     private final Store store;
+    private final LiveModel.Releases releases;
     private final Executor later =
             CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS, Runnable::run);
     private final ConcurrentHashMap<Integer, Owned> shards = new ConcurrentHashMap<>();
@@ -24,7 +25,8 @@ final class Ownership {
     /** What an incarnation has claimed; the incarnation is told by its shard's actor. */
     private record Owned(Object incarnation, CompletableFuture<Long> epoch) {}
 
-    Ownership(Store store) {
+    Ownership(Store store, LiveModel.Releases releases) {
+        this.releases = releases;
         this.store = store;
     }
 
@@ -44,7 +46,10 @@ final class Ownership {
     }
 
     private CompletableFuture<Long> claim(int shard) {
-        return store.own(shard).toCompletableFuture();
+        // The owner before may have written in the names of a later deployment.
+        return store.own(shard)
+                .thenCompose(epoch -> releases.catchUp().thenApply(_ -> epoch))
+                .toCompletableFuture();
     }
 
     private boolean isOver(int shard, CompletableFuture<Long> epoch) {

@@ -2,7 +2,6 @@ package kontor.pekko;
 
 import java.time.Clock;
 import java.util.Map;
-import kontor.kernel.entity.EntityWrites;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Connector;
@@ -15,7 +14,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  *
  * @param system the actor system
  * @param region where routed messages go
- * @param model what the node knows of its businesses
+ * @param models what the node knows of its businesses
  * @param store where everything is kept
  * @param connectors the ways out, by name
  * @param clock the time
@@ -29,7 +28,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 record Parts(
         ActorSystem<?> system,
         ActorRef<Routed> region,
-        Model model,
+        LiveModel models,
         Store store,
         Map<String, Connector> connectors,
         Clock clock,
@@ -39,8 +38,7 @@ record Parts(
         Awaited awaited,
         Status status,
         Ownership ownership) {
-    /** Plans writes of a shard's entities. */
-    EntityWrites writes(int shard, long epoch) {
-        return new EntityWrites(model, stamps, shard, epoch);
+    Model model() {
+        return models.get();
     }
 }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A running node: the actor system, its shards, and the way in. */
 public final class PekkoNode implements AutoCloseable {
-    private static final EntityTypeKey<Routed> KEY = EntityTypeKey.create(Routed.class, "kontor");
+    static final EntityTypeKey<Routed> KEY = EntityTypeKey.create(Routed.class, "kontor");
 
     /** Milliseconds: what everybody can read and give back, so that {@code ?at=} finds the version it was copied from. */
     public static final Clock CLOCK = Clock.tickMillis(ZoneOffset.UTC);
@@ -91,6 +91,18 @@ public final class PekkoNode implements AutoCloseable {
             @Nullable ClusterSettings cluster,
             Meters meters,
             Consumer<ActorSystem<?>> install) {
+        return start(new LiveModel(model), store, connectors, settings, cluster, meters, install);
+    }
+
+    /** The same with a model that deployments replace. */
+    public static PekkoNode start(
+            LiveModel model,
+            Store store,
+            Collection<? extends Connector> connectors,
+            NodeSettings settings,
+            @Nullable ClusterSettings cluster,
+            Meters meters,
+            Consumer<ActorSystem<?>> install) {
         if (settings.clustered() != (cluster != null)) {
             throw new IllegalArgumentException("clustered: " + settings.clustered() + ", cluster: " + cluster);
         }
@@ -110,9 +122,8 @@ public final class PekkoNode implements AutoCloseable {
         }
     }
 
-    private static ActorSystem<Void> system(Model model, NodeSettings settings, @Nullable ClusterSettings cluster) {
-        var setup = ActorSystemSetup.create(
-                BootstrapSetup.create(SystemConfig.of(settings, cluster)), new Vocabulary(model));
+    private static ActorSystem<Void> system(LiveModel model, NodeSettings settings, @Nullable ClusterSettings cluster) {
+        var setup = ActorSystemSetup.create(BootstrapSetup.create(SystemConfig.of(settings, cluster)), model);
         try {
             return ActorSystem.create(Behaviors.empty(), "kontor", setup);
         } catch (RemoteTransportException e) {
@@ -148,7 +159,7 @@ public final class PekkoNode implements AutoCloseable {
 
     private static Parts shards(
             ActorSystem<Void> system,
-            Model model,
+            LiveModel model,
             Store store,
             Map<String, Connector> connectors,
             NodeSettings settings,
@@ -175,7 +186,7 @@ public final class PekkoNode implements AutoCloseable {
                 new Live(store),
                 new Awaited(),
                 new Status(settings.shards(), meters),
-                new Ownership(store)));
+                new Ownership(store, model.releases())));
         return parts.join();
     }
 

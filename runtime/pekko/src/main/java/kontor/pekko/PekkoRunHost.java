@@ -11,15 +11,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import kontor.kernel.entity.DirectCreate;
+import kontor.kernel.entity.EntityWrites;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
-import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Connector;
 import kontor.kernel.port.Meters.Called;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Tracing;
-import kontor.kernel.run.KernelRun;
+import kontor.kernel.run.Resumption;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunTrace;
 import kontor.kernel.run.StepRecord;
@@ -42,20 +42,41 @@ final class PekkoRunHost implements RunHost {
     private final FrontRuns.AtWork one;
     private final Consumer<ShardCommand> front;
     private final RunTraces traces;
+    private Ticket ticket;
+    private Model model;
 
-    PekkoRunHost(Parts parts, FrontRuns runs, FrontRuns.AtWork one, RunTrace trace, Consumer<ShardCommand> front) {
+    PekkoRunHost(
+            Parts parts,
+            FrontRuns runs,
+            FrontRuns.AtWork one,
+            Ticket ticket,
+            RunTrace trace,
+            Consumer<ShardCommand> front) {
         this.traces = new RunTraces(
                 parts.status().meters().spans(), trace, parts.clock().instant());
         this.parts = parts;
         this.runs = runs;
         this.one = one;
         this.front = front;
+        this.ticket = ticket;
+        this.model = parts.model();
     }
 
     /** Runs the rule's body on the calling thread, which belongs to it from now on. Never returns. */
-    void execute(Ticket ticket, RuleModel rule) {
+    void execute() {
         traces.log();
-        KernelRun.execute(ticket, rule, this);
+        model = parts.models().ready().join();
+        Resumption.execute(ticket, this);
+    }
+
+    /** After a deployment the attempt starts again from its record, with its turn: no step is repeated. Then it never returns. */
+    private void followDeployment(Progress progress) {
+        if (!parts.models().isCurrent(model)) {
+            record(progress);
+            var stored = await(store().parked(one.run)).orElseThrow();
+            ticket = new Ticket(stored.run(), ticket.message(), stored.steps(), ticket.first(), ticket.interrupted());
+            execute();
+        }
     }
 
     /** Ends the try when it is at work for longer than this. */
@@ -78,7 +99,12 @@ final class PekkoRunHost implements RunHost {
 
     @Override
     public Model model() {
-        return parts.model();
+        return model;
+    }
+
+    @Override
+    public Model release(String id) {
+        return parts.models().releases().load(id, model);
     }
 
     @Override
@@ -120,6 +146,7 @@ final class PekkoRunHost implements RunHost {
             runs.forget(one.run, one.token);
             abandoned();
         }
+        followDeployment(progress);
     }
 
     @Override
@@ -127,6 +154,9 @@ final class PekkoRunHost implements RunHost {
         var durable = one.record();
         front.accept(new ShardCommand.Record(one.run, one.token, progress));
         durable.join();
+        if (progress.choice() != null) {
+            RunTraces.chose(ticket.run(), progress.choice().release());
+        }
     }
 
     @Override
@@ -140,6 +170,10 @@ final class PekkoRunHost implements RunHost {
     @Override
     public void finish(Progress progress, End end) {
         if (!one.over) {
+            // The answer to its last step may have come in the names of the new release.
+            if (!(end instanceof End.Unreachable || end instanceof End.Undone)) {
+                followDeployment(progress);
+            }
             traces.ended(end);
             front.accept(new ShardCommand.Finish(one.run, one.token, progress, end));
             runs.forget(one.run, one.token);
@@ -186,7 +220,8 @@ final class PekkoRunHost implements RunHost {
     }
 
     private CompletionStage<EntityAnswer> create(EntityRequest request) {
-        var writes = parts.writes(Ids.shard(request.id(), parts.settings().shards()), ONLY_EPOCH);
+        var writes = new EntityWrites(
+                model, parts.stamps(), Ids.shard(request.id(), parts.settings().shards()), ONLY_EPOCH);
         return DirectCreate.create(
                 writes,
                 request,

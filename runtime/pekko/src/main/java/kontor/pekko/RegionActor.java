@@ -2,8 +2,8 @@ package kontor.pekko;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
+import kontor.kernel.entity.EntityWrites;
 import kontor.kernel.message.Ids;
-import kontor.kernel.model.NounModel;
 import kontor.kernel.rate.Buckets;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Terminated;
@@ -34,14 +34,21 @@ final class RegionActor {
             int shard = Routed.Extractor.shardOfFront(id);
             return claimed(parts, shard, epoch -> front(shard, epoch, parts));
         }
-        NounModel noun = parts.model().noun(Routed.Extractor.nounOf(id));
+        int shard = Ids.shard(Routed.Extractor.idOf(id), parts.settings().shards());
+        return claimed(
+                parts,
+                shard,
+                epoch -> entity(context, parts, new EntityWrites(parts.model(), parts.stamps(), shard, epoch)));
+    }
+
+    private static Behavior<Routed> entity(EntityContext<Routed> context, Parts parts, EntityWrites writes) {
+        var id = context.getEntityId();
+        var noun = writes.model().noun(Routed.Extractor.nounOf(id));
         if (noun == null) {
             LOG.error("a message came for {}, whose noun no loaded vocabulary has", id);
             return Behaviors.stopped();
         }
-        var name = Routed.Extractor.idOf(id);
-        int shard = Ids.shard(name, parts.settings().shards());
-        return claimed(parts, shard, epoch -> EntityActor.create(context.getShard(), parts, noun, name, shard, epoch));
+        return EntityActor.create(context.getShard(), parts, noun, Routed.Extractor.idOf(id), writes);
     }
 
     // An incarnation is told by the shard's own actor, the parent of this one: what the context calls the shard is the
@@ -49,7 +56,10 @@ final class RegionActor {
     private static Behavior<Routed> claimed(Parts parts, int shard, LongFunction<Behavior<Routed>> behavior) {
         return Behaviors.setup(self -> {
             var incarnation = Adapter.toClassic(self).parent();
-            var epoch = parts.ownership().epoch(shard, incarnation).toCompletableFuture();
+            var epoch = parts.ownership()
+                    .epoch(shard, incarnation)
+                    .thenCombine(parts.models().ready(), (owned, _) -> owned)
+                    .toCompletableFuture();
             if (epoch.state() == CompletableFuture.State.SUCCESS) {
                 return behavior.apply(epoch.resultNow());
             }

@@ -68,7 +68,7 @@ public sealed interface Routed {
     record Step(EntityRequest request, ActorRef<EntityAnswer> replyTo) implements ForEntity {
         @Override
         public String noun() {
-            return request.noun().name();
+            return request.noun().firstName();
         }
 
         @Override

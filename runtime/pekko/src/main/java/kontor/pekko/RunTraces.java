@@ -8,6 +8,7 @@ import kontor.kernel.port.Spans;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Suspension;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunRelease;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.RunTrace;
 import kontor.kernel.shard.Out;
@@ -78,6 +79,16 @@ final class RunTraces {
         }
     }
 
+    /** A run has chosen its code. The rows of an each may be millions. */
+    static void chose(RunRecord run, RunRelease release) {
+        var log = run.row() == null ? LOG.atInfo() : LOG.atDebug();
+        if (release.stays() != null) {
+            log.log("run {} of {} stays with release {}: {}", run.id(), run.rule(), release.id(), release.stays());
+        } else {
+            log.log("run {} of {} moved to release {}", run.id(), run.rule(), release.id());
+        }
+    }
+
     // --- one try of a run
 
     /** Puts the ids into everything that this thread logs from now on; the thread is the run's alone. */
@@ -104,7 +115,7 @@ final class RunTraces {
     void suspended(Suspension reason) {
         var how = switch (reason) {
             case Suspension.Sleep _ -> "sleep";
-            case Suspension.Next _ -> "next";
+            case Suspension.Next _, Suspension.AnyOf _ -> "next";
             case Suspension.Reply _ -> "ask";
             case Suspension.Each _ -> "each";
         };
@@ -128,6 +139,13 @@ final class RunTraces {
                         code,
                         trace.run().id());
                 over("stopped", code);
+            }
+            case End.Blocked(var code, var _) -> {
+                LOG.warn(
+                        "blocked with {}; GET /runs/{} tells of it",
+                        code,
+                        trace.run().id());
+                over("blocked", code);
             }
             case End.Undone(var error) -> over("undone", error.code());
             case End.Unreachable _ -> {

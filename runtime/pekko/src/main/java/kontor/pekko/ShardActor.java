@@ -43,7 +43,7 @@ final class ShardActor extends AbstractPersistentActor {
     private final Instant born;
     private final ActorRef self = getSelf();
     private final FrontRuns runs;
-    private final ShardQueries queries;
+
     private final Map<Object, Cancellable> patience = new IdentityHashMap<>();
     private ShardSnapshot snapshot;
     private ShardDriver driver;
@@ -64,7 +64,7 @@ final class ShardActor extends AbstractPersistentActor {
         this.shard = shard;
         this.epoch = epoch;
         this.parts = parts;
-        this.queries = new ShardQueries(parts.model(), parts.store());
+
         this.born = parts.clock().instant();
         this.snapshot = ShardSnapshot.empty(shard);
         this.runs = new FrontRuns(parts, command -> self.tell(command, ActorRef.noSender()));
@@ -182,7 +182,12 @@ final class ShardActor extends AbstractPersistentActor {
     }
 
     private void handle(ShardCommand command) {
-        driver.handle(command, now());
+        var now = now();
+        if (driver.deploy(parts.model(), now)) {
+            // Other nodes may have written waits and messages under names that this one did not know yet.
+            MessageMatcher.frontUp(parts, false);
+        }
+        driver.handle(command, now);
         driver.flush();
         if (command instanceof ShardCommand.Nudge) {
             var machine = driver.machine();
@@ -275,7 +280,7 @@ final class ShardActor extends AbstractPersistentActor {
             case Effect.TickTimer tick -> scheduler.tell(tick, getSelf());
             case Effect.Load(var run) -> load(run);
             case Effect.ReadPage page -> read(page);
-            case Effect.FindTick find -> query(find, queries.tick(find));
+            case Effect.FindTick find -> query(find, queries().tick(find));
             case Effect.Search(var wait) -> MessageMatcher.search(parts, wait);
             case Effect.Announce(var message) -> {
                 parts.status().accepted(message.type());
@@ -303,8 +308,12 @@ final class ShardActor extends AbstractPersistentActor {
         parts.region().tell(new Routed.Command(to, command));
     }
 
+    private ShardQueries queries() {
+        return new ShardQueries(parts.model(), parts.store());
+    }
+
     private void load(String run) {
-        queries.load(run).whenComplete((loaded, failure) -> {
+        queries().load(run).whenComplete((loaded, failure) -> {
             if (failure != null) {
                 try (var _ = MDC.putCloseable("run", run)) {
                     LOG.warn("run {} could not be read; it is looked for again", run, failure);
@@ -315,10 +324,16 @@ final class ShardActor extends AbstractPersistentActor {
     }
 
     private void read(Effect.ReadPage page) {
+        // During a deployment a column may be half filled.
+        if (!parts.models().ready().isDone()) {
+            later(PAUSE, page);
+            return;
+        }
         try {
-            query(page, queries.page(page));
+            query(page, queries().page(page));
         } catch (KontorException e) {
             LOG.error("{}: {}", e.code(), e.getMessage());
+            later(Duration.ofMinutes(1), page);
         }
     }
 

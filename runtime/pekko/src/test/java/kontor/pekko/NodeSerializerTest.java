@@ -17,11 +17,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import kontor.kernel.Limits;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.model.Deployment;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.Lineage;
+import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.shard.Effect;
@@ -37,6 +41,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -62,15 +67,21 @@ class NodeSerializerTest {
             ShardCommand.TickFound.class,
             ShardCommand.TickDue.class);
 
+    private static final LiveModel MODELS = new LiveModel(Town.MODEL);
+
     private static ActorSystem<Object> system;
     private static NodeSerializer serializer;
 
     @BeforeAll
     static void start() {
-        var setup = ActorSystemSetup.create(
-                BootstrapSetup.create(ConfigFactory.load("kontor-pekko")), new Vocabulary(Town.MODEL));
+        var setup = ActorSystemSetup.create(BootstrapSetup.create(ConfigFactory.load("kontor-pekko")), MODELS);
         system = ActorSystem.create(Behaviors.empty(), "serializer", setup);
         serializer = new NodeSerializer((ExtendedActorSystem) system.classicSystem());
+    }
+
+    @AfterEach
+    void beginAgain() {
+        MODELS.resume(Town.MODEL);
     }
 
     @AfterAll
@@ -275,5 +286,22 @@ class NodeSerializerTest {
                 .allSatisfy(portion -> assertThat(serializer.toBinary(
                                 new Routed.Submit(1, portion, Duration.ZERO, system.<Object>deadLetters())))
                         .hasSizeLessThan((int) (2 * Limits.FRAME_BATCH)));
+    }
+
+    @Test
+    void aMessageOfALaterDeploymentIsPutAsideAndPausesTheNodeUntilItHasThatOne() throws Exception {
+        LongFunction<Model> deployment =
+                number -> Town.MODEL.in(new Deployment("r", number, Lineage.NONE, Map.of(), Set.of()));
+        var message = new Routed.Command(3, new ShardCommand.Nudge());
+        MODELS.resume(deployment.apply(2));
+        var bytes = serializer.toBinary(message);
+        MODELS.resume(Town.MODEL);
+
+        assertThat(serializer.fromBinary(bytes, serializer.manifest(message))).isInstanceOf(Routed.Ping.class);
+        MODELS.resume(deployment.apply(1));
+        assertThat(MODELS.isCurrent(MODELS.get())).isFalse();
+        MODELS.resume(deployment.apply(2));
+        assertThat(MODELS.isCurrent(MODELS.get())).isTrue();
+        assertThat(serializer.fromBinary(bytes, serializer.manifest(message))).isEqualTo(message);
     }
 }

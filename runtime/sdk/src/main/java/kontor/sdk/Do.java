@@ -15,6 +15,7 @@ import kontor.sdk.spi.Collector;
 import kontor.sdk.spi.Run;
 import kontor.sdk.words.Action;
 import kontor.sdk.words.AnyOf;
+import kontor.sdk.words.Awaitable;
 import kontor.sdk.words.Command;
 import kontor.sdk.words.Condition;
 import kontor.sdk.words.Event;
@@ -144,6 +145,50 @@ public final class Do {
         return next(event, condition, Duration.between(now(), in(timeout)));
     }
 
+    /** Waits for the edge of a field: {@code next($.Invoice.status.becomes(PAID), $.Invoice.id.is(id))}. */
+    public static <E> E next(Trigger<E> trigger, Condition<?>... conditions) {
+        return Run.current()
+                .next(trigger, List.of(conditions), null, null, Unless.NEVER)
+                .orElseThrow();
+    }
+
+    /** Waits for the edge of a field in an entity that meets the condition and passes the test. */
+    public static <E> E next(Trigger<E> trigger, Condition<?> condition, Test<E> test) {
+        return Run.current()
+                .next(trigger, List.of(condition), test, null, Unless.NEVER)
+                .orElseThrow();
+    }
+
+    /** Waits for the edge of a field in an entity that meets the condition and passes the test, no longer than the timeout. */
+    public static <E> Optional<E> next(Trigger<E> trigger, Condition<?> condition, Test<E> test, Duration timeout) {
+        return Run.current().next(trigger, List.of(condition), test, timeout, Unless.NEVER);
+    }
+
+    /** Waits for the edge of a field, no longer than the timeout: empty when it passes. */
+    public static <E> Optional<E> next(Trigger<E> trigger, Condition<?> condition, Duration timeout) {
+        return next(trigger, condition, timeout, Unless.NEVER);
+    }
+
+    /** Waits for the edge of a field, no longer than the timeout: empty when it passes. */
+    public static <E> Optional<E> next(Trigger<E> trigger, Condition<?> condition, CalendarPeriod timeout) {
+        return next(trigger, condition, Duration.between(now(), in(timeout)));
+    }
+
+    /** Waits for an event or an edge: empty when the timeout passes, or one of the other messages comes first. */
+    public static <P> Optional<P> next(Awaitable<P> event, Condition<?> condition, Duration timeout, Unless unless) {
+        return Run.current().next(event, List.of(condition), null, timeout, unless);
+    }
+
+    /** A message that ends a sleep or a wait early; one that came since the run began counts. */
+    public static Unless unless(Awaitable<?> event, Condition<?> condition) {
+        return Unless.NEVER.or(event, condition);
+    }
+
+    /** The message that is waited for has this subject, whatever its payload calls the component. */
+    public static Condition<?> about(String subject) {
+        return new Condition.Compare<>(Condition.SUBJECT, Condition.Operator.EQ, subject);
+    }
+
     // --- time
 
     /** The run's own time: when it began, or when it last woke. The same on every replay. */
@@ -184,6 +229,22 @@ public final class Do {
     /** Sleeps durably until an instant; returns at once when it has passed. */
     public static void sleepUntil(Instant until) {
         Run.current().sleep(until);
+    }
+
+    /** Sleeps unless a message comes; returns whether it slept to the end. */
+    public static boolean sleep(Duration duration, Unless unless) {
+        return Run.current().sleep(duration, unless);
+    }
+
+    /**
+     * Sleeps until an instant unless a message comes; returns whether it slept to the end.
+     *
+     * <pre>{@code
+     * if (sleepUntil(evening, unless($.Visit.cancelled, about(visit.id())))) { send($.Email.send, reminder); }
+     * }</pre>
+     */
+    public static boolean sleepUntil(Instant until, Unless unless) {
+        return Run.current().sleep(until, unless);
     }
 
     /** Months by the calendar, in UTC. */

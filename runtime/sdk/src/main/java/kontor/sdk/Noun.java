@@ -19,7 +19,7 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Noun {
-    /** The wire name, its identity for ever; the Java name when empty. */
+    /** The wire name; the Java name when empty. Another one later needs {@link Was}. */
     String name() default "";
 
     /** Names of events whose payload is the noun itself: {@code "signup"} makes {@code $.Customer.signup}. */

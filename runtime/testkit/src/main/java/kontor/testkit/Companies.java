@@ -7,10 +7,9 @@ import java.util.List;
 import java.util.ServiceLoader;
 import java.util.stream.Collectors;
 import kontor.kernel.builtin.BuiltIn;
+import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.lint.DeterminismLint.Finding;
-import kontor.kernel.lint.RuleCode;
 import kontor.kernel.model.Model;
-import kontor.kernel.model.ModelBuilder;
 import kontor.sdk.Business;
 import kontor.sdk.words.Index;
 import org.jspecify.annotations.Nullable;
@@ -27,18 +26,14 @@ final class Companies {
         if (!classes.contains(BuiltIn.class)) {
             classes.add(BuiltIn.class);
         }
-        var code = new RuleCode(Companies::bytes);
-        var findings = new ArrayList<Finding>();
-        var model = ModelBuilder.build(indexes, classes, lambda -> {
-            var read = code.read(lambda);
-            findings.addAll(read.findings());
-            return read.fingerprint();
-        });
+        var code = new BusinessCode(indexes, classes, Companies::bytes);
+        code.refuseFutileWaits();
+        var findings = code.findings();
         if (!findings.isEmpty()) {
             throw new AssertionError("a rule would not do the same when it is replayed after a crash:\n"
                     + findings.stream().map(Finding::toString).collect(Collectors.joining("\n")));
         }
-        return model;
+        return code.model();
     }
 
     private static byte @Nullable [] bytes(String internalName) {

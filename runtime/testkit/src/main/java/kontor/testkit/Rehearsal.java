@@ -1,15 +1,18 @@
 package kontor.testkit;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import kontor.kernel.entity.EntityEvent.Kind;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Connector;
@@ -41,12 +44,14 @@ public final class Rehearsal {
     private final List<Act> acts = new ArrayList<>();
     private final Map<String, OutsideWorld.Answer> answers = new LinkedHashMap<>();
     private final Map<String, Connector> connectors = new LinkedHashMap<>();
-    private Instant start = START;
+    private final ExportedRuns exported;
+    private @Nullable Instant start;
     private boolean crashing;
     private @Nullable Performance told;
 
     private Rehearsal(Model model) {
         this.model = model;
+        this.exported = new ExportedRuns(model);
     }
 
     /** A rehearsal of one business or several together. */
@@ -60,6 +65,18 @@ public final class Rehearsal {
     /** When the story begins. */
     public Rehearsal at(Instant time) {
         start = time;
+        told = null;
+        return this;
+    }
+
+    /**
+     * The story begins with the runs and rows that {@code kontor export --runs [NOUN...]} wrote, at the time of the export. Fails where
+     * the past of a run does not fit this code. Runs of other businesses are left out.
+     *
+     * @param staying rules whose runs may stay with their own release; those that do are left out, too
+     */
+    public Rehearsal resuming(Path file, String... staying) {
+        exported.read(file, List.of(staying));
         told = null;
         return this;
     }
@@ -158,8 +175,10 @@ public final class Rehearsal {
     }
 
     private Performance perform(CrashAt chance) {
-        var performance = new Performance(model, new OutsideWorld(answers, connectors), chance, start);
-        performance.play(acts);
+        var from = start != null ? start : Objects.requireNonNullElse(exported.time(), START);
+        var performance = new Performance(model, new OutsideWorld(answers, connectors), chance, from);
+        exported.writeTo(performance.store());
+        performance.play(Stream.concat(exported.rows().stream(), acts.stream()).toList());
         return performance;
     }
 

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.model.Equivalence;
+import kontor.kernel.model.Translation;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
@@ -62,6 +63,7 @@ final class EarlierEffect {
         return Entities.decide(request.noun(), request.id(), before, request.command(), asked)
                         instanceof Decision.Happens(var again, var _)
                 && again.kind() == event.kind()
-                && Equivalence.test(again.change(), event.change());
+                && Equivalence.test(
+                        again.change(), Translation.members(request.noun().shape(), event.change()));
     }
 }

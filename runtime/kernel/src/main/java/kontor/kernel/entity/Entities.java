@@ -8,6 +8,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import kontor.kernel.entity.EntityCommand.Create;
 import kontor.kernel.entity.EntityCommand.Delete;
 import kontor.kernel.entity.EntityCommand.FieldChange;
@@ -20,10 +21,12 @@ import kontor.kernel.message.Ids;
 import kontor.kernel.model.Equivalence;
 import kontor.kernel.model.Fit;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.Misfits;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Problem;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
+import kontor.kernel.model.Translation;
 import kontor.kernel.where.Matching;
 import org.jspecify.annotations.Nullable;
 
@@ -105,7 +108,8 @@ public final class Entities {
         var state = Json.object();
         state.put("id", id);
         for (var field : noun.fields()) {
-            state.set(field.name(), field.required() ? zero(field.shape()) : NullNode.getInstance());
+            var empty = field.required() ? zero(field.shape()) : NullNode.getInstance();
+            state.set(field.name(), Objects.requireNonNullElse(field.evolution().fallback(), empty));
         }
         return state;
     }
@@ -261,7 +265,7 @@ public final class Entities {
             case CREATED -> normal(noun, event.change());
             case UPDATED -> {
                 var next = current(state).deepCopy();
-                next.setAll(event.change());
+                next.setAll(Translation.members(noun.shape(), event.change()));
                 yield normal(noun, next);
             }
             case DELETED -> current(state);
@@ -280,12 +284,13 @@ public final class Entities {
         return state;
     }
 
-    // Today's fields in today's order: fields that the record has lost are left out, new ones are null.
-    private static ObjectNode normal(NounModel noun, ObjectNode fields) {
+    /** Today's fields in today's order: fields that the record has lost are left out, new ones have their backfill, zero or null. */
+    public static ObjectNode normal(NounModel noun, ObjectNode stored) {
+        var fields = Translation.record(noun.shape(), stored);
         var state = Json.object();
         for (var field : noun.shape().fields()) {
             var value = fields.get(field.name());
-            state.set(field.name(), value == null ? NullNode.getInstance() : value);
+            state.set(field.name(), value == null || value.isNull() ? Misfits.unset(noun.shape(), field) : value);
         }
         return state;
     }

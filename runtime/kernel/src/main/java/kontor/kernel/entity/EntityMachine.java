@@ -11,6 +11,7 @@ import kontor.kernel.entity.EntityInput.Holds;
 import kontor.kernel.entity.EntityInput.Step;
 import kontor.kernel.entity.UniqueValues.Value;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Translation;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
@@ -92,7 +93,7 @@ public final class EntityMachine {
     /** Decides about an input. */
     public void handle(EntityInput input, Instant now) {
         switch (input) {
-            case Step step -> steps.add(step);
+            case Step step -> steps.add(new Step(step.request().to(noun), step.caller()));
             case Holds question -> questions.add(question);
             case EntityInput.Stop _ -> stopping = true;
             case EntityInput.Released(var caller, var answer) -> released(caller, answer);
@@ -258,7 +259,9 @@ public final class EntityMachine {
     }
 
     private boolean holds(EntityState entity, Holds question) {
-        return UniqueValues.held(noun, entity).contains(question.value());
+        var value = question.value();
+        return UniqueValues.held(noun, entity)
+                .contains(new Value(Translation.path(noun.shape(), value.field()), value.text()));
     }
 
     private void release(List<Value> values, Object caller, Object answer) {

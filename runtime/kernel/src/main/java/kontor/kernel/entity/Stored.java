@@ -1,8 +1,12 @@
 package kontor.kernel.entity;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import kontor.kernel.message.Message;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Translation;
 import kontor.kernel.port.Write;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One atomic write of an entity: its event, its row, and the messages that the write caused.
@@ -26,6 +30,11 @@ public record Stored(
         EntityState after,
         List<Caused> caused)
         implements Write {
+    /** The row in the names of a noun: a deployment may have come between the decision and the write. */
+    public @Nullable ObjectNode stateIn(NounModel newest) {
+        return after.state() == null ? null : Translation.record(newest.shape(), after.state());
+    }
+
     /** The caused messages that rules listen to: the shard starts their runs. */
     public List<Message> pending() {
         return caused.stream().filter(Caused::pending).map(Caused::message).toList();

@@ -14,17 +14,21 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Meaning;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.model.VerbModel;
 import kontor.kernel.where.Matching;
 import kontor.sdk.words.Trigger;
 import org.jspecify.annotations.Nullable;
 
 /** The messages that a write of an entity causes: {@code created}, {@code updated}, {@code deleted}, and triggers. */
 public final class Triggers {
+    /** The member of a {@linkplain Model#written written} message with the field's value before; a new entity has none. */
+    public static final String BEFORE = "$before";
+
     private Triggers() {}
 
     /**
      * What the event causes, in order. {@code created} and {@code deleted} are always in the message log, but for facts;
-     * everything else only when a rule listens: an entity's own history has it all.
+     * everything else only when a rule listens or waits: an entity's own history has it all.
      */
     public static List<Caused> caused(
             Model model,
@@ -37,7 +41,7 @@ public final class Triggers {
         var caused = new ArrayList<Caused>();
         var type = noun.name() + "." + event.kind().word();
         var heard = model.isHeard(type);
-        if (heard || (event.kind() != Kind.UPDATED && !noun.fact())) {
+        if (heard || model.isAwaited(type) || (event.kind() != Kind.UPDATED && !noun.fact())) {
             caused.add(message(type, noun, id, event, data(after), heard, depth));
         }
         for (var trigger : model.triggers(noun.name())) {
@@ -46,10 +50,28 @@ public final class Triggers {
                 caused.add(message(trigger.name(), noun, id, event, data(after), true, depth));
             }
         }
+        for (var field : model.watched(noun.name())) {
+            if (event.change().has(field)) {
+                var data = Json.object().<ObjectNode>setAll((ObjectNode) data(after));
+                if (before.exists()) {
+                    data.set(BEFORE, Matching.at(before.state(), field));
+                }
+                caused.add(message(Model.written(noun.name(), field), noun, id, event, data, false, depth));
+            }
+        }
         if (Meaning.any(noun) && event.kind() != Kind.DELETED && !sameText(noun, before, after)) {
             caused.add(message(Meaning.TYPE, noun, id, event, Meaning.data(noun.name(), id), true, depth));
         }
         return caused;
+    }
+
+    /** Whether messages of a verb come into the log. */
+    public static boolean isStored(Model model, VerbModel verb) {
+        var noun = model.noun(verb.shape().type());
+        return verb.external()
+                || model.isHeard(verb.name())
+                || model.isAwaited(verb.name())
+                || (noun != null && !noun.fact() && !verb.name().endsWith(".updated"));
     }
 
     private static boolean sameText(NounModel noun, EntityState before, EntityState after) {
@@ -85,15 +107,24 @@ public final class Triggers {
 
     /** Whether a write crosses the trigger's edge; a field without value is below every number. */
     static boolean fires(Trigger<?> trigger, @Nullable ObjectNode before, @Nullable ObjectNode after) {
-        var old = Matching.at(before, trigger.field());
-        var now = Matching.at(after, trigger.field());
-        return switch (trigger.edge()) {
-            case REACHES -> !atLeast(old, trigger.value()) && atLeast(now, trigger.value());
-            case FALLS_BELOW -> atLeast(old, trigger.value()) && now.isNumber() && !atLeast(now, trigger.value());
-            case DROPS -> both(old, now) && fell(old, now, trigger.value());
+        return crosses(
+                trigger.edge(),
+                trigger.value(),
+                before == null ? null : Matching.at(before, trigger.field()),
+                Matching.at(after, trigger.field()));
+    }
+
+    /** The same for a field's two values; {@code before} is null where the entity is new. */
+    public static boolean crosses(
+            Trigger.Edge edge, @Nullable Object threshold, @Nullable JsonNode before, JsonNode now) {
+        var old = before == null ? Json.of(null) : before;
+        return switch (edge) {
+            case REACHES -> !atLeast(old, threshold) && atLeast(now, threshold);
+            case FALLS_BELOW -> atLeast(old, threshold) && now.isNumber() && !atLeast(now, threshold);
+            case DROPS -> both(old, now) && fell(old, now, threshold);
             case RISES -> both(old, now) && now.decimalValue().compareTo(old.decimalValue()) > 0;
             case BECOMES -> {
-                var value = Json.of(trigger.value());
+                var value = Json.of(threshold);
                 yield !Matching.equal(null, old, value) && Matching.equal(null, now, value);
             }
             case CHANGES -> before != null && !Matching.equal(null, old, now);

@@ -47,6 +47,10 @@ public final class RuleCode {
             return code == null ? Ids.hash(lambda.getClass().getName()) : Fingerprint.of(code);
         }
 
+        List<Reachable.Method> methods() {
+            return code == null ? List.of() : code.methods();
+        }
+
         /** What in a rule's code would not be the same when it is replayed. */
         public List<DeterminismLint.Finding> findings() {
             return code == null ? List.of() : DeterminismLint.check(code);

@@ -1,5 +1,6 @@
 package kontor.kernel.lint;
 
+import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** The wire names behind the fields by which code reaches nouns and verbs: read once off the vocabularies' {@code $}. */
 public final class Wires {
     private final Map<String, String> names = new HashMap<>();
+    private final Map<String, Object> members = new HashMap<>();
 
     /**
      * Reads vocabularies.
@@ -38,7 +40,11 @@ public final class Wires {
             names.put(key(words.getClass()), noun.name());
         }
         for (var word : words.getClass().getFields()) {
-            var name = Modifier.isStatic(word.getModifiers()) ? null : nameOf(value(word, words));
+            var member = Modifier.isStatic(word.getModifiers()) ? null : value(word, words);
+            if (member != null) {
+                members.put(key(words.getClass(), word.getName()), member);
+            }
+            var name = nameOf(member);
             if (name != null) {
                 names.put(key(words.getClass(), word.getName()), name);
             }
@@ -79,5 +85,11 @@ public final class Wires {
     @Nullable
     String verb(String words, String field) {
         return names.get(words + " " + field);
+    }
+
+    /** The verb or field that an instruction loads; null when it loads none. */
+    @Nullable
+    Object word(FieldInstruction load) {
+        return members.get(load.owner().asInternalName() + " " + load.name().stringValue());
     }
 }

@@ -121,7 +121,7 @@ public final class HttpWrite {
         var fit = Fit.field(given, operand(field, kind), at);
         problems.addAll(fit.problems());
         changes.add(Json.object()
-                .put("field", name)
+                .put("field", field.name())
                 .put("kind", (fit.value().isNull() ? Change.Kind.CLEAR : kind).name())
                 .<ObjectNode>set("value", fit.value()));
     }

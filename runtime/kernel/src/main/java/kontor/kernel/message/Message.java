@@ -88,4 +88,9 @@ public record Message(
     public Message withoutData() {
         return new Message(id, source, type, subject, time, accepted, Json.object(), hash, cause, depth, replyTo);
     }
+
+    /** The same message, written otherwise. */
+    public Message as(String otherType, JsonNode otherData) {
+        return new Message(id, source, otherType, subject, time, accepted, otherData, hash, cause, depth, replyTo);
+    }
 }

@@ -66,7 +66,10 @@ public final class Fit {
             case Shape.Decimal _ -> expect(node.isNumber(), node, shape, pointer);
             case Shape.Floating _ -> exact(expect(node.isNumber(), node, shape, pointer));
             case Shape.Time time -> time(node, time, pointer);
-            case Shape.Choice choice -> expect(choice.names().contains(node.textValue()), node, shape, pointer);
+            case Shape.Choice choice -> {
+                var constant = Translation.value(choice, node);
+                yield expect(choice.names().contains(constant.textValue()), constant, shape, pointer);
+            }
             case Shape.ListOf list -> list(node, list, pointer);
             case Shape.MapOf map -> map(node, map, pointer);
             case Shape.Struct struct -> struct(node, struct, pointer);
@@ -157,12 +160,30 @@ public final class Fit {
         }
         var result = Json.object();
         for (var field : shape.fields()) {
-            result.set(field.name(), member(node.get(field.name()), field, pointer + "/" + escape(field.name())));
+            result.set(field.name(), member(given(node, field, pointer), field, pointer + "/" + escape(field.name())));
         }
         if (!open && !shape.open()) {
             refuseUnknown((ObjectNode) node, shape, pointer);
         }
         return result;
+    }
+
+    /** A field's value under any of its names, else its default. */
+    private @Nullable JsonNode given(JsonNode object, FieldShape field, String pointer) {
+        var value = object.get(field.name());
+        for (var name : field.evolution().names()) {
+            var other = object.get(name);
+            if (other != null && (value == null || value.isNull())) {
+                value = other;
+            } else if (other != null && !other.isNull() && !other.equals(value)) {
+                problem(
+                        pointer + "/" + escape(name),
+                        "another name of " + field.name() + ", with another value; give one of the two");
+            }
+        }
+        return value == null || (value.isNull() && field.required())
+                ? field.evolution().fallback()
+                : value;
     }
 
     private static String fields(Shape.Struct shape) {

@@ -99,6 +99,11 @@ public final class Json {
         return MAPPER.copy();
     }
 
+    /** Drops what was learnt about classes, so that those of a release can be unloaded. */
+    public static void forgetClasses() {
+        MAPPER.clearCaches();
+    }
+
     /** An empty object. */
     public static ObjectNode object() {
         return MAPPER.createObjectNode();

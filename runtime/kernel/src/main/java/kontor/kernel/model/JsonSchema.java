@@ -8,10 +8,10 @@ import kontor.kernel.model.Shape.FieldShape;
  * {@code required} and {@code additionalProperties}, arrays, enums, {@code anyOf} with null, and formats of times.
  */
 public final class JsonSchema {
-    private final boolean formatsOfNumbers;
+    private final boolean forApi;
 
-    private JsonSchema(boolean formatsOfNumbers) {
-        this.formatsOfNumbers = formatsOfNumbers;
+    private JsonSchema(boolean forApi) {
+        this.forApi = forApi;
     }
 
     /** The schema that goes with a prompt. */
@@ -19,7 +19,7 @@ public final class JsonSchema {
         return new JsonSchema(false).schema(shape);
     }
 
-    /** The same with OpenAPI's formats of numbers, as {@code int64}. */
+    /** The same with OpenAPI's formats of numbers, as {@code int64}; a field with a default may be left out. */
     public static ObjectNode forApi(Shape shape) {
         return new JsonSchema(true).schema(shape);
     }
@@ -45,7 +45,7 @@ public final class JsonSchema {
     }
 
     private ObjectNode number(String type, String format) {
-        return formatsOfNumbers ? typed(type).put("format", format) : typed(type);
+        return forApi ? typed(type).put("format", format) : typed(type);
     }
 
     private static ObjectNode time(Shape.Time time) {
@@ -71,7 +71,9 @@ public final class JsonSchema {
         var properties = schema.putObject("properties");
         struct.fields().forEach(field -> properties.set(field.name(), field(field)));
         var required = schema.putArray("required");
-        struct.fields().stream().filter(FieldShape::required).forEach(field -> required.add(field.name()));
+        struct.fields().stream()
+                .filter(forApi ? FieldShape::mustBeGiven : FieldShape::required)
+                .forEach(field -> required.add(field.name()));
         return schema.put("additionalProperties", struct.open());
     }
 

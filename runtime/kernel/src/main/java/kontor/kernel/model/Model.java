@@ -1,42 +1,166 @@
 package kontor.kernel.model;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import kontor.kernel.message.Message;
 import kontor.kernel.model.RuleModel.Listens;
+import kontor.kernel.run.RunRecord;
 import kontor.sdk.words.Trigger;
 import org.jspecify.annotations.Nullable;
 
-/** All that a node knows of its businesses. Immutable; built by {@link ModelBuilder}. */
+/** All that a node knows of its businesses. Immutable; built by {@link ModelBuilder}. Look-ups take the names of any release. */
 public final class Model {
-    private final Map<String, NounModel> nouns;
-    private final Map<String, VerbModel> verbs;
+    private final Map<String, NounModel> nouns = new LinkedHashMap<>();
+    private final Map<String, VerbModel> verbs = new LinkedHashMap<>();
     private final Map<String, RuleModel> rules;
     private final Map<String, List<RuleModel>> byType = new HashMap<>();
     private final Map<String, List<Trigger<?>>> triggers;
     private final List<String> businesses;
     private final Map<Class<?>, NounModel> byRecord = new HashMap<>();
     private final List<RuleModel> wildcards;
+    private final Deployment deployment;
+    private final Set<String> awaited = new TreeSet<>();
+    private final Map<String, List<String>> watched = new HashMap<>();
+    /** For each name that a noun, a type or a rule has in other releases, its name here. */
+    private final Map<String, String> nounAliases = new HashMap<>();
+
+    private final Map<String, String> typeAliases = new HashMap<>();
+    private final Map<String, String> ruleAliases = new HashMap<>();
 
     Model(
             Map<String, NounModel> nouns,
             Map<String, VerbModel> verbs,
             Map<String, RuleModel> rules,
             Map<String, List<Trigger<?>>> triggers,
-            List<String> businesses) {
-        this.nouns = nouns;
-        this.verbs = verbs;
+            List<String> businesses,
+            Deployment deployment) {
+        var lineage = deployment.lineage();
+        this.deployment = deployment;
+        nouns.forEach((name, noun) -> this.nouns.put(name, lineage.applyTo(noun)));
+        verbs.forEach((name, verb) -> this.verbs.put(name, lineage.applyTo(verb)));
         this.rules = rules;
         this.triggers = triggers;
         this.businesses = businesses;
         this.wildcards = rules.values().stream()
                 .filter(rule -> rule.listens() instanceof Listens.ToAny)
                 .toList();
-        nouns.values().forEach(noun -> byRecord.put(noun.noun().type(), noun));
+        deployment.awaited().forEach(type -> awaited.addAll(lineage.spellings(type)));
+        this.nouns.values().forEach(noun -> {
+            byRecord.put(noun.noun().type(), noun);
+            watch(noun);
+        });
         verbs.keySet().forEach(type -> byType.put(type, listeners(type)));
+        alias(nounAliases, nouns.keySet(), name -> lineage.part(name).names());
+        alias(ruleAliases, rules.keySet(), name -> lineage.part(name).names());
+        alias(typeAliases, this.verbs.keySet(), lineage::spellings);
+    }
+
+    private static void alias(Map<String, String> aliases, Set<String> present, Function<String, List<String>> names) {
+        present.forEach(name -> names.apply(name).forEach(other -> aliases.put(other, name)));
+        aliases.keySet().removeAll(present);
+    }
+
+    private void watch(NounModel noun) {
+        for (var field : noun.shape().fields()) {
+            var type = written(noun.name(), field.name());
+            if (awaited.contains(type)) {
+                watched.computeIfAbsent(noun.name(), _ -> new ArrayList<>()).add(field.name());
+                verbs.put(type, new VerbModel(type, VerbModel.Kind.EVENT, noun.shape(), "id", null, false));
+            }
+        }
+    }
+
+    /** The type of the message that tells waiting runs of a field's change. It starts no rule. */
+    public static String written(String noun, String field) {
+        return noun + "." + field + ".written";
+    }
+
+    /** The same code in a store that has seen other releases. */
+    public Model in(Deployment other) {
+        var all = new TreeSet<>(deployment.awaited());
+        all.addAll(other.awaited());
+        var joined =
+                new Deployment(other.release(), other.number(), other.lineage().then(lineage()), other.kept(), all);
+        return new Model(nouns, verbs, rules, triggers, businesses, joined);
+    }
+
+    /** The same code as a kept release, which reads what the newest one writes. */
+    public Model beside(String release, Model newest) {
+        return in(new Deployment(release, newest.deployment.number(), newest.lineage(), Map.of(), Set.of()));
+    }
+
+    public Deployment deployment() {
+        return deployment;
+    }
+
+    /** The id of its release. */
+    public String release() {
+        return deployment.release();
+    }
+
+    public Lineage lineage() {
+        return deployment.lineage();
+    }
+
+    /** Whether the code of some release waits for this type, which a write causes only on demand. */
+    public boolean isAwaited(String type) {
+        return awaited.contains(type);
+    }
+
+    /** The fields of a noun for whose edges some code waits. */
+    public List<String> watched(String noun) {
+        return watched.getOrDefault(noun, List.of());
+    }
+
+    /** A message of any release in the names of this one. */
+    public Message translate(Message message) {
+        var verb = lineage().parts().isEmpty() ? null : verb(message.type());
+        return verb == null ? message : message.as(verb.name(), Translation.value(verb.shape(), message.data()));
+    }
+
+    /** The name under which a rule has its turns and its schedule in every release. */
+    public String firstNameOf(String rule) {
+        return lineage().parts().isEmpty() ? rule : lineage().part(rule).names().getFirst();
+    }
+
+    /** The rule that decides about a run's turn, retries and answer: today's, else that of its own release. */
+    public @Nullable RuleModel ruleOf(RunRecord run) {
+        var rule = rule(run.rule());
+        return rule == null ? keptRuleOf(run) : rule;
+    }
+
+    /** A run's rule in its own release, without the code; null where that release is this one, or is not kept. */
+    public @Nullable RuleModel keptRuleOf(RunRecord run) {
+        return keptRule(releaseOf(run), run);
+    }
+
+    /** A run's own release. For one that began before releases were kept, the oldest that has the code of its rule; else empty. */
+    public String releaseOf(RunRecord run) {
+        if (!run.release().id().isEmpty()) {
+            return run.release().id();
+        }
+        return deployment.kept().keySet().stream()
+                .filter(release -> keptRule(release, run) instanceof RuleModel rule
+                        && rule.fingerprint().equals(run.fingerprint()))
+                .findFirst()
+                .orElse("");
+    }
+
+    private @Nullable RuleModel keptRule(String release, RunRecord run) {
+        var kept = deployment.kept().getOrDefault(release, Map.of());
+        return lineage().part(run.rule()).names().stream()
+                .map(kept::get)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     private List<RuleModel> listeners(String type) {
@@ -51,7 +175,7 @@ public final class Model {
 
     /** The rules that a message of this type starts, before their {@code when}. */
     public List<RuleModel> rulesFor(String type) {
-        var known = byType.get(type);
+        var known = byType.get(typeAliases.getOrDefault(type, type));
         return known != null ? known : listeners(type);
     }
 
@@ -71,7 +195,7 @@ public final class Model {
     }
 
     public @Nullable NounModel noun(String name) {
-        return nouns.get(name);
+        return nouns.get(nounAliases.getOrDefault(name, name));
     }
 
     /** The noun of a record class; null when it is none. */
@@ -80,11 +204,11 @@ public final class Model {
     }
 
     public @Nullable VerbModel verb(String name) {
-        return verbs.get(name);
+        return verbs.get(typeAliases.getOrDefault(name, name));
     }
 
     public @Nullable RuleModel rule(String name) {
-        return rules.get(name);
+        return rules.get(ruleAliases.getOrDefault(name, name));
     }
 
     public Collection<NounModel> nouns() {

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import kontor.kernel.message.HttpWrite;
 import kontor.kernel.model.RuleModel.Listens;
@@ -30,6 +31,7 @@ public final class ModelBuilder {
     private final Map<String, List<Trigger<?>>> triggers = new LinkedHashMap<>();
     private final List<String> businesses = new ArrayList<>();
     private final Function<Object, String> fingerprint;
+    private Lineage lineage = Lineage.NONE;
 
     private ModelBuilder(Function<Object, String> fingerprint) {
         this.fingerprint = fingerprint;
@@ -52,7 +54,10 @@ public final class ModelBuilder {
         builder.httpWrites();
         classes.forEach(builder::business);
         builder.check();
-        return new Model(builder.nouns, builder.verbs, builder.rules, builder.triggers, builder.businesses);
+        var alone = new Deployment("", 0, builder.lineage, Map.of(), Set.of());
+        var model = new Model(builder.nouns, builder.verbs, builder.rules, builder.triggers, builder.businesses, alone);
+        builder.lineage.refuseAmbiguity(model);
+        return model;
     }
 
     private void vocabulary(Index index) {
@@ -65,6 +70,7 @@ public final class ModelBuilder {
         var annotation = noun.type().getAnnotation(kontor.sdk.Noun.class);
         var model = new NounModel(
                 noun.name(), noun, Shapes.struct(noun.type()), annotation != null && annotation.fact(), origin);
+        lineage = lineage.with(Lineage.ofNoun(Shapes.names(noun.type(), noun.name()), model.shape()));
         var other = nouns.put(noun.name(), model);
         if (other != null && other.noun().type() != noun.type()) {
             throw new KontorException(
@@ -90,28 +96,55 @@ public final class ModelBuilder {
                 : null;
         var model = new VerbModel(
                 verb.name(), kind, Shapes.struct(verb.payload()), subject(verb.name(), verb.payload()), reply, true);
+        lineage = lineage.with(lineageOf(model, verb.payload()));
         if (verbs.put(verb.name(), model) != null) {
             throw new KontorException(
                     "KON-1104", "the verb " + verb.name() + " is declared twice; give one of them another name");
         }
     }
 
+    private static Lineage lineageOf(VerbModel verb, Class<?> payload) {
+        var words = verb.name().split("\\.", -1);
+        var noun = payload.getEnclosingClass();
+        if (noun == null || payload.isAnnotationPresent(kontor.sdk.Noun.class)) {
+            return Lineage.ofVerb(List.of(words[0]), List.of(words[1]), verb);
+        }
+        // People write the record's old name, or the whole wire name, as often as the verb.
+        var names = Shapes.names(payload, words[1]).stream()
+                .map(name -> name.substring(name.indexOf('.') + 1))
+                .map(name -> name.equals(words[1]) ? name : decapitalized(name))
+                .distinct()
+                .toList();
+        return Lineage.ofVerb(Shapes.names(noun, words[0]), names, verb);
+    }
+
     private static @Nullable String subject(String verb, Class<?> payload) {
         var noun = verb.substring(0, verb.indexOf('.'));
-        var named = Character.toLowerCase(noun.charAt(0)) + noun.substring(1);
+        var owner = payload.isAnnotationPresent(kontor.sdk.Noun.class) || payload.getEnclosingClass() == null
+                ? payload
+                : payload.getEnclosingClass();
+        // A rename of the noun or of the component leaves messages their subject, and so their order.
+        var named = Shapes.names(owner, noun).stream()
+                .map(ModelBuilder::decapitalized)
+                .toList();
         String found = null;
         for (var component : payload.getRecordComponents()) {
             if (component.isAnnotationPresent(Subject.class)) {
                 return component.getName();
             }
-            if (component.getName().equals(named) && component.getType() == String.class) {
-                found = named;
+            if (Shapes.names(component, component.getName()).stream().anyMatch(named::contains)
+                    && component.getType() == String.class) {
+                found = component.getName();
             }
             if (component.getName().equals("id") && found == null) {
                 found = "id";
             }
         }
         return found;
+    }
+
+    private static String decapitalized(String name) {
+        return name.isEmpty() ? name : Character.toLowerCase(name.charAt(0)) + name.substring(1);
     }
 
     private void httpWrites() {
@@ -131,6 +164,7 @@ public final class ModelBuilder {
     private void business(Class<? extends Business> type) {
         var found = RuleFields.of(type);
         businesses.add(found.business().name());
+        found.names().forEach(names -> lineage = lineage.with(Lineage.named(names)));
         found.rules().forEach((name, rule) -> rule(name, found.business().name(), rule));
     }
 

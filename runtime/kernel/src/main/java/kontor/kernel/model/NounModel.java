@@ -13,13 +13,25 @@ import org.jspecify.annotations.Nullable;
  * @param shape the record's shape; its first field is {@code id}
  * @param fact whether it is written once and never changed
  * @param business the business (or vocabulary package) it comes from
+ * @param names its names in all releases, oldest first
  */
-public record NounModel(String name, Noun<?> noun, Shape.Struct shape, boolean fact, String business) {
+public record NounModel(
+        String name, Noun<?> noun, Shape.Struct shape, boolean fact, String business, List<String> names) {
     private static final List<FieldShape> KEPT = List.of(
             FieldShape.plain("version", new Shape.Whole(64), true),
             FieldShape.plain("createdAt", new Shape.Time(java.time.Instant.class), true)
                     .withIndex(),
             FieldShape.plain("updatedAt", new Shape.Time(java.time.Instant.class), true));
+
+    /** A noun that was never renamed. */
+    public NounModel(String name, Noun<?> noun, Shape.Struct shape, boolean fact, String business) {
+        this(name, noun, shape, fact, business, List.of(name));
+    }
+
+    /** The name that addresses its entities in every release. */
+    public String firstName() {
+        return names.getFirst();
+    }
 
     /** The field of this name: the record's own, or one that every entity has; null when there is none. */
     public @Nullable FieldShape field(String field) {

@@ -1,11 +1,13 @@
 package kontor.kernel.model;
 
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import kontor.sdk.Business;
@@ -17,31 +19,34 @@ import kontor.sdk.spi.Collector;
 final class RuleFields {
     private final Map<String, Rule> rules = new LinkedHashMap<>();
 
+    private final List<List<String>> names = new ArrayList<>();
+
     private RuleFields() {}
 
-    /** A business and its rules by name. */
-    record Found(Business business, Map<String, Rule> rules) {}
+    /** A business and its rules by name, with all names of each rule, oldest first. */
+    record Found(Business business, Map<String, Rule> rules, List<List<String>> names) {}
 
     static Found of(Class<? extends Business> type) {
         var fields = new RuleFields();
         var collected = Collector.collecting(() -> {
             var business = (Business) instance(type);
-            fields.read(type, business, type.getSimpleName());
-            fields.nested(type, type.getSimpleName());
+            var paths = Shapes.names(type, type.getSimpleName());
+            fields.read(type, business, paths);
+            fields.nested(type, paths);
             return business;
         });
         fields.refuseLost(type, collected.made());
-        return new Found(collected.value(), fields.rules);
+        return new Found(collected.value(), fields.rules, fields.names);
     }
 
-    private void nested(Class<?> outer, String path) {
+    private void nested(Class<?> outer, List<String> paths) {
         for (var inner : declared(outer)) {
             var holds = !inner.isInterface()
                     && !inner.isRecord()
                     && !inner.isEnum()
                     && Modifier.isStatic(inner.getModifiers());
             if (holds) {
-                var name = path + "." + inner.getSimpleName();
+                var name = below(paths, inner, inner.getSimpleName());
                 if (hasRules(inner)) {
                     read(inner, instance(inner), name);
                 }
@@ -66,12 +71,23 @@ final class RuleFields {
         return false;
     }
 
-    private void read(Class<?> type, Object holder, String path) {
+    private void read(Class<?> type, Object holder, List<String> paths) {
         for (var field : type.getDeclaredFields()) {
             if (Rule.class.isAssignableFrom(field.getType())) {
-                rules.put(path + "." + field.getName(), value(field, holder));
+                var all = below(paths, field, field.getName());
+                names.add(all);
+                rules.put(all.getLast(), value(field, holder));
             }
         }
+    }
+
+    /** The paths of a member, today's last. An earlier name with a dot is a whole path. */
+    private static List<String> below(List<String> paths, AnnotatedElement member, String name) {
+        var all = new LinkedHashSet<String>();
+        paths.forEach(
+                path -> Shapes.names(member, name).forEach(one -> all.add(one.contains(".") ? one : path + "." + one)));
+        all.addLast(paths.getLast() + "." + name);
+        return List.copyOf(all);
     }
 
     private static Rule value(Field field, Object holder) {

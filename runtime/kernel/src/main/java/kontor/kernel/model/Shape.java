@@ -1,6 +1,8 @@
 package kontor.kernel.model;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What a value looks like on the wire, read off a record. */
@@ -35,8 +37,14 @@ public sealed interface Shape {
      * One of several names.
      *
      * @param names the wire names
+     * @param aliases for each name that a constant has in other releases, its name here
      */
-    record Choice(List<String> names) implements Shape {}
+    record Choice(List<String> names, Map<String, String> aliases) implements Shape {
+        /** Constants that were never renamed. */
+        public Choice(List<String> names) {
+            this(names, Map.of());
+        }
+    }
 
     /** A list of elements of one shape. */
     record ListOf(Shape element) implements Shape {}
@@ -52,10 +60,15 @@ public sealed interface Shape {
      * @param open whether other members are dropped instead of refused
      */
     record Struct(Class<?> type, List<FieldShape> fields, boolean open) implements Shape {
-        /** The field of this name, or null. */
+        /** The field that has this name, here or in another release; else null. */
         public @Nullable FieldShape field(String name) {
             for (var field : fields) {
                 if (field.name().equals(name)) {
+                    return field;
+                }
+            }
+            for (var field : fields) {
+                if (field.evolution().names().contains(name)) {
                     return field;
                 }
             }
@@ -77,6 +90,7 @@ public sealed interface Shape {
      * @param searchable whether {@code search} finds entities by its meaning
      * @param unique whether no two entities may have the same value
      * @param least the least number it may hold, null when there is none
+     * @param evolution its other names, and its defaults
      */
     record FieldShape(
             String name,
@@ -86,7 +100,35 @@ public sealed interface Shape {
             boolean secret,
             boolean searchable,
             boolean unique,
-            @Nullable Long least) {
+            @Nullable Long least,
+            Evolution evolution) {
+        /** A field with one name and no default. */
+        public FieldShape(
+                String name,
+                Shape shape,
+                boolean required,
+                boolean indexed,
+                boolean secret,
+                boolean searchable,
+                boolean unique,
+                @Nullable Long least) {
+            this(name, shape, required, indexed, secret, searchable, unique, least, Evolution.NONE);
+        }
+
+        /** Its names in all releases, oldest first. */
+        public List<String> names() {
+            return evolution.names().isEmpty() ? List.of(name) : evolution.names();
+        }
+
+        /** Whether a value must be given: it is required, and has no default. */
+        public boolean mustBeGiven() {
+            return required && evolution.fallback() == null;
+        }
+
+        FieldShape with(Shape other, Evolution evolved) {
+            return new FieldShape(name, other, required, indexed, secret, searchable, unique, least, evolved);
+        }
+
         /** A field without any marks. */
         public static FieldShape plain(String name, Shape shape, boolean required) {
             return new FieldShape(name, shape, required, false, false, false, false, null);
@@ -94,8 +136,22 @@ public sealed interface Shape {
 
         /** The same field with an index. */
         FieldShape withIndex() {
-            return new FieldShape(name, shape, required, true, secret, searchable, unique, least);
+            return new FieldShape(name, shape, required, true, secret, searchable, unique, least, evolution);
         }
+    }
+
+    /**
+     * How a field reads what other releases wrote.
+     *
+     * @param names its names in all releases, oldest first; may be empty where it has only one
+     * @param fallback the value in input that lacks it
+     * @param backfill the value in stored data that lacks it
+     */
+    record Evolution(
+            List<String> names,
+            @Nullable JsonNode fallback,
+            @Nullable JsonNode backfill) {
+        public static final Evolution NONE = new Evolution(List.of(), null, null);
     }
 
     /** How people call it, for errors and the API: {@code text}, {@code list of decimal}. */

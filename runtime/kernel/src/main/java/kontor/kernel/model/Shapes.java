@@ -16,10 +16,14 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.sdk.AtLeast;
+import kontor.sdk.Default;
 import kontor.sdk.Indexed;
 import kontor.sdk.KontorException;
 import kontor.sdk.Noun;
@@ -28,6 +32,7 @@ import kontor.sdk.Searchable;
 import kontor.sdk.Secret;
 import kontor.sdk.Unique;
 import kontor.sdk.Verb;
+import kontor.sdk.Was;
 import org.jspecify.annotations.Nullable;
 
 /** Reads shapes off records by reflection, once at start. */
@@ -80,15 +85,71 @@ public final class Shapes {
     private static FieldShape field(RecordComponent component, Set<Class<?>> above) {
         var nullable = component.getAnnotatedType().isAnnotationPresent(Nullable.class);
         var least = component.getAnnotation(AtLeast.class);
+        var shape = of(component.getGenericType(), above);
+        var fallback = fallback(component, shape);
+        var names = names(component, component.getName());
         return new FieldShape(
                 component.getName(),
-                of(component.getGenericType(), above),
+                shape,
                 !nullable,
                 has(component, Indexed.class),
                 has(component, Secret.class),
                 has(component, Searchable.class),
                 has(component, Unique.class),
-                least == null ? null : least.value());
+                least == null ? null : least.value(),
+                new Shape.Evolution(names.size() > 1 ? names : List.of(), fallback, fallback));
+    }
+
+    /** The names of {@code @Was}, and then today's. */
+    static List<String> names(AnnotatedElement element, String name) {
+        var was = element.getAnnotation(Was.class);
+        return was == null
+                ? List.of(name)
+                : Stream.concat(Stream.of(was.value()).filter(other -> !other.equals(name)), Stream.of(name))
+                        .distinct()
+                        .toList();
+    }
+
+    private static @Nullable JsonNode fallback(RecordComponent component, Shape shape) {
+        var declared = component.getAnnotation(Default.class);
+        if (declared == null) {
+            return null;
+        }
+        var fit = Fit.whole(value(declared.value(), shape), shape, "");
+        if (!fit.fits()) {
+            throw new KontorException(
+                    "KON-1116",
+                    "the @Default of " + component.getDeclaringRecord().getName() + "." + component.getName()
+                            + " does not fit: " + fit.problems().getFirst().detail()
+                            + "; write a text, a time or a constant as it is, and other values as JSON");
+        }
+        return fit.value();
+    }
+
+    private static JsonNode value(String text, Shape shape) {
+        try {
+            return switch (shape) {
+                case Shape.Text _, Shape.Time _ -> Json.of(text);
+                case Shape.Choice _ -> Json.of(text.toLowerCase(Locale.ROOT));
+                default -> text.isBlank() ? Json.of(text) : Json.parse(text);
+            };
+        } catch (KontorException notJson) {
+            return Json.of(text);
+        }
+    }
+
+    private static Map<String, String> aliases(Class<?> choice) {
+        var aliases = new TreeMap<String, String>();
+        for (var constant : choice.getFields()) {
+            var was = constant.getAnnotation(Was.class);
+            if (was != null && constant.isEnumConstant()) {
+                for (var name : was.value()) {
+                    aliases.put(
+                            name.toLowerCase(Locale.ROOT), constant.getName().toLowerCase(Locale.ROOT));
+                }
+            }
+        }
+        return aliases;
     }
 
     private static boolean has(AnnotatedElement element, Class<? extends java.lang.annotation.Annotation> annotation) {
@@ -136,9 +197,11 @@ public final class Shapes {
             return new Shape.Time(type);
         }
         if (type.isEnum()) {
-            return new Shape.Choice(Arrays.stream(type.getEnumConstants())
-                    .map(constant -> Json.wireName((Enum<?>) constant))
-                    .toList());
+            return new Shape.Choice(
+                    Arrays.stream(type.getEnumConstants())
+                            .map(constant -> Json.wireName((Enum<?>) constant))
+                            .toList(),
+                    aliases(type));
         }
         return type.isRecord() ? struct(type, above) : new Shape.Any();
     }

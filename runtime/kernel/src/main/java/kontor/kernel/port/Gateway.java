@@ -80,7 +80,9 @@ public interface Gateway {
     enum Operation {
         RETRY,
         CANCEL,
-        WAKE;
+        WAKE,
+        /** Moves a run to the newest code, whatever the values of its recorded steps; one that has stopped is retried. */
+        NEWEST;
 
         /** The word on the wire. */
         public String word() {

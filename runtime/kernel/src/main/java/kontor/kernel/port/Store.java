@@ -174,6 +174,12 @@ public interface Store {
     CompletionStage<Page<RunRecord>> runs(
             @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor);
 
+    /** The same for the runs that follow a release. No index has them: a page may be short, or empty, and still have a cursor. */
+    default CompletionStage<Page<RunRecord>> runsOf(
+            String release, @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {
+        return new ReleaseScan(this, release, state, rule, limit).from(cursor);
+    }
+
     /**
      * How many runs are in a state, counted up to {@code most} (1 or more). A store that cannot count reads them, and stops
      * at {@link #MOST_READ}.

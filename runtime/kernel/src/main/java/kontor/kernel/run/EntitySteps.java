@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import kontor.kernel.Limits;
+import kontor.kernel.entity.CommandTranslation;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.EntityCommand.FieldChange;
 import kontor.kernel.entity.EntityState;
@@ -21,9 +22,11 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.Sizes;
+import kontor.kernel.model.Translation;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.where.Filter;
+import kontor.kernel.where.FilterTranslation;
 import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
 import kontor.sdk.KontorException;
@@ -49,7 +52,7 @@ final class EntitySteps {
     }
 
     NounModel noun(String name) {
-        var noun = host.model().noun(name);
+        var noun = steps.code().noun(name);
         if (noun == null) {
             throw new KontorException(
                     "KON-1111", name + " is not a noun of a loaded vocabulary (rule " + rule.name() + ")");
@@ -125,7 +128,8 @@ final class EntitySteps {
     private EntityAnswer ask(NounModel noun, String id, EntityCommand command, int step, String hash) {
         kontor.kernel.message.Admission.checkId(id, "/id");
         var blind = noun.fact() || (command instanceof EntityCommand.Create && steps.hasMade(id));
-        return host.entity(new EntityRequest(
+
+        var request = new EntityRequest(
                 noun,
                 id,
                 command,
@@ -134,7 +138,12 @@ final class EntitySteps {
                 steps.cause(step),
                 ticket.message().depth() + 1,
                 ticket.run().startedAt(),
-                blind));
+                blind);
+        if (steps.isKept()) {
+            request = request.to(steps.newest(noun));
+            steps.requireReadable(noun.name(), CommandTranslation.misfits(request.noun(), request.command()));
+        }
+        return host.entity(request);
     }
 
     private static Outcome outcome(EntityAnswer answer) {
@@ -158,7 +167,7 @@ final class EntitySteps {
 
     private JsonNode there(String kind, NounModel noun, String id, Function<EntityState, JsonNode> answer) {
         return Values.done(steps.read(kind, noun.name() + "/" + id, Json.of(null), _ -> {
-            var state = current(host, noun, id);
+            var state = current(host, steps.newest(noun), id);
             return state.exists()
                     ? new Done(answer.apply(state))
                     : new Refused(
@@ -168,7 +177,7 @@ final class EntitySteps {
 
     JsonNode find(NounModel noun, String id) {
         return Values.done(steps.read("find", noun.name() + "/" + id, Json.of(null), _ -> {
-            var state = current(host, noun, id);
+            var state = current(host, steps.newest(noun), id);
             return new Done(state.exists() ? Json.of(state.state()) : NullNode.getInstance());
         }));
     }
@@ -176,8 +185,10 @@ final class EntitySteps {
     /** The row of a child of an {@code each}, read when its turn comes; nothing when it does not match any more. */
     static JsonNode row(Steps steps, RunHost host, NounModel noun, Filter filter, String id) {
         return Values.done(steps.read("row", noun.name() + "/" + id, Json.of(null), _ -> {
-            var state = current(host, noun, id);
-            var matches = state.exists() && Matching.test(filter, noun, id, state);
+            var state = current(host, steps.newest(noun), id);
+            var matches = state.exists()
+                    && Matching.test(
+                            FilterTranslation.of(noun, steps.newest(noun), filter), steps.newest(noun), id, state);
             return new Done(matches ? Json.of(state.state()) : NullNode.getInstance());
         }));
     }
@@ -198,7 +209,13 @@ final class EntitySteps {
         return result;
     }
 
-    private Outcome listed(NounModel noun, Filter filter, List<Sort<?>> sort, int most) {
+    private Outcome listed(NounModel own, Filter where, List<Sort<?>> order, int most) {
+        var noun = steps.newest(own);
+        var filter = FilterTranslation.of(own, noun, where);
+        var sort = order.stream()
+                .filter(one -> Filters.shape(noun, one.field()) != null)
+                .<Sort<?>>map(one -> new Sort<>(Translation.path(noun.shape(), one.field()), one.descending()))
+                .toList();
         var rows = ((com.fasterxml.jackson.databind.node.ArrayNode) Json.of(List.of()));
         String cursor = null;
         long bytes = 0;
@@ -225,7 +242,10 @@ final class EntitySteps {
                         "count",
                         noun.name(),
                         Filters.json(filter),
-                        _ -> new Done(Json.of(host.await(host.store().count(noun.name(), filter))))))
+                        _ -> new Done(Json.of(host.await(host.store()
+                                .count(
+                                        steps.newest(noun).name(),
+                                        FilterTranslation.of(noun, steps.newest(noun), filter)))))))
                 .asLong();
     }
 }

@@ -16,8 +16,10 @@ import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.model.Translation;
 import kontor.kernel.port.Store.Aggregation;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.where.Filters;
@@ -30,9 +32,11 @@ import kontor.sdk.Lambdas.Task;
 import kontor.sdk.Lambdas.Test;
 import kontor.sdk.Rate;
 import kontor.sdk.Receipt;
+import kontor.sdk.Unless;
 import kontor.sdk.spi.Aggregate;
 import kontor.sdk.spi.Run;
 import kontor.sdk.words.Action;
+import kontor.sdk.words.Awaitable;
 import kontor.sdk.words.Change;
 import kontor.sdk.words.Command;
 import kontor.sdk.words.Condition;
@@ -55,17 +59,19 @@ public final class KernelRun implements Run {
     public static final int MAX_DEPTH = 64;
 
     private final RuleModel rule;
-    private final RunHost host;
+
     private final Steps steps;
     private final MessageSteps messages;
+    private final WaitSteps waits;
     private final EntitySteps entities;
     private final ModelSteps models;
     private final QuerySteps queries;
 
-    private KernelRun(Ticket ticket, RuleModel rule, RunHost host) {
+    private KernelRun(Ticket ticket, RuleModel rule, Model code, RunHost host, @Nullable Trial trial) {
         this.rule = rule;
-        this.host = host;
-        this.steps = new Steps(ticket, rule, host);
+
+        this.steps = new Steps(ticket, rule, code, host, trial);
+        this.waits = new WaitSteps(ticket, host, steps);
         this.messages = new MessageSteps(ticket, rule, host, steps);
         this.entities = new EntitySteps(ticket, rule, host, steps);
         this.models = new ModelSteps(host, steps);
@@ -74,12 +80,23 @@ public final class KernelRun implements Run {
 
     /** Runs the rule's body on the calling thread. Never returns: the host is told how the try ended. */
     public static void execute(Ticket ticket, RuleModel rule, RunHost host) {
-        var run = new KernelRun(ticket, rule, host);
+        execute(ticket, rule, host.model(), host, null);
+    }
+
+    /** The same with the code of any release, which may be on trial. */
+    static void execute(Ticket ticket, RuleModel rule, Model code, RunHost host, @Nullable Trial trial) {
+        var run = new KernelRun(ticket, rule, code, host, trial);
+        if (trial != null) {
+            var refusal = Resumption.refusalOf(code, rule, ticket.run(), run.steps.message());
+            if (refusal != null) {
+                trial.differs(refusal);
+            }
+        }
         ScopedValue.where(Run.CURRENT, run).run(run::body);
     }
 
     private void body() {
-        steps.end(rule.answers(), () -> rule.body().run(steps.message()));
+        steps.end(rule.answers(), () -> rule.body().run(steps.code().translate(steps.message())));
     }
 
     NounModel noun(String name) {
@@ -147,7 +164,10 @@ public final class KernelRun implements Run {
 
     @Override
     public <P, R> R ask(Command<P, R> command, P payload) {
-        return value(messages.ask(command, payload), command.reply());
+        var reply = Values.done(messages.ask(command, payload));
+        var verb = steps.code().verb(command.name());
+        return Values.of(
+                verb == null || verb.reply() == null ? reply : Translation.value(verb.reply(), reply), command.reply());
     }
 
     private static <T> T value(Outcome outcome, Class<T> type) {
@@ -158,19 +178,29 @@ public final class KernelRun implements Run {
 
     @Override
     public void sleep(Instant until) {
-        sleep(new Steps.Deadline(until, until));
+        sleep(until, Unless.NEVER);
     }
 
     @Override
     public void sleep(Duration duration) {
-        sleep(steps.deadline(duration));
+        sleep(duration, Unless.NEVER);
     }
 
-    private void sleep(Steps.Deadline until) {
+    @Override
+    public boolean sleep(Instant until, Unless unless) {
+        return sleep(new Steps.Deadline(until, until), unless);
+    }
+
+    @Override
+    public boolean sleep(Duration duration, Unless unless) {
+        return sleep(steps.deadline(duration), unless);
+    }
+
+    private boolean sleep(Steps.Deadline until, Unless unless) {
         if (until.asked().isAfter(now().plus(MAX_SLEEP))) {
             throw new KontorException("KON-2466", "cannot sleep until " + until.asked() + ": the limit is five years");
         }
-        steps.sleep(until);
+        return waits.sleep(until, unless);
     }
 
     @Override
@@ -181,7 +211,17 @@ public final class KernelRun implements Run {
     @Override
     public <P> Optional<P> next(
             Event<P> event, List<Condition<?>> conditions, @Nullable Test<P> test, @Nullable Duration timeout) {
-        return messages.next(event, conditions, test, timeout);
+        return next(event, conditions, test, timeout, Unless.NEVER);
+    }
+
+    @Override
+    public <P> Optional<P> next(
+            Awaitable<P> event,
+            List<Condition<?>> conditions,
+            @Nullable Test<P> test,
+            @Nullable Duration timeout,
+            Unless unless) {
+        return waits.next(event, conditions, test, timeout == null ? null : steps.deadline(timeout), unless);
     }
 
     @Override
@@ -193,24 +233,28 @@ public final class KernelRun implements Run {
 
     // --- entities
 
+    private <E> E entity(JsonNode state, Noun<E> noun) {
+        return Values.of(Translation.value(noun(noun.name()).shape(), state), noun.type());
+    }
+
     @Override
     public <E> E create(Noun<E> noun, E entity) {
-        return Values.of(entities.create(noun(noun.name()), Json.of(entity)), noun.type());
+        return entity(entities.create(noun(noun.name()), Json.of(entity)), noun);
     }
 
     @Override
     public <E> E put(Noun<E> noun, E entity) {
-        return Values.of(entities.put(noun(noun.name()), Json.of(entity)), noun.type());
+        return entity(entities.put(noun(noun.name()), Json.of(entity)), noun);
     }
 
     @Override
     public <E> E update(Noun<E> noun, String id, List<Change<E>> changes) {
-        return Values.of(entities.update(noun(noun.name()), id, changes, false), noun.type());
+        return entity(entities.update(noun(noun.name()), id, changes, false), noun);
     }
 
     @Override
     public <E> E upsert(Noun<E> noun, String id, List<Change<E>> changes) {
-        return Values.of(entities.update(noun(noun.name()), id, changes, true), noun.type());
+        return entity(entities.update(noun(noun.name()), id, changes, true), noun);
     }
 
     @Override
@@ -221,16 +265,16 @@ public final class KernelRun implements Run {
     @Override
     public <E> Optional<E> find(Noun<E> noun, String id) {
         var found = entities.find(noun(noun.name()), id);
-        return found.isNull() ? Optional.empty() : Optional.of(Values.of(found, noun.type()));
+        return found.isNull() ? Optional.empty() : Optional.of(entity(found, noun));
     }
 
     @Override
     public <E> E get(Class<E> type, String id) {
-        var noun = host.model().noun(type);
+        var noun = steps.code().noun(type);
         if (noun == null) {
             throw new KontorException("KON-1111", type.getName() + " is not a noun of a loaded vocabulary");
         }
-        return Values.of(entities.get(noun, id), type);
+        return Values.of(Translation.value(noun.shape(), entities.get(noun, id)), type);
     }
 
     @Override
@@ -241,7 +285,7 @@ public final class KernelRun implements Run {
     @Override
     public <E> List<E> list(Noun<E> noun, Where<E> where, List<Sort<E>> sort, int limit) {
         var rows = entities.list(noun(noun.name()), where, List.copyOf(sort), limit);
-        return rows.stream().map(row -> Values.of(row, noun.type())).toList();
+        return rows.stream().map(row -> entity(row, noun)).toList();
     }
 
     @Override

@@ -2,13 +2,9 @@ package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import kontor.kernel.Limits;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Ids;
@@ -18,18 +14,17 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Fit;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.Misfits;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.model.VerbModel;
 import kontor.kernel.run.RunHost.Outgoing;
 import kontor.sdk.KontorException;
-import kontor.sdk.Lambdas.Test;
 import kontor.sdk.words.Action;
 import kontor.sdk.words.Command;
-import kontor.sdk.words.Condition;
-import kontor.sdk.words.Event;
 import kontor.sdk.words.Verb;
 import org.jspecify.annotations.Nullable;
 
-/** The verbs that send messages and wait for them, as steps. */
+/** The verbs that send messages, as steps. */
 final class MessageSteps {
     private final Ticket ticket;
     private final RuleModel rule;
@@ -42,8 +37,6 @@ final class MessageSteps {
         this.host = host;
         this.steps = steps;
     }
-
-    // --- sending
 
     <P> String send(Verb<P> verb, P payload, @Nullable Instant at) {
         var data = Json.of(payload);
@@ -80,7 +73,7 @@ final class MessageSteps {
     }
 
     private RuleModel requireAnswering(Verb<?> verb) {
-        var answering = host.model().answering(verb.name());
+        var answering = steps.code().answering(verb.name());
         if (answering == null) {
             throw new KontorException(
                     "KON-2423",
@@ -90,12 +83,12 @@ final class MessageSteps {
     }
 
     private boolean isLocal(Verb<?> verb, JsonNode data) {
-        var model = host.model().verb(verb.name());
+        var model = steps.code().verb(verb.name());
         return model == null || model.subjectOf(data) == null;
     }
 
     private Message message(Verb<?> verb, JsonNode given, int step, @Nullable ReplyTo replyTo) {
-        var model = host.model().verb(verb.name());
+        var model = steps.code().verb(verb.name());
         if (model == null) {
             throw new KontorException("KON-1421", "no loaded vocabulary declares " + verb.name());
         }
@@ -110,63 +103,42 @@ final class MessageSteps {
             throw Refusal.misfit("KON-2422", verb.name(), fit.problems());
         }
         var data = fit.value();
+        if (steps.isKept()) {
+            requireReceiver(model, data);
+        }
         var text = Json.text(data);
         refuseTooLarge(verb, text);
         var id = steps.runId() + "." + step;
         var subject = model.subjectOf(data);
-        return new Message(
-                id,
-                Message.RUNS,
-                verb.name(),
-                subject == null ? id : subject,
-                steps.now(),
-                steps.now(),
-                data,
-                Ids.hash(verb.name(), subject == null ? "" : subject, text),
-                steps.cause(step),
-                ticket.message().depth() + 1,
-                replyTo);
+        return host.model()
+                .translate(new Message(
+                        id,
+                        Message.RUNS,
+                        verb.name(),
+                        subject == null ? id : subject,
+                        steps.now(),
+                        steps.now(),
+                        data,
+                        Ids.hash(verb.name(), subject == null ? "" : subject, text),
+                        steps.cause(step),
+                        ticket.message().depth() + 1,
+                        replyTo));
+    }
+
+    private void requireReceiver(VerbModel verb, JsonNode data) {
+        if (steps.code().answering(verb.name()) != null && host.model().answering(verb.name()) == null) {
+            throw steps.block("it sends " + verb.name() + ", which no rule carries out any more");
+        }
+        var newest = host.model().verb(verb.name());
+        if (newest != null) {
+            steps.requireReadable(verb.name(), Misfits.unreadable(newest.shape(), data));
+        }
     }
 
     private static void refuseTooLarge(Verb<?> verb, String text) {
         var bytes = Admission.bytesIfLarge(text);
         if (bytes > Admission.MAX_DATA) {
             throw new KontorException("KON-2413", Limits.exceeded("the data of " + verb.name(), bytes, Limits.MESSAGE));
-        }
-    }
-
-    // --- waiting
-
-    <P> Optional<P> next(
-            Event<P> event, List<Condition<?>> conditions, @Nullable Test<P> test, @Nullable Duration timeout) {
-        var equals = new TreeMap<String, String>();
-        conditions.forEach(condition -> equalities(condition, equals));
-        var until = timeout == null ? null : steps.deadline(timeout);
-        var wait = steps.consumed().new Wait(event.name(), ticket.message().accepted());
-        while (true) {
-            var found = steps.next(event.name(), equals, wait, until);
-            if (found.isNull()) {
-                return Optional.empty();
-            }
-            var payload = Values.of(found.get("data"), event.payload());
-            var id = found.get("id").asText();
-            var accepted = Instant.parse(found.get("accepted").asText());
-            if (steps.consumed().take(id, event.name(), accepted) && (test == null || test.test(payload))) {
-                return Optional.of(payload);
-            }
-            wait.passOver(id, accepted);
-        }
-    }
-
-    private static void equalities(Condition<?> condition, Map<String, String> equals) {
-        switch (condition) {
-            case Condition.Compare<?>(var field, var operator, var value)
-            when operator == Condition.Operator.EQ -> equals.put(field, Json.text(Json.of(value)));
-            case Condition.All<?>(var all) -> all.forEach(one -> equalities(one, equals));
-            default ->
-                throw new KontorException(
-                        "KON-2467",
-                        "next(...) waits for equalities, as $.Return.id.is(id); put anything else into its test");
         }
     }
 }

@@ -19,10 +19,12 @@ import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
+import kontor.kernel.model.Translation;
 import kontor.kernel.port.Store.Aggregation;
 import kontor.kernel.port.Store.Figure;
 import kontor.kernel.port.Store.Scored;
 import kontor.kernel.where.Filter;
+import kontor.kernel.where.FilterTranslation;
 import kontor.kernel.where.Filters;
 import kontor.sdk.Embedding;
 import kontor.sdk.Found;
@@ -78,7 +80,10 @@ final class QuerySteps {
         request.set("where", Filters.json(filter));
         var rows = Values.done(steps.read(kind, noun.name(), request, _ -> asked(noun, filter, what, limit)));
         var figures = new ArrayList<Figure>();
-        rows.forEach(row -> figures.add(new Figure(text(row.get("group")), decimal(row.get("value")))));
+        var group = what.by() == null ? null : Filters.shape(noun, what.by());
+        rows.forEach(row -> figures.add(new Figure(
+                text(group == null ? row.get("group") : Translation.value(group, row.get("group"))),
+                decimal(row.get("value")))));
         return figures;
     }
 
@@ -96,7 +101,17 @@ final class QuerySteps {
         }
     }
 
-    private Outcome asked(NounModel noun, Filter filter, Aggregation what, int limit) {
+    private @Nullable String fieldIn(NounModel noun, @Nullable String field) {
+        if (field != null && steps.isKept() && Filters.shape(noun, field) == null) {
+            throw steps.block("it counts or adds by " + noun.name() + "." + field + ", which is gone");
+        }
+        return field == null ? null : Translation.path(noun.shape(), field);
+    }
+
+    private Outcome asked(NounModel own, Filter where, Aggregation asked, int limit) {
+        var noun = steps.newest(own);
+        var filter = FilterTranslation.of(own, noun, where);
+        var what = new Aggregation(asked.function(), fieldIn(noun, asked.field()), fieldIn(noun, asked.by()));
         return answer(host.store().aggregate(noun.name(), filter, what, limit), figures -> {
             if (figures.size() > MAX_GROUPS) {
                 return new Refused(
@@ -142,11 +157,17 @@ final class QuerySteps {
                 noun.name(),
                 request,
                 _ -> answer(
-                        host.store().nearest(noun.name(), ModelSteps.vector(embedding), filter, limit),
+                        host.store()
+                                .nearest(
+                                        steps.newest(noun).name(),
+                                        ModelSteps.vector(embedding),
+                                        FilterTranslation.of(noun, steps.newest(noun), filter),
+                                        limit),
                         QuerySteps::found)));
         var found = new ArrayList<Found<E>>();
-        rows.forEach(row -> found.add(
-                new Found<>(Values.of(row.get("state"), type), row.get("score").asDouble())));
+        rows.forEach(row -> found.add(new Found<>(
+                Values.of(Translation.value(noun.shape(), row.get("state")), type),
+                row.get("score").asDouble())));
         return found;
     }
 

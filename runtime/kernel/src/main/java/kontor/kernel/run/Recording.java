@@ -11,8 +11,8 @@ import kontor.kernel.Limits;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Outcome.Refused;
-import kontor.kernel.model.Equivalence;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.RunHost.End;
@@ -38,13 +38,21 @@ final class Recording {
     private final Map<Integer, StepRecord> recorded = new HashMap<>();
     private final List<StepRecord> fresh = new ArrayList<>();
     private final List<Outgoing> sends = new ArrayList<>();
+    private final StepMatch match;
+    private final int forced;
+    /** Null once it is known that the code fits. */
+    private @Nullable Trial trial;
+
     private boolean observed;
     private long unrecorded;
     private int next;
     private int skipped;
     private int chance;
 
-    Recording(Ticket ticket, Rows rows, RunHost host) {
+    Recording(Ticket ticket, Rows rows, RunHost host, Model code, @Nullable Trial trial) {
+        this.match = new StepMatch(code);
+        this.forced = ticket.run().release().forced();
+        this.trial = trial;
         this.host = host;
         this.rows = rows;
         this.undoing = new Undoing(ticket.steps());
@@ -111,15 +119,20 @@ final class Recording {
     StepRecord recorded(int step, String kind, String target, String hash, JsonNode request) {
         var before = undoing.isBeyond(step) ? null : recorded.get(step);
         if (before != null && !before.hash().equals(hash) && !isEquivalent(before, kind, target, request)) {
-            finish(new End.Stopped(
-                    "KON-5102",
-                    "the code changed under this run: step " + step + " was recorded as "
-                            + brief(before.kind(), before.target(), before.request())
-                            + ", now the code asks for " + brief(kind, target, request)
-                            + "; put the old code back and retry, or cancel the run"));
+            differs(match.difference(before, kind, target, request));
+            finish(
+                    new End.Stopped(
+                            "KON-5102",
+                            "the code does not do the same when it is replayed: step " + step + " was recorded as "
+                                    + brief(before.kind(), before.target(), before.request())
+                                    + ", now the code asks for " + brief(kind, target, request)
+                                    + "; use the clock, chance and I/O only through steps. Retry with --newest, or cancel the run"));
         }
         if (undoing.isReplaying() && (before == null || before.outcome() == null)) {
             undoAll();
+        }
+        if (before == null || before.outcome() == null) {
+            endOfRecord();
         }
         if (before == null) {
             requireFits("the request", step, kind, target, request);
@@ -132,11 +145,52 @@ final class Recording {
         return Traces.brief(kind + " " + target + " " + Json.text(request));
     }
 
-    private static boolean isEquivalent(StepRecord before, String kind, String target, JsonNode request) {
-        return before.kind().equals(kind)
-                && before.target().equals(target)
-                && Equivalence.test(before.request(), request);
+    private boolean isEquivalent(StepRecord before, String kind, String target, JsonNode request) {
+        return match.isSameAction(before, kind, target)
+                && (before.index() < forced || match.isSameRequest(before, request));
     }
+
+    // --- the trial of other code
+
+    private void differs(String reason) {
+        if (trial != null) {
+            trial.differs(reason);
+        }
+    }
+
+    private void endOfRecord() {
+        var over = trial;
+        if (over != null) {
+            if (!rows.isOwn()) {
+                over.differs("step " + rows.nextEach() + " was the each(...) of this row");
+            }
+            trial = null;
+            over.fits();
+        }
+    }
+
+    private void requireAllReplayed(End end) {
+        if (trial == null) {
+            return;
+        }
+        var left = undoing.isBeyond(next) ? null : recorded.get(next);
+        if (left != null) {
+            differs("step " + next + " was " + StepMatch.brief(left.kind(), left.target()) + ", now the code "
+                    + (end instanceof End.Returned ? "ends" : "fails") + " before it");
+        } else if (end instanceof End.Threw(var code, var _) && code.equals("KON-1422")) {
+            differs("the answer to step " + (next - 1) + " does not fit its new record");
+        }
+    }
+
+    /** A row belongs to the {@code each} that its parent recorded, not to another one that now stands in its place. */
+    void requireEach(String noun, JsonNode where) {
+        var each = recorded.get(next);
+        if (trial != null && each != null && !isEquivalent(each, "each", noun, where)) {
+            differs(match.difference(each, "each", noun, where));
+        }
+    }
+
+    // --- recording
 
     /** Whether the next step is recorded, and of another kind. */
     boolean continuesOtherThan(String kind) {
@@ -239,6 +293,7 @@ final class Recording {
     /** The body has come to its end, or to its limit. Never returns. */
     void end(End end) {
         if (undoing.isReplaying()) {
+            requireAllReplayed(end);
             undoAll();
         }
         finish(end);
@@ -246,6 +301,8 @@ final class Recording {
 
     /** Ends the try. Never returns. */
     void finish(End end) {
+        requireAllReplayed(end);
+        endOfRecord();
         // What failed last is tried again, not replayed; what the author caught and went on after stays.
         var failed =
                 end instanceof End.Threw && !fresh.isEmpty() && fresh.getLast().outcome() instanceof Refused;

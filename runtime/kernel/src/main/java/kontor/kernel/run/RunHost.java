@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import kontor.kernel.entity.CommandTranslation;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.message.Cause;
@@ -18,6 +19,7 @@ import kontor.kernel.model.Problem;
 import kontor.kernel.port.Store;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +28,13 @@ import org.jspecify.annotations.Nullable;
  * nothing is thrown through the author's code.
  */
 public interface RunHost {
+    /** The newest release; the same throughout an attempt. */
     Model model();
+
+    /** Loads a kept release. Refused with KON-1035 where it cannot be had, KON-3xxx where the store does not answer. */
+    default Model release(String id) {
+        throw new KontorException("KON-1035", "the release " + id + " is not kept");
+    }
 
     Store store();
 
@@ -83,8 +91,19 @@ public interface RunHost {
     /** Calls a connector. Refusals come as {@link kontor.sdk.KontorException}; anything else means try again later. */
     JsonNode connector(String name, String operation, JsonNode request, String key) throws Exception;
 
-    /** What a run has done since its last record: the steps, and what they sent. */
-    record Progress(List<StepRecord> steps, List<Outgoing> sends) {}
+    /** What a run has done since its last record: the steps, what they sent, and the code that it has chosen. */
+    record Progress(
+            List<StepRecord> steps,
+            List<Outgoing> sends,
+            @Nullable Choice choice) {
+        /** Steps of a run that goes on with its code. */
+        public Progress(List<StepRecord> steps, List<Outgoing> sends) {
+            this(steps, sends, null);
+        }
+    }
+
+    /** The code that a run follows from now on. */
+    record Choice(RunRelease release, String fingerprint) {}
 
     /**
      * A message on its way out.
@@ -109,6 +128,9 @@ public interface RunHost {
                 Instant since,
                 @Nullable Instant until) implements Suspension {}
 
+        /** It waits for the first of several messages; all have the same step and end. */
+        record AnyOf(List<Next> waits) implements Suspension {}
+
         /** The answer to a command takes long. */
         record Reply(int step) implements Suspension {}
 
@@ -126,6 +148,9 @@ public interface RunHost {
 
         /** The run must stop: its code does not fit its record, it passed a limit, or its author refused. */
         record Stopped(String code, String detail) implements End {}
+
+        /** No code can go on with the run. It is tried again after the next deployment. */
+        record Blocked(String code, String detail) implements End {}
 
         /** The run had failed for good with this; what was to be undone is undone now. */
         record Undone(Outcome.Refused error) implements End {}
@@ -149,7 +174,13 @@ public interface RunHost {
             Cause cause,
             int depth,
             Instant since,
-            boolean blind) {}
+            boolean blind) {
+        /** The same step for the noun as another release has it. */
+        public EntityRequest to(NounModel other) {
+            return new EntityRequest(
+                    other, id, CommandTranslation.to(other, command), key, first, cause, depth, since, blind);
+        }
+    }
 
     /** What an entity answered. */
     sealed interface EntityAnswer {

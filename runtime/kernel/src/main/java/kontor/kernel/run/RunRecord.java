@@ -23,13 +23,14 @@ import org.jspecify.annotations.Nullable;
  * @param row the row of an {@code each} it is for, null for a run of its own
  * @param state where it stands
  * @param attempts how many tries have begun since it was accepted, or since it was last retried by hand
- * @param fingerprint the fingerprint of the rule's code at the last start
+ * @param fingerprint the fingerprint of the rule's code that it follows
  * @param startedAt when it was accepted
  * @param endedAt when it ended
  * @param wakeAt when it goes on by itself
  * @param error what went wrong last
  * @param result what the body returned
  * @param operations what people did with it, oldest first
+ * @param release the release whose code it follows
  */
 public record RunRecord(
         String id,
@@ -48,10 +49,52 @@ public record RunRecord(
         @Nullable Instant wakeAt,
         @Nullable Refused error,
         @Nullable JsonNode result,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OperationRecord> operations) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OperationRecord> operations,
+        RunRelease release) {
     public RunRecord {
         // What was stored before operations were has none.
         operations = operations == null ? List.of() : List.copyOf(operations);
+        release = release == null ? RunRelease.UNKNOWN : release;
+    }
+
+    /** A run whose release is not known. */
+    public RunRecord(
+            String id,
+            int shard,
+            String rule,
+            String source,
+            String message,
+            String type,
+            String subject,
+            @Nullable String row,
+            RunState state,
+            int attempts,
+            String fingerprint,
+            Instant startedAt,
+            @Nullable Instant endedAt,
+            @Nullable Instant wakeAt,
+            @Nullable Refused error,
+            @Nullable JsonNode result,
+            List<OperationRecord> operations) {
+        this(
+                id,
+                shard,
+                rule,
+                source,
+                message,
+                type,
+                subject,
+                row,
+                state,
+                attempts,
+                fingerprint,
+                startedAt,
+                endedAt,
+                wakeAt,
+                error,
+                result,
+                operations,
+                RunRelease.UNKNOWN);
     }
 
     /** A run that nobody has operated. */
@@ -116,7 +159,8 @@ public record RunRecord(
                 wakeAt,
                 error,
                 result,
-                operations);
+                operations,
+                release);
     }
 
     /** The same run at the start of another try. */
@@ -138,7 +182,8 @@ public record RunRecord(
                 null,
                 error,
                 null,
-                operations);
+                operations,
+                release);
     }
 
     /** The same run, after somebody did something with it. */
@@ -162,7 +207,42 @@ public record RunRecord(
                 wakeAt,
                 error,
                 result,
-                more);
+                more,
+                release);
+    }
+
+    /** The same run with other code. */
+    public RunRecord following(RunRelease release, String fingerprint) {
+        return new RunRecord(
+                id,
+                shard,
+                rule,
+                source,
+                message,
+                type,
+                subject,
+                row,
+                state,
+                attempts,
+                fingerprint,
+                startedAt,
+                endedAt,
+                wakeAt,
+                error,
+                result,
+                operations,
+                release);
+    }
+
+    /** Whether its last attempt was cut off, so that a step may have taken effect without being recorded. */
+    public boolean wasInterrupted() {
+        return state == RunState.RUNNING
+                || (error != null
+                        && switch (error.code()) {
+                            case "KON-5003", "KON-5201" -> state == RunState.RETRYING || state == RunState.FAILED;
+                            case "KON-5103" -> state == RunState.BLOCKED;
+                            default -> false;
+                        });
     }
 
     /** Who cancelled it, null when nobody did or nobody is known. */

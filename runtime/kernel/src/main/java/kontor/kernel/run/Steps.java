@@ -1,14 +1,14 @@
 package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import kontor.kernel.message.Cause;
 import kontor.kernel.message.Ids;
@@ -18,15 +18,18 @@ import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.message.TraceContext;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.Misfits;
+import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.Shapes;
+import kontor.kernel.model.Translation;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Outgoing;
 import kontor.kernel.run.RunHost.Suspension;
 import kontor.kernel.where.Filter;
+import kontor.kernel.where.FilterTranslation;
 import kontor.kernel.where.Filters;
-import kontor.kernel.where.Wanted;
 import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.Task;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +39,7 @@ final class Steps {
     private final Ticket ticket;
     private final RuleModel rule;
     private final RunHost host;
+    private final Model code;
     private final Rows rows;
     private final Recording recording;
     private final SeenMessages consumed = new SeenMessages();
@@ -43,12 +47,13 @@ final class Steps {
     private Instant now;
     private @Nullable TraceContext trace;
 
-    Steps(Ticket ticket, RuleModel rule, RunHost host) {
+    Steps(Ticket ticket, RuleModel rule, Model code, RunHost host, @Nullable Trial trial) {
+        this.code = code;
         this.ticket = ticket;
         this.rule = rule;
         this.host = host;
         this.rows = new Rows(ticket, host);
-        this.recording = new Recording(ticket, rows, host);
+        this.recording = new Recording(ticket, rows, host, code, trial);
         this.now = rows.startedAt();
         consumed.take(message().id(), message().type(), message().accepted());
     }
@@ -61,6 +66,42 @@ final class Steps {
 
     Message message() {
         return rows.message();
+    }
+
+    /** The release whose code is running. Steps are recorded in its names, and carried out in those of the newest. */
+    Model code() {
+        return code;
+    }
+
+    /** Whether that is an earlier release than the store's. */
+    boolean isKept() {
+        return !code.release().equals(host.model().release());
+    }
+
+    /** A noun of the running code as the newest release has it. */
+    NounModel newest(NounModel noun) {
+        var newest = host.model().noun(noun.name());
+        if (newest == null) {
+            throw block("it uses the noun " + noun.name() + ", which is gone");
+        }
+        return newest;
+    }
+
+    /** Blocks the run where its kept code writes a value that the newest release could not read. */
+    void requireReadable(String name, List<Misfits.Misfit> misfits) {
+        if (!misfits.isEmpty()) {
+            throw block("in its " + name + ", " + misfits.getFirst().path() + " "
+                    + misfits.getFirst().problem());
+        }
+    }
+
+    /** Blocks a run whose kept code needs what the newest release lacks. Never returns. */
+    IllegalStateException block(String reason) {
+        recording.finish(new End.Blocked(
+                "KON-5110",
+                "the run goes on in release " + code.release() + ", and " + reason
+                        + ". Deploy a release that has what it needs, or cancel it"));
+        return new IllegalStateException("a blocked run went on");
     }
 
     Instant now() {
@@ -215,27 +256,17 @@ final class Steps {
         var request = Json.object().put("until", until.asked().toString());
         var hash = Recording.hash("sleep", "", request);
         if (until.asked().isAfter(now)) {
-            suspended(step, "sleep", "", hash, request, new Suspension.Sleep(until.due()));
+            suspended(step, "sleep", "", hash, request, () -> new Suspension.Sleep(until.due()));
         } else if (recording.recorded(step, "sleep", "", hash, request) == null) {
             recording.addDone(step, "sleep", "", hash, request, Json.of(null));
         }
     }
 
-    JsonNode next(String type, Map<String, String> equals, SeenMessages.Wait wait, @Nullable Deadline until) {
+    /** A wait for messages; the suspension is made from the step's index. */
+    JsonNode next(String type, JsonNode request, IntFunction<Suspension> suspension) {
         var step = recording.begin();
-        var request = Json.object().<ObjectNode>set("where", Json.of(equals));
-        if (until != null) {
-            request.put("until", until.asked().toString());
-        }
-        var hash = Recording.hash("next", type, request);
-        var wanted = Wanted.of(equals, wait.seen());
         return suspended(
-                step,
-                "next",
-                type,
-                hash,
-                request,
-                new Suspension.Next(step, type, wanted, wait.since(), until == null ? null : until.due()));
+                step, "next", type, Recording.hash("next", type, request), request, () -> suspension.apply(step));
     }
 
     void each(NounModel noun, Filter filter, RowBody body) {
@@ -243,21 +274,30 @@ final class Steps {
             throw new KontorException("KON-2468", "each(...) does not go into undo(...); send a message instead");
         }
         if (rows.isNext(recording.next())) {
+            recording.requireEach(noun.name(), Filters.json(filter));
             row(noun, filter, body);
             return;
         }
         var step = recording.begin();
         var where = Filters.json(filter);
         var hash = Recording.hash("each", noun.name(), where);
-        suspended(step, "each", noun.name(), hash, where, new Suspension.Each(step, noun.name(), where));
+        suspended(
+                step,
+                "each",
+                noun.name(),
+                hash,
+                where,
+                () -> new Suspension.Each(step, newest(noun).name(), FilterTranslation.of(noun, newest(noun), where)));
     }
 
-    private JsonNode suspended(int step, String kind, String target, String hash, JsonNode request, Suspension reason) {
+    private JsonNode suspended(
+            int step, String kind, String target, String hash, JsonNode request, Supplier<Suspension> suspension) {
         var before = recording.recorded(step, kind, target, hash, request);
         if (before != null && before.outcome() instanceof Done(var value)) {
             now = before.endedAt() == null || before.endedAt().isBefore(now) ? now : before.endedAt();
             return value;
         }
+        var reason = suspension.get();
         if (before == null) {
             recording.add(new StepRecord(step, kind, target, hash, request, null, host.clock(), null, 1));
         }
@@ -271,7 +311,7 @@ final class Steps {
         var row = EntitySteps.row(this, host, noun, filter, id);
         end(false, () -> {
             if (!row.isNull()) {
-                body.run(row);
+                body.run(Translation.value(noun.shape(), row));
             }
             return Json.object().put("row", id).put("skipped", row.isNull());
         });

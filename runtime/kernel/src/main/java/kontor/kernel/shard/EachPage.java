@@ -6,6 +6,7 @@ import java.util.List;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
+import kontor.kernel.run.RunHost;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import org.jspecify.annotations.Nullable;
@@ -20,11 +21,12 @@ import org.jspecify.annotations.Nullable;
  * @param page the page's number
  * @param rule the parent's rule
  * @param message the parent's message; without a prefix the outermost parent's, for its trace, and without data
- * @param prefix the parent's recorded steps before the {@code each}; null where the page only names its parent
+ * @param prefix the parent's recorded steps up to the {@code each}; null where the page only names its parent
  * @param startedAt when the parent began: its {@code now()}
  * @param within the page that the parent itself is a row of, null when it is none
  * @param row the parent's row in that page
  * @param ids the rows
+ * @param code the code that the parent follows; null in a page of a version without releases
  */
 public record EachPage(
         String parent,
@@ -37,9 +39,26 @@ public record EachPage(
         Instant startedAt,
         @Nullable EachPage within,
         @Nullable String row,
-        List<String> ids) {
+        List<String> ids,
+        RunHost.@Nullable Choice code) {
     /** The type of the message that carries a page. */
     public static final String TYPE = "kontor.each";
+
+    /** A page whose rows run with the newest code. */
+    public EachPage(
+            String parent,
+            int shard,
+            int step,
+            int page,
+            String rule,
+            Message message,
+            @Nullable List<StepRecord> prefix,
+            Instant startedAt,
+            @Nullable EachPage within,
+            @Nullable String row,
+            List<String> ids) {
+        this(parent, shard, step, page, rule, message, prefix, startedAt, within, row, ids, null);
+    }
 
     /** The id of the message that carries a page. */
     static String id(String parent, int step, int page) {
@@ -63,7 +82,7 @@ public record EachPage(
      */
     public EachPage carrying(ActiveRun run, @Nullable EachPage above) {
         var steps = new ArrayList<>(above == null || above.prefix() == null ? List.of() : above.prefix());
-        run.steps().stream().filter(one -> one.index() < step).forEach(steps::add);
-        return new EachPage(parent, shard, step, page, rule, run.message(), steps, startedAt, above, row, ids);
+        run.steps().stream().filter(one -> one.index() <= step).forEach(steps::add);
+        return new EachPage(parent, shard, step, page, rule, run.message(), steps, startedAt, above, row, ids, code);
     }
 }

@@ -14,6 +14,7 @@ import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.WriteSizes;
+import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunTrace;
 import kontor.kernel.shard.ShardMachine.Settings;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
@@ -152,7 +153,8 @@ final class EachSteps {
                 began,
                 null,
                 run.row(),
-                ids);
+                ids,
+                new RunHost.Choice(run.release().inherited(), run.fingerprint()));
         var data = isSmall(parent) ? named.carrying(parent, null) : named;
         var id = EachPage.id(run.id(), step, page);
         return new Message(

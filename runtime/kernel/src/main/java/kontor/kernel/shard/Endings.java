@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Model;
 import kontor.kernel.run.Refusals;
@@ -19,11 +20,11 @@ final class Endings {
 
     private static final Duration UNREACHABLE_PAUSE = Duration.ofSeconds(1);
 
-    private final Model model;
+    private final Supplier<Model> model;
     private final DoubleSupplier jitter;
     private final Runs runs;
 
-    Endings(Model model, DoubleSupplier jitter, Runs runs) {
+    Endings(Supplier<Model> model, DoubleSupplier jitter, Runs runs) {
         this.model = model;
         this.jitter = jitter;
         this.runs = runs;
@@ -38,6 +39,7 @@ final class Endings {
             }
             case End.Stopped(var code, var detail) -> failed(one, new Refused(code, detail), now, out);
             case End.Threw(var code, var detail) -> threw(one, new Refused(code, detail), now, out);
+            case End.Blocked(var code, var detail) -> runs.block(one, new Refused(code, detail), out);
             case End.Undone(var error) -> runs.end(one, stateAfter(one, error), error, null, now, out);
             case End.Unreachable(var detail) -> {
                 var uncounted = one.run.starting(one.run.attempts() - 1, one.run.fingerprint());
@@ -48,7 +50,7 @@ final class Endings {
     }
 
     private void threw(LoadedRun one, Refused error, Instant now, Out out) {
-        var rule = model.rule(one.run.rule());
+        var rule = model.get().ruleOf(one.run);
         var retry = rule == null ? Retry.DEFAULT : rule.options().retry();
         // What undoes is tried again whatever it meets: nobody else makes up for what was done.
         var isFinal = one.undoing() == null && Refusals.areFinal(error.code(), answers(one));
@@ -65,7 +67,7 @@ final class Endings {
     }
 
     /** A run has failed for good. */
-    void failed(LoadedRun one, Refused error, Instant now, Out out) {
+    private void failed(LoadedRun one, Refused error, Instant now, Out out) {
         var undoing = one.undoing();
         if (undoing != null) {
             runs.end(one, RunState.FAILED, notUndone(Undo.error(undoing), error), null, now, out);
@@ -82,7 +84,7 @@ final class Endings {
 
     // A row of an each answers nobody.
     private boolean answers(LoadedRun one) {
-        var rule = model.rule(one.run.rule());
+        var rule = model.get().ruleOf(one.run);
         return rule != null && rule.answers() && one.run.row() == null;
     }
 

@@ -7,16 +7,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 import kontor.kernel.message.Cause;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.TraceContext;
-import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunRelease;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.Effect.Result;
 import kontor.kernel.shard.ShardMachine.Settings;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class Inbox {
 
     private final Settings settings;
-    private final Model model;
+    private final Supplier<Model> model;
     private final Runs runs;
     private final Waiters waiters;
     private final DoubleSupplier chance;
@@ -36,7 +37,13 @@ final class Inbox {
     private final Recent recent = new Recent();
     private final Set<String> recovered = new HashSet<>();
 
-    Inbox(Settings settings, Model model, Runs runs, Waiters waiters, DoubleSupplier chance, LogicalClock clock) {
+    Inbox(
+            Settings settings,
+            Supplier<Model> model,
+            Runs runs,
+            Waiters waiters,
+            DoubleSupplier chance,
+            LogicalClock clock) {
         this.clock = clock;
         this.settings = settings;
         this.model = model;
@@ -118,15 +125,13 @@ final class Inbox {
     }
 
     private List<RunRecord> started(Message message, Instant now) {
-        if (message.type().equals(EachPage.TYPE)) {
-            var page = Wire.of(message.data(), EachPage.class);
-            return page.ids().stream()
-                    .map(row -> run(message, page.rule(), row, now))
-                    .toList();
+        var page = EachPage.in(message);
+        if (page != null) {
+            return page.ids().stream().map(row -> row(message, page, row, now)).toList();
         }
         var started = new ArrayList<RunRecord>();
-        for (var rule : model.rulesFor(message.type())) {
-            if (!causedItself(rule, message) && rule.when().test(message)) {
+        for (var rule : model.get().rulesFor(message.type())) {
+            if (!causedItself(rule, message) && rule.when().test(model.get().translate(message))) {
                 started.add(run(message, rule.name(), null, now));
             }
         }
@@ -134,19 +139,31 @@ final class Inbox {
     }
 
     // A wildcard rule never hears what it caused itself, or it would never come to an end.
-    private static boolean causedItself(RuleModel rule, Message message) {
+    private boolean causedItself(RuleModel rule, Message message) {
         return rule.listens() instanceof RuleModel.Listens.ToAny
                 && message.cause() != null
-                && rule.name().equals(message.cause().rule());
+                && model.get()
+                        .lineage()
+                        .part(rule.name())
+                        .names()
+                        .contains(String.valueOf(message.cause().rule()));
+    }
+
+    // A row replays its parent's steps, so it begins with its parent's code.
+    private RunRecord row(Message message, EachPage page, String row, Instant now) {
+        var run = run(message, page.rule(), row, now);
+        var code = page.code();
+        var own = code == null ? run : run.following(code.release(), code.fingerprint());
+        return model.get().ruleOf(own) == null ? own : own.starting(1, own.fingerprint());
     }
 
     private RunRecord run(Message message, String rule, @Nullable String row, Instant now) {
         var id = Ids.run(message.source(), message.id(), rule, row == null ? "" : row, message.accepted());
-        var known = model.rule(rule);
+        var known = model.get().rule(rule);
         return new RunRecord(
                 id,
                 settings.shard(),
-                rule,
+                known == null ? rule : known.name(),
                 message.source(),
                 message.id(),
                 message.type(),
@@ -159,7 +176,9 @@ final class Inbox {
                 null,
                 null,
                 null,
-                null);
+                null,
+                List.of(),
+                RunRelease.of(model.get().release()));
     }
 
     // --- ticks
@@ -189,7 +208,7 @@ final class Inbox {
 
     /** Runs a schedule's rule now; its tick is this instant. */
     void tickNow(String rule, @Nullable String by, Object waiter, Instant now, Out out) {
-        var known = model.rule(rule);
+        var known = model.get().rule(rule);
         if (known == null || !(known.listens() instanceof RuleModel.Listens.Ticks)) {
             out.effect(new Effect.Operated(waiter, null, noSchedule(rule)));
             return;

@@ -5,6 +5,7 @@ import java.util.TreeSet;
 import kontor.kernel.message.Message;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
+import kontor.kernel.run.Ticket;
 import kontor.kernel.run.Undo;
 import org.jspecify.annotations.Nullable;
 
@@ -15,19 +16,33 @@ final class LoadedRun {
     /** The steps with which it was started. */
     final List<StepRecord> steps;
 
-    final boolean first;
+    final Start start;
     long token;
     private final TreeSet<Integer> open = new TreeSet<>();
     private int last = -1;
     private boolean undos;
     private @Nullable StepRecord undoing;
 
-    LoadedRun(RunRecord run, Message message, List<StepRecord> steps, boolean first) {
+    /** How the attempt before has ended. */
+    enum Start {
+        /** There was none, or it was suspended: nothing past the record was tried. */
+        FIRST,
+        /** It failed, and has recorded what it did. */
+        RETRY,
+        /** It was cut off. */
+        INTERRUPTED
+    }
+
+    LoadedRun(RunRecord run, Message message, List<StepRecord> steps, Start start) {
         this.run = run;
         this.message = message;
         this.steps = steps;
-        this.first = first;
+        this.start = start;
         steps.forEach(this::note);
+    }
+
+    Ticket ticket() {
+        return new Ticket(run, message, steps, start == Start.FIRST, start == Start.INTERRUPTED);
     }
 
     /** A step was recorded. */

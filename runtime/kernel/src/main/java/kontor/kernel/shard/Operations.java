@@ -3,21 +3,26 @@ package kontor.kernel.shard;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import kontor.kernel.model.Model;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.Rereading;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
+import kontor.kernel.run.WaitKey;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /** Retries, wakes and cancels runs by hand. Each operation is part of the run's record before it is answered. */
 final class Operations {
+    private final Supplier<Model> model;
     private final Runs runs;
     private final SuspendedRuns parked;
     private final Map<String, Deque<Asked>> asked = new HashMap<>();
@@ -25,7 +30,8 @@ final class Operations {
     /** An operation that waits for its run to be read. */
     private record Asked(OperationRecord operation, Object waiter) {}
 
-    Operations(Runs runs, SuspendedRuns parked) {
+    Operations(Supplier<Model> model, Runs runs, SuspendedRuns parked) {
+        this.model = model;
         this.runs = runs;
         this.parked = parked;
     }
@@ -85,6 +91,7 @@ final class Operations {
         switch (operation.operation()) {
             case RETRY -> retry(active, operation.at(), out);
             case WAKE -> wake(active, operation.at(), out);
+            case NEWEST -> force(active, operation.at(), out);
             case CANCEL -> cancel(active, one, operation, out);
         }
         out.effect(new Effect.Operated(waiter, stateAfter(run, operation.operation(), one), null));
@@ -95,6 +102,9 @@ final class Operations {
             // One at work is cancelled at its next step.
             return before != null ? before.run.state() : RunState.CANCELLED;
         }
+        if (operation == Operation.NEWEST && isSuspended(run)) {
+            return run.state();
+        }
         var after = runs.find(run.id());
         // Not in memory: it has no rule to go on with.
         return after == null ? RunState.BLOCKED : after.run.state();
@@ -103,8 +113,8 @@ final class Operations {
     private static @Nullable KontorException refusal(RunRecord run, Operation operation, boolean atWork) {
         var state = run.state();
         var allowed = switch (operation) {
-            case RETRY ->
-                !atWork && (state == RunState.FAILED || state == RunState.REFUSED || state == RunState.RETRYING);
+            case RETRY -> !atWork && hasStopped(run);
+            case NEWEST -> !atWork && (hasStopped(run) || isSuspended(run));
             case WAKE -> !atWork && (state == RunState.SLEEPING || state == RunState.RETRYING || waitsUntil(run));
             case CANCEL -> !state.ended() || state == RunState.FAILED;
         };
@@ -112,11 +122,21 @@ final class Operations {
             return null;
         }
         var which = switch (operation) {
-            case RETRY -> "only a failed, refused or retrying run can be retried";
+            case RETRY -> "only a failed, refused or retrying run can be retried, or a blocked one";
+            case NEWEST -> "a run that is at work, completed or cancelled cannot be moved";
             case WAKE -> "only a sleeping or retrying run, or one that waits with a timeout, can be woken";
             case CANCEL -> "a run that has ended cannot be cancelled, unless it has failed";
         };
         return new KontorException("KON-1410", "the run is " + state.word() + "; " + which);
+    }
+
+    private static boolean hasStopped(RunRecord run) {
+        return EnumSet.of(RunState.FAILED, RunState.REFUSED, RunState.RETRYING, RunState.BLOCKED)
+                .contains(run.state());
+    }
+
+    private static boolean isSuspended(RunRecord run) {
+        return run.state() == RunState.SLEEPING || run.state() == RunState.WAITING;
     }
 
     // Without a timeout there is nothing that it could go on with.
@@ -129,7 +149,7 @@ final class Operations {
     // One that has ended looks again at what it had read; its attempts are counted anew.
     private void retry(ActiveRun active, Instant now, Out out) {
         var run = active.run();
-        if (run.state() == RunState.RETRYING) {
+        if (!run.state().ended()) {
             parked.tryAgain(active, run.attempts() + 1, out);
             return;
         }
@@ -138,6 +158,26 @@ final class Operations {
             out.event(new ShardEvent.Stepped(run.id(), forgotten));
         }
         parked.tryAgain(new ActiveRun(run, active.message(), replaced(active.steps(), forgotten)), 1, out);
+    }
+
+    private void force(ActiveRun active, Instant now, Out out) {
+        var run = active.run();
+        var rule = model.get().rule(run.rule());
+        if (rule != null) {
+            var page = EachPage.in(active.message());
+            int last =
+                    active.steps().stream().mapToInt(StepRecord::index).max().orElse(page == null ? -1 : page.step());
+            run = run.following(
+                    run.release().movedTo(model.get().release(), now).forcing(last + 1), rule.fingerprint());
+        }
+        if (isSuspended(run)) {
+            parked.changed(run.id());
+            out.event(new ShardEvent.Moved(run));
+            // The read that brought the run may have been that of its timer.
+            SuspendedRuns.timer(run, out);
+        } else {
+            retry(new ActiveRun(run, active.message(), active.steps()), now, out);
+        }
     }
 
     private static List<StepRecord> replaced(List<StepRecord> steps, List<StepRecord> by) {
@@ -174,11 +214,11 @@ final class Operations {
         var run = active.run();
         for (var step : active.steps()) {
             if (step.outcome() == null && run.state() == RunState.WAITING) {
-                out.event(new ShardEvent.AwaitingOver(run.id(), step.index()));
+                Runs.endWaits(run.id(), WaitKey.of(step), out);
                 runs.steps().cancel(run.id(), step.index(), run.cancelledBy(), now, out);
             }
         }
-        var ending = new LoadedRun(run, active.message(), active.steps(), false);
+        var ending = new LoadedRun(run, active.message(), active.steps(), LoadedRun.Start.RETRY);
         runs.end(ending, RunState.CANCELLED, null, null, now, out);
     }
 }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
@@ -22,14 +23,14 @@ import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.run.RunHost.Suspension;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
-import kontor.kernel.run.Ticket;
+import kontor.kernel.run.WaitKey;
 import kontor.kernel.shard.ShardMachine.Settings;
 import org.jspecify.annotations.Nullable;
 
 /** The runs of a shard: started in turn, recorded, suspended, tried again, ended. */
 final class Runs {
     private final Settings settings;
-    private final Model model;
+    private final Supplier<Model> model;
     private final Outbox outbox;
     private final Waiters waiters;
     private final Ticks ticks;
@@ -45,7 +46,7 @@ final class Runs {
 
     Runs(
             Settings settings,
-            Model model,
+            Supplier<Model> model,
             Outbox outbox,
             Waiters waiters,
             Ticks ticks,
@@ -58,7 +59,7 @@ final class Runs {
         this.waiters = waiters;
         this.ticks = ticks;
         this.endings = new Endings(model, jitter, this);
-        this.parked = new SuspendedRuns(model, this, endings, waiters, backlog);
+        this.parked = new SuspendedRuns(model, this, waiters, backlog);
     }
 
     void connect(EachSteps each) {
@@ -90,8 +91,10 @@ final class Runs {
 
     /** A run that has just been accepted. */
     void begin(RunRecord run, Message message, Instant now, Out out) {
-        if (run.state() != RunState.BLOCKED) {
-            enter(new LoadedRun(run, message, List.of(), true), out);
+        if (run.state() == RunState.BLOCKED) {
+            parked.blocked(run.id());
+        } else {
+            enter(new LoadedRun(run, message, List.of(), LoadedRun.Start.FIRST), out);
         }
     }
 
@@ -99,21 +102,21 @@ final class Runs {
     void enter(LoadedRun one, Out out) {
         parked.changed(one.run.id());
         live.put(one.run.id(), one);
-        var rule = model.rule(one.run.rule());
+        var rule = model.get().ruleOf(one.run);
         var parallel = rule == null || rule.options().parallel() || one.run.row() != null;
         if (parallel || turns.take(key(one.run), one.run.id())) {
             start(one, out);
         }
     }
 
-    private static String key(RunRecord run) {
-        return run.rule() + "\u0000" + run.subject();
+    private String key(RunRecord run) {
+        return model.get().firstNameOf(run.rule()) + "\u0000" + run.subject();
     }
 
     private void start(LoadedRun one, Out out) {
         one.token = ++tokens;
         atWork++;
-        out.effect(new Effect.Start(new Ticket(one.run, one.message, one.steps, one.first), one.token));
+        out.effect(new Effect.Start(one.ticket(), one.token));
     }
 
     // --- going on
@@ -125,6 +128,11 @@ final class Runs {
 
     private void keep(LoadedRun one, Progress progress, Instant now, Out out) {
         parked.changed(one.run.id());
+        var choice = progress.choice();
+        if (choice != null) {
+            one.run = one.run.following(choice.release(), choice.fingerprint());
+            out.event(new ShardEvent.Moved(one.run));
+        }
         if (!progress.steps().isEmpty()) {
             out.event(new ShardEvent.Stepped(one.run.id(), progress.steps()));
             progress.steps().forEach(one::note);
@@ -159,12 +167,8 @@ final class Runs {
         }
         switch (reason) {
             case Suspension.Sleep(var until) -> park(one, RunState.SLEEPING, until, out);
-            case Suspension.Next next -> {
-                park(one, RunState.WAITING, next.until(), out);
-                out.event(new ShardEvent.Awaiting(run, next.step(), next.type(), next.equals(), next.since()));
-                out.effect(new Effect.Search(
-                        new Waiting(run, next.step(), settings.shard(), next.equals(), next.since(), next.type())));
-            }
+            case Suspension.Next next -> await(one, List.of(next), out);
+            case Suspension.AnyOf(var waits) -> await(one, waits, out);
             case Suspension.Reply(var step) -> {
                 if (one.isOpen(step)) {
                     park(one, RunState.WAITING, null, out);
@@ -179,6 +183,22 @@ final class Runs {
             }
         }
         leave(one, out);
+    }
+
+    private void await(LoadedRun one, List<Suspension.Next> waits, Out out) {
+        park(one, RunState.WAITING, waits.getFirst().until(), out);
+        for (int i = 0; i < waits.size(); i++) {
+            var next = waits.get(i);
+            int key = new WaitKey(next.step(), i, waits.size()).number();
+            out.event(new ShardEvent.Awaiting(one.run.id(), key, next.type(), next.equals(), next.since()));
+            out.effect(new Effect.Search(
+                    new Waiting(one.run.id(), key, settings.shard(), next.equals(), next.since(), next.type())));
+        }
+    }
+
+    /** Ends all waits of a step. */
+    static void endWaits(String run, WaitKey key, Out out) {
+        key.all().forEach(one -> out.event(new ShardEvent.AwaitingOver(run, one)));
     }
 
     EachSteps steps() {
@@ -233,14 +253,10 @@ final class Runs {
         }
     }
 
-    void matched(String run, int step, Message message, Instant now, Out out) {
-        var found = Json.object()
-                .put("id", message.id())
-                .put("accepted", message.accepted().toString());
-        found.set("data", message.data());
-
-        out.event(new ShardEvent.Answered(run, step, new Done(found), now));
-        out.event(new ShardEvent.AwaitingOver(run, step));
+    void matched(String run, int wait, Message message, Instant now, Out out) {
+        var key = WaitKey.of(wait);
+        out.event(new ShardEvent.Answered(run, key.step(), new Done(key.outcome(message)), now));
+        endWaits(run, key, out);
         parked.answered(run);
     }
 
@@ -273,8 +289,15 @@ final class Runs {
         }
     }
 
+    /** No code can go on with a run. */
+    void block(LoadedRun one, Refused error, Out out) {
+        moved(one, one.run.with(RunState.BLOCKED, null, null, error, null), null, out);
+        parked.blocked(one.run.id());
+        leave(one, out);
+    }
+
     private boolean isInOrder(RunRecord run) {
-        var rule = model.rule(run.rule());
+        var rule = model.get().ruleOf(run);
         return rule != null && rule.options().inOrder() && run.row() == null;
     }
 
@@ -296,7 +319,7 @@ final class Runs {
 
     /** A run has ended for good. */
     void end(LoadedRun one, RunState state, @Nullable Refused error, @Nullable JsonNode value, Instant now, Out out) {
-        var rule = model.rule(one.run.rule());
+        var rule = model.get().ruleOf(one.run);
         var shown = value == null ? null : withoutSecrets(one.message, rule, value);
         var outcome = outcome(state, error, value);
         moved(one, one.run.with(state, now, null, error, shown), outcome, out);
@@ -312,7 +335,7 @@ final class Runs {
     }
 
     private JsonNode withoutSecrets(Message message, @Nullable RuleModel rule, JsonNode value) {
-        var verb = model.verb(message.type());
+        var verb = model.get().verb(message.type());
         return verb != null && rule != null && rule.answers() ? verb.withoutSecrets(value) : value;
     }
 

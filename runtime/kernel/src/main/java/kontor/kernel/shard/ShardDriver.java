@@ -3,6 +3,7 @@ package kontor.kernel.shard;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import kontor.kernel.model.Model;
 import kontor.kernel.port.Store;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +88,15 @@ public final class ShardDriver {
             callers.add(caller);
         }
         machine.handle(command, now, decided);
+    }
+
+    /** Goes on with this release; returns whether it had another. */
+    public boolean deploy(Model model, Instant now) {
+        var isNew = !stopping && model != machine.model();
+        if (isNew) {
+            machine.deploy(model, now, decided);
+        }
+        return isNew;
     }
 
     private static @Nullable Object callerOf(ShardCommand command) {

@@ -27,6 +27,7 @@ public final class ShardMachine {
     private final Waiters waiters;
     private final Backlog backlog;
     private final LogicalClock clock;
+    private Model model;
 
     /**
      * A machine from its snapshot.
@@ -44,12 +45,13 @@ public final class ShardMachine {
     public ShardMachine(
             Settings settings, Model model, ShardSnapshot snapshot, DoubleSupplier jitter, LogicalClock clock) {
         this.clock = clock;
+        this.model = model;
         backlog = new Backlog(settings.wakeWindow());
-        waiters = new Waiters(model);
+        waiters = new Waiters(this::model);
         outbox = new Outbox(settings, snapshot, clock);
         ticks = new Ticks(settings, model, snapshot);
-        runs = new Runs(settings, model, outbox, waiters, ticks, backlog, jitter);
-        inbox = new Inbox(settings, model, runs, waiters, jitter, clock);
+        runs = new Runs(settings, this::model, outbox, waiters, ticks, backlog, jitter);
+        inbox = new Inbox(settings, this::model, runs, waiters, jitter, clock);
         each = new EachSteps(settings, outbox, runs, snapshot);
         runs.connect(each);
         ticks.connect(inbox);
@@ -92,6 +94,19 @@ public final class ShardMachine {
         each.recover(snapshot.each(), now, out);
         snapshot.waiting().forEach(waiting -> out.effect(new Effect.Search(waiting)));
         ticks.recover(now, out);
+        beginDue(now, out);
+    }
+
+    /** The release whose rules it starts. */
+    public Model model() {
+        return model;
+    }
+
+    /** Goes on with another release. */
+    public void deploy(Model next, Instant now, Out out) {
+        model = next;
+        ticks.deploy(next, now, out);
+        runs.parked().unblock();
         beginDue(now, out);
     }
 

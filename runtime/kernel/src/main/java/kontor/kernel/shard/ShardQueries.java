@@ -4,6 +4,7 @@ import java.util.concurrent.CompletionStage;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Store;
+import kontor.kernel.where.FilterTranslation;
 import kontor.kernel.where.Filters;
 import kontor.sdk.KontorException;
 
@@ -36,7 +37,8 @@ public final class ShardQueries {
         }
         return store.ids(
                         noun.name(),
-                        Filters.parse(page.state().where(), noun),
+                        Filters.parse(
+                                FilterTranslation.of(noun, noun, page.state().where()), noun),
                         page.state().after(),
                         page.size())
                 .thenCombine(

@@ -2,35 +2,40 @@ package kontor.kernel.shard;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 import kontor.kernel.message.Outcome.Done;
-import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Store.Due;
+import kontor.kernel.run.Resumption;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
-import kontor.kernel.run.StepRecord;
+import kontor.kernel.run.WaitKey;
+import kontor.kernel.shard.LoadedRun.Start;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.sdk.KontorException;
 
 /** Runs that are in the store only: taken up after a crash, when their time has come, or when an answer is there. */
 final class SuspendedRuns {
-    private final Model model;
+    private final Supplier<Model> model;
     private final Runs runs;
-    private final Endings endings;
+
     private final Operations operations;
     private final Waiters waiters;
     private final Backlog backlog;
     private final PendingReads reads = new PendingReads();
+    private final Set<String> blocked = new LinkedHashSet<>();
 
-    SuspendedRuns(Model model, Runs runs, Endings endings, Waiters waiters, Backlog backlog) {
+    SuspendedRuns(Supplier<Model> model, Runs runs, Waiters waiters, Backlog backlog) {
         this.waiters = waiters;
         this.backlog = backlog;
         this.model = model;
         this.runs = runs;
-        this.endings = endings;
-        this.operations = new Operations(runs, this);
+
+        this.operations = new Operations(model, runs, this);
     }
 
     Operations operations() {
@@ -45,16 +50,8 @@ final class SuspendedRuns {
             return;
         }
         switch (run.state()) {
-            case RUNNING -> {
-                var rule = model.rule(run.rule());
-                if (rule != null && !run.fingerprint().equals(rule.fingerprint())) {
-                    var one = new LoadedRun(run, active.message(), active.steps(), false);
-                    endings.failed(one, codeChanged(run, active.steps()), now, out);
-                } else {
-                    goOn(active, run, false, out);
-                }
-            }
-            case BLOCKED -> goOn(active, starting(run, run.attempts()), true, out);
+            case RUNNING -> goOn(active, run, Start.INTERRUPTED, out);
+            case BLOCKED -> tryAgain(active, run.attempts(), out);
             case RETRYING -> {
                 runs.takeBack(run);
                 timer(run, out);
@@ -66,16 +63,18 @@ final class SuspendedRuns {
         }
     }
 
-    private static Refused codeChanged(RunRecord run, List<StepRecord> steps) {
-        return new Refused(
-                "KON-5103",
-                "the code of " + run.rule() + " changed while a step after step " + (steps.size() - 1)
-                        + " could be under way; look at what it did, then retry the run with the new code, or cancel it");
+    void blocked(String run) {
+        blocked.add(run);
     }
 
-    private RunRecord starting(RunRecord run, int attempt) {
-        var rule = model.rule(run.rule());
-        return run.starting(attempt, rule == null ? run.fingerprint() : rule.fingerprint());
+    /** Another release may have what the blocked runs need. */
+    void unblock() {
+        blocked.forEach(this::answered);
+        blocked.clear();
+    }
+
+    private static RunRecord starting(RunRecord run, int attempt) {
+        return run.starting(attempt, run.fingerprint());
     }
 
     /** Comes back for a run when its time has come. */
@@ -85,23 +84,29 @@ final class SuspendedRuns {
         }
     }
 
-    private void goOn(ActiveRun active, RunRecord run, boolean first, Out out) {
-        if (model.rule(run.rule()) == null) {
-            if (run.state() != RunState.BLOCKED) {
+    private void goOn(ActiveRun active, RunRecord run, Start start, Out out) {
+        if (model.get().ruleOf(run) == null) {
+            if (active.run().state() != RunState.BLOCKED) {
+                var error = Resumption.blocked(start == Start.INTERRUPTED, "the rule is gone", Resumption.notKept(run));
                 changed(run.id());
-                out.event(new ShardEvent.Moved(run.with(RunState.BLOCKED, null, null, run.error(), null)));
+                out.event(new ShardEvent.Moved(run.with(RunState.BLOCKED, null, null, error, null)));
             }
+            blocked(run.id());
             return;
         }
         if (!run.equals(active.run())) {
             out.event(new ShardEvent.Moved(run));
         }
-        runs.enter(new LoadedRun(run, active.message(), active.steps(), first), out);
+        runs.enter(new LoadedRun(run, active.message(), active.steps(), start), out);
     }
 
     /** Lets a run begin another try. */
     void tryAgain(ActiveRun active, int attempt, Out out) {
-        goOn(active, starting(active.run(), attempt), false, out);
+        goOn(
+                active,
+                starting(active.run(), attempt),
+                active.run().wasInterrupted() ? Start.INTERRUPTED : Start.RETRY,
+                out);
     }
 
     // --- reading
@@ -182,8 +187,13 @@ final class SuspendedRuns {
                 }
             }
             // Its answer is recorded already: nothing past it can have been tried.
-            case RUNNING -> goOn(active, starting(run, run.attempts()), true, out);
-            case BLOCKED, COMPLETED, FAILED, REFUSED, CANCELLED -> {
+            case RUNNING -> goOn(active, starting(run, run.attempts()), Start.FIRST, out);
+            case BLOCKED -> {
+                if (!blocked.contains(run.id())) {
+                    tryAgain(active, run.attempts(), out);
+                }
+            }
+            case COMPLETED, FAILED, REFUSED, CANCELLED -> {
                 // Nothing to go on with.
             }
         }
@@ -199,12 +209,12 @@ final class SuspendedRuns {
                 var done = steps.get(i).ended(new Done(Json.of(null)), now);
                 out.event(new ShardEvent.Stepped(run.id(), List.of(done)));
                 if (run.state() == RunState.WAITING) {
-                    out.event(new ShardEvent.AwaitingOver(run.id(), done.index()));
+                    Runs.endWaits(run.id(), WaitKey.of(done), out);
                 }
                 steps.set(i, done);
                 break;
             }
         }
-        goOn(new ActiveRun(run, active.message(), steps), starting(run, run.attempts()), true, out);
+        goOn(new ActiveRun(run, active.message(), steps), starting(run, run.attempts()), Start.FIRST, out);
     }
 }

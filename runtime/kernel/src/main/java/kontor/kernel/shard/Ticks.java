@@ -2,14 +2,12 @@ package kontor.kernel.shard;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import kontor.kernel.message.Ids;
 import kontor.kernel.model.Model;
-import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.schedule.Cron;
@@ -38,14 +36,20 @@ final class Ticks {
     private static final Duration OVERTAKEN = Duration.ofSeconds(5);
 
     private final Map<String, Schedule> schedules = new TreeMap<>();
-    private final List<String> unloaded = new ArrayList<>();
+    /** Stored schedules whose rules the model does not have. */
+    private final Map<String, ScheduleState> unloaded = new TreeMap<>();
+
+    private final Settings settings;
+    private Model model;
     private @Nullable Inbox inbox;
     private boolean recovered;
     private long questions;
 
     private static final class Schedule {
-        final RuleModel rule;
-        final Listens.Ticks ticks;
+        /** The rule's first name. */
+        final String rule;
+
+        Listens.Ticks ticks;
 
         @Nullable
         Instant last;
@@ -74,7 +78,7 @@ final class Ticks {
         /** The question whether a tick has run before, while it is under way. */
         Effect.@Nullable FindTick finding;
 
-        Schedule(RuleModel rule, Listens.Ticks ticks) {
+        Schedule(String rule, Listens.Ticks ticks) {
             this.rule = rule;
             this.ticks = ticks;
         }
@@ -91,23 +95,57 @@ final class Ticks {
     }
 
     Ticks(Settings settings, Model model, ShardSnapshot snapshot) {
+        this.settings = settings;
+        this.model = model;
+        snapshot.schedules().forEach(state -> unloaded.put(state.rule(), state));
+        wanted().forEach(this::load);
+    }
+
+    private Map<String, Listens.Ticks> wanted() {
+        var wanted = new TreeMap<String, Listens.Ticks>();
         for (var rule : model.rules()) {
+            var name = model.firstNameOf(rule.name());
             if (rule.listens() instanceof Listens.Ticks ticks
-                    && Ids.shard(rule.name(), settings.shards()) == settings.shard()) {
-                schedules.put(rule.name(), new Schedule(rule, ticks));
+                    && Ids.shard(name, settings.shards()) == settings.shard()) {
+                wanted.put(name, ticks);
             }
         }
-        for (var state : snapshot.schedules()) {
-            var schedule = schedules.get(state.rule());
-            if (schedule != null) {
-                schedule.last = state.lastTick().equals(Instant.MIN) ? null : state.lastTick();
-                schedule.paused = state.paused();
-                schedule.open = state.open();
-                schedule.stored = state.times();
-            } else if (!"".equals(state.times())) {
-                unloaded.add(state.rule());
+        return wanted;
+    }
+
+    private Schedule load(String rule, Listens.Ticks ticks) {
+        var schedule = new Schedule(rule, ticks);
+        var state = unloaded.remove(rule);
+        if (state != null) {
+            schedule.last = state.lastTick().equals(Instant.MIN) ? null : state.lastTick();
+            schedule.paused = state.paused();
+            schedule.open = state.open();
+            schedule.stored = state.times();
+        }
+        schedules.put(rule, schedule);
+        return schedule;
+    }
+
+    /** Goes on with another release. A schedule whose times are the same does not notice. */
+    void deploy(Model next, Instant now, Out out) {
+        model = next;
+        var wanted = wanted();
+        for (var state : states()) {
+            var ticks = wanted.get(state.rule());
+            if (ticks == null || !ticks.cron().text().equals(state.times())) {
+                schedules.remove(state.rule());
+                unloaded.put(state.rule(), state);
             }
         }
+        wanted.forEach((rule, ticks) -> {
+            var same = schedules.get(rule);
+            if (same == null) {
+                resume(load(rule, ticks), now, out);
+            } else {
+                same.ticks = ticks;
+            }
+        });
+        retire(out);
     }
 
     /** The id of a tick's message. It names the time of the schedule, not that of the clock: so a tick runs once. */
@@ -122,7 +160,7 @@ final class Ticks {
     List<ScheduleState> states() {
         return schedules.values().stream()
                 .map(one -> new ScheduleState(
-                        one.rule.name(),
+                        one.rule,
                         one.last == null ? Instant.MIN : one.last,
                         one.paused,
                         one.open,
@@ -132,30 +170,40 @@ final class Ticks {
 
     void recover(Instant now, Out out) {
         recovered = true;
-        // A rule that comes back later has missed nothing in between.
-        unloaded.forEach(rule -> out.event(new ShardEvent.Scheduled(rule, "", null)));
-        for (var schedule : schedules.values()) {
-            var times = schedule.ticks.cron().text();
-            if (schedule.last == null) {
-                begin(schedule, now, out);
-            } else if (schedule.stored == null || schedule.stored.equals(times)) {
-                missed(schedule, now, out);
-                if (schedule.stored == null) {
-                    out.event(new ShardEvent.Scheduled(schedule.rule.name(), times, null));
-                }
-            } else {
-                change(schedule, schedule.stored, now, out);
+        retire(out);
+        schedules.values().forEach(schedule -> resume(schedule, now, out));
+    }
+
+    // A rule that comes back later has missed nothing in between.
+    private void retire(Out out) {
+        unloaded.replaceAll((rule, state) -> {
+            if (!"".equals(state.times())) {
+                out.event(new ShardEvent.Scheduled(rule, "", null));
             }
-            timer(schedule, now, out);
-            out.boundary();
+            return new ScheduleState(rule, state.lastTick(), state.paused(), state.open(), "");
+        });
+    }
+
+    private void resume(Schedule schedule, Instant now, Out out) {
+        var times = schedule.ticks.cron().text();
+        if (schedule.last == null) {
+            begin(schedule, now, out);
+        } else if (schedule.stored == null || schedule.stored.equals(times)) {
+            missed(schedule, now, out);
+            if (schedule.stored == null) {
+                out.event(new ShardEvent.Scheduled(schedule.rule, times, null));
+            }
+        } else {
+            change(schedule, schedule.stored, now, out);
         }
+        timer(schedule, now, out);
+        out.boundary();
     }
 
     /** Ticks count from now on. */
     private static void begin(Schedule schedule, Instant now, Out out) {
         schedule.reach(now);
-        out.event(new ShardEvent.Scheduled(
-                schedule.rule.name(), schedule.ticks.cron().text(), now));
+        out.event(new ShardEvent.Scheduled(schedule.rule, schedule.ticks.cron().text(), now));
     }
 
     // A new time is not a missed one: what the rule had before and has now may have been missed.
@@ -179,7 +227,7 @@ final class Ticks {
             case NONE ->
                 cron.last(schedule.last, now).ifPresent(tick -> {
                     schedule.last = tick;
-                    out.event(new ShardEvent.Ticked(schedule.rule.name(), tick, null));
+                    out.event(new ShardEvent.Ticked(schedule.rule, tick, null));
                 });
         }
     }
@@ -190,12 +238,12 @@ final class Ticks {
                 && schedule.ticks.overlap()
                 && !schedule.paused
                 && schedule.owed(now).isPresent()) {
-            out.effect(new Effect.TickTimer(schedule.rule.name(), now.plus(BREATH)));
+            out.effect(new Effect.TickTimer(schedule.rule, now.plus(BREATH)));
             return;
         }
         schedule.ticks.cron().next(now).ifPresent(tick -> {
             schedule.next = tick;
-            out.effect(new Effect.TickTimer(schedule.rule.name(), tick));
+            out.effect(new Effect.TickTimer(schedule.rule, tick));
         });
     }
 
@@ -271,7 +319,7 @@ final class Ticks {
         var waiting = schedule.waiting;
         if (waiting != null && waiting.isBefore(tick)) {
             schedule.reach(waiting);
-            out.event(new ShardEvent.Skipped(schedule.rule.name(), waiting, ++schedule.skipped));
+            out.event(new ShardEvent.Skipped(schedule.rule, waiting, ++schedule.skipped));
         }
         schedule.waiting = tick;
     }
@@ -280,19 +328,25 @@ final class Ticks {
         if (inbox == null) {
             throw new IllegalStateException("the machine's parts are connected when it is made");
         }
-        var run = inbox.tick(schedule.rule.name(), tick, now, out);
+        var run = inbox.tick(schedule.rule, tick, now, out);
         schedule.reach(tick);
         if (schedule.finding != null && schedule.finding.tick().equals(tick)) {
             schedule.finding = null;
         }
         schedule.open = run.id();
         schedule.skipped = 0;
-        out.event(new ShardEvent.Ticked(schedule.rule.name(), tick, run.id()));
+        out.event(new ShardEvent.Ticked(schedule.rule, tick, run.id()));
     }
 
     /** A run has ended: the tick that waited for it begins. */
     void ended(RunRecord run, Instant now, Out out) {
-        var schedule = schedules.get(run.rule());
+        var rule = model.firstNameOf(run.rule());
+        unloaded.computeIfPresent(
+                rule,
+                (_, state) -> run.id().equals(state.open())
+                        ? new ScheduleState(rule, state.lastTick(), state.paused(), null, state.times())
+                        : state);
+        var schedule = schedules.get(rule);
         if (schedule == null || !run.id().equals(schedule.open)) {
             return;
         }

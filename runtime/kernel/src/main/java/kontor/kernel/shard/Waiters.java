@@ -6,6 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Who waits for the runs of messages to end. Only in memory: after a crash the caller asks again. */
 final class Waiters {
-    private final Model model;
+    private final Supplier<Model> model;
     private final Map<Object, Waiting> byWaiter = new IdentityHashMap<>();
     private final Map<String, Open> byRun = new HashMap<>();
 
@@ -51,7 +52,7 @@ final class Waiters {
         }
     }
 
-    Waiters(Model model) {
+    Waiters(Supplier<Model> model) {
         this.model = model;
     }
 
@@ -115,7 +116,7 @@ final class Waiters {
             return;
         }
         byRun.remove(run.id());
-        var rule = model.rule(run.rule());
+        var rule = model.get().ruleOf(run);
         if (rule != null && rule.answers()) {
             open.answer = outcome;
         }

@@ -11,6 +11,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
+import kontor.kernel.model.Translation;
 import kontor.sdk.words.Condition;
 import kontor.sdk.words.Condition.Operator;
 import kontor.sdk.words.Sort;
@@ -131,7 +132,7 @@ public final class Filters {
         return filters.size() == 1 ? filters.getFirst() : new Filter.All(filters);
     }
 
-    private static Operator operator(String wire, String pointer) {
+    static Operator operator(String wire, String pointer) {
         for (var operator : Operator.values()) {
             if (operator.wire().equals(wire)) {
                 return operator;
@@ -154,7 +155,8 @@ public final class Filters {
         if (shape == null) {
             throw refused(pointer, unknownField(field));
         }
-        return new Filter.Compare(field, operator, checked(shape, operator, value, pointer));
+        return new Filter.Compare(
+                Translation.path(noun.shape(), field), operator, checked(shape, operator, value, pointer));
     }
 
     private String unknownField(String field) {
@@ -266,7 +268,7 @@ public final class Filters {
                                 ? new Filters(noun).unknownField(field)
                                 : "cannot sort by " + field + ", which is " + shape.word());
             }
-            sorts.add(new Sort<>(field, descending));
+            sorts.add(new Sort<>(Translation.path(noun.shape(), field), descending));
         }
         return sorts;
     }

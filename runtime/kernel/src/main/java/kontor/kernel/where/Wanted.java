@@ -1,6 +1,7 @@
 package kontor.kernel.where;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -8,9 +9,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import kontor.kernel.entity.Triggers;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.Shape;
+import kontor.kernel.model.Shape.FieldShape;
+import kontor.kernel.model.Translation;
+import kontor.kernel.model.VerbModel;
 import kontor.kernel.port.Store.Waiting;
+import kontor.sdk.words.Condition;
+import kontor.sdk.words.Trigger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The message that a run waits for: field values it must have, and messages that the run has seen already. These are
@@ -21,7 +31,53 @@ public final class Wanted {
     // No field has such a name.
     private static final String SEEN = "$seen";
 
+    /** Stands before a field's name, in place of an equality: the field must cross an edge. */
+    private static final String EDGE = "$edge ";
+
     private Wanted() {}
+
+    /** The entry of a wait for the edge of a field. */
+    public static Map<String, String> edge(Trigger<?> trigger) {
+        return Map.of(
+                EDGE + trigger.field(),
+                Json.text(Json.object().put("edge", trigger.edge().name()).set("value", Json.of(trigger.value()))));
+    }
+
+    /** The entries of a wait that another release wrote, in the names of a payload. */
+    public static Map<String, String> translate(Shape.Struct payload, Map<String, String> wanted) {
+        var translated = new TreeMap<String, String>();
+        wanted.forEach((key, text) -> {
+            var isEdge = key.startsWith(EDGE);
+            var field = payload.field(isEdge ? key.substring(EDGE.length()) : key);
+            if (field == null || !Translation.affects(field)) {
+                translated.put(Translation.path(payload, key), text);
+            } else if (isEdge) {
+                var edge = (ObjectNode) Json.parse(text);
+                translated.put(
+                        EDGE + field.name(),
+                        Json.text(edge.set("value", Translation.value(field.shape(), edge.get("value")))));
+            } else {
+                translated.put(field.name(), Json.text(Translation.value(field.shape(), Json.parse(text))));
+            }
+        });
+        return translated;
+    }
+
+    /** Why no message of a verb can be told by these fields; null where one can. */
+    public static @Nullable String whyNever(VerbModel verb, Collection<String> fields) {
+        var payload = verb.shape();
+        for (var field : fields) {
+            if (field.equals(Condition.SUBJECT) && verb.subject() == null) {
+                return "its payload " + payload.word() + " names no subject; mark a component with @Subject";
+            }
+            if (!field.startsWith("$") && payload.field(field.split("\\.", 2)[0]) == null) {
+                return "its payload " + payload.word() + " has no '" + field + "', only "
+                        + payload.fields().stream().map(FieldShape::name).collect(Collectors.joining(", "))
+                        + "; wait by one of these, or by its subject: about(id)";
+            }
+        }
+        return null;
+    }
 
     /** Field values with the ids of messages that were seen, in the form in which a wait is stored. */
     public static Map<String, String> of(Map<String, String> fields, Collection<String> seen) {
@@ -35,7 +91,7 @@ public final class Wanted {
     /** The field values alone. */
     public static Map<String, String> fields(Waiting wait) {
         var fields = new TreeMap<>(wait.equals());
-        fields.remove(SEEN);
+        fields.keySet().removeIf(key -> key.equals(SEEN) || key.startsWith(EDGE));
         return fields;
     }
 
@@ -59,7 +115,18 @@ public final class Wanted {
                     JsonNode value = Json.parse(field.getValue());
                     return Matching.equal(null, Matching.at(message.data(), field.getKey()), value);
                 })
+                && wait.equals().entrySet().stream()
+                        .allMatch(entry -> !entry.getKey().startsWith(EDGE) || crosses(entry, message.data()))
                 && !seen(wait).contains(message.id());
+    }
+
+    private static boolean crosses(Map.Entry<String, String> entry, JsonNode data) {
+        var edge = Json.parse(entry.getValue());
+        return Triggers.crosses(
+                Trigger.Edge.valueOf(edge.get("edge").asText()),
+                edge.hasNonNull("value") ? edge.get("value") : null,
+                data.get(Triggers.BEFORE),
+                Matching.at(data, entry.getKey().substring(EDGE.length())));
     }
 
     /** How many messages a store must be asked for, so that one is among them that was not seen. */

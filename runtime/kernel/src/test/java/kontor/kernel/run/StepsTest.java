@@ -176,11 +176,11 @@ class StepsTest {
 
     @Test
     void nextSuspendsUntilItsMessageIsThere() {
-        Task body = () -> seen.add(next($.Item.updated, $.Item.id.is("i1")).name());
+        Task body = () -> seen.add(next($.Item.deleted, $.Item.id.is("i1")).name());
 
         assertThat(host.attempt(body)).containsExactly("suspend [0 next under way]");
         assertThat(host.suspension())
-                .isEqualTo(new Suspension.Next(0, "Item.updated", Map.of("id", "\"i1\""), BEGAN, null));
+                .isEqualTo(new Suspension.Next(0, "Item.deleted", Map.of("id", "\"i1\""), BEGAN, null));
 
         host.answered(0, found("m2", "box", BEGAN), BEGAN);
         assertThat(host.attempt(body)).containsExactly("finish []");
@@ -190,14 +190,14 @@ class StepsTest {
     @Test
     void nextWaitsOnAfterAMessageThatDoesNotPassItsTestUntilTheTimeIsUp() {
         Task body = () ->
-                seen.add(next($.Item.updated, $.Item.id.is("i1"), found -> "crate".equals(found.name()), hours(1)));
+                seen.add(next($.Item.deleted, $.Item.id.is("i1"), found -> "crate".equals(found.name()), hours(1)));
         host.attempt(body);
         host.answered(0, found("m2", "box", BEGAN.plusSeconds(9)), BEGAN.plusSeconds(9));
 
         assertThat(host.attempt(body)).containsExactly("suspend [1 next under way]");
         assertThat(host.suspension())
                 .isEqualTo(new Suspension.Next(
-                        1, "Item.updated", Map.of("id", "\"i1\"", "$seen", "[\"m2\"]"), BEGAN, BEGAN.plus(hours(1))));
+                        1, "Item.deleted", Map.of("id", "\"i1\"", "$seen", "[\"m2\"]"), BEGAN, BEGAN.plus(hours(1))));
 
         host.answered(1, Json.of(null), BEGAN.plus(hours(1)));
         host.attempt(body);
@@ -207,8 +207,8 @@ class StepsTest {
     @Test
     void aMessageThatBecameVisibleLateIsNotMissed() {
         Task body = () -> {
-            next($.Item.updated, $.Item.id.is("i1"), found -> "crate".equals(found.name()));
-            next($.Item.updated, $.Item.id.is("i1"));
+            next($.Item.deleted, $.Item.id.is("i1"), found -> "crate".equals(found.name()));
+            next($.Item.deleted, $.Item.id.is("i1"));
         };
         host.attempt(body);
         host.answered(0, found("m2", "box", BEGAN.plus(hours(2))), BEGAN.plus(hours(2)));

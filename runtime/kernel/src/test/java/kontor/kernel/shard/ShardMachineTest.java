@@ -229,7 +229,7 @@ class ShardMachineTest {
     // --- what goes with it
 
     @Test
-    void aRunWhoseCodeChangedWhileItWasAtWorkStops() {
+    void aRunThatWasAtWorkStartsAsInterruptedWithItsOwnFingerprint() {
         var before = new Case(RunState.RUNNING);
         var run = before.front.run(before.run);
         var old = new RunRecord(
@@ -253,14 +253,14 @@ class ShardMachineTest {
 
         var front = new Front(Case.settings(), MODEL, Case.snapshot(active));
 
-        assertThat(front.run(run.id()).state()).isEqualTo(RunState.FAILED);
-        assertThat(front.run(run.id()).error())
-                .isNotNull()
-                .satisfies(error -> assertThat(error.code()).isEqualTo("KON-5103"));
+        assertThat(front.effects(Effect.Start.class)).singleElement().satisfies(start -> {
+            assertThat(start.ticket().interrupted()).isTrue();
+            assertThat(start.ticket().run().fingerprint()).isEqualTo("another");
+        });
     }
 
     @Test
-    void anAsleepRunGoesOnWithNewCodeAndItsFingerprint() {
+    void aRunThatWakesHasTriedNothingPastItsRecord() {
         var one = new Case(RunState.SLEEPING);
         one.front.wake(one.run, NAP.plusSeconds(1));
 

@@ -37,6 +37,7 @@ public final class Commands {
                 new RebuildCommand(),
                 new SchemaCommand(),
                 new DoctorCommand(),
+                new CheckCommand(),
                 new NewCommand(),
                 new DevCommand(),
                 new CompletionCommand());

@@ -10,9 +10,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import kontor.kernel.model.Model;
 import kontor.node.Businesses;
 import kontor.node.config.NodeConfig;
+import kontor.node.release.Candidate;
 import kontor.sdk.KontorException;
 import kontor.store.embedded.DataFolder;
 import org.jspecify.annotations.Nullable;
@@ -45,16 +45,16 @@ final class Doctor {
         checks.add(access(config));
         checks.add(connectors(config));
         checks.add(models(config));
-        var model = businesses(config);
+        var candidate = businesses(config);
         // A node of a cluster has nothing in its folder.
         var folder = config.cassandra() == null ? folder(config.data()) : null;
         if (folder != null) {
             checks.add(folder);
         }
-        if (model == null || folder != null && folder.isFailed()) {
+        if (candidate == null || folder != null && folder.isFailed()) {
             checks.add(Check.skipped("store", "businesses and data folder come first", ""));
         } else {
-            checks.addAll(new StoreChecks(config, model, progress).examine());
+            checks.addAll(new StoreChecks(config, candidate, progress).examine());
         }
         checks.add(PortCheck.of(config.http()));
         return checks;
@@ -139,10 +139,11 @@ final class Doctor {
                 : Check.note("models", "no provider: answers of ai.generate are made up", mend);
     }
 
-    private @Nullable Model businesses(NodeConfig config) {
+    private @Nullable Candidate businesses(NodeConfig config) {
         try {
-            var businesses = Businesses.load(config.businesses());
-            var model = businesses.model(_ -> "");
+            var candidate = new Candidate(Businesses.load(config.businesses()));
+            candidate.code().refuseFutileWaits();
+            var model = candidate.code().model();
             var names = new ArrayList<>(model.businesses());
             // The built-in one is loaded first, and told last.
             Collections.rotate(names, -1);
@@ -153,7 +154,7 @@ final class Doctor {
                             ? Check.note(
                                     "businesses", found, "none of your own is loaded; name its jar with --business")
                             : Check.ok("businesses", found));
-            return model;
+            return candidate;
         } catch (KontorException e) {
             checks.add(Check.failed("businesses", e.toString(), "give every jar that is needed with --business"));
             return null;

@@ -7,9 +7,13 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
+import kontor.kernel.release.Inventory;
 import kontor.node.transfer.CsvExport;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +38,7 @@ import picocli.CommandLine.Parameters;
             "  ./kontor export --out everything.ndjson",
             "  ./kontor export Account Invoice | jq -r .state.status",
             "  ./kontor export --events > messages.ndjson   (the log, newest first)",
+            "  ./kontor export --runs Account --out runs.ndjson",
             "  ./kontor export Account --csv > accounts.csv",
             "  ./kontor export Account --csv --separator ; --decimal , --encoding utf-8-bom --out accounts.csv"
         })
@@ -43,6 +48,11 @@ final class ExportCommand extends NodeCommand {
 
     @Option(names = "--events", description = "The messages instead of rows.")
     private boolean events;
+
+    @Option(
+            names = "--runs",
+            description = "The open runs, and the rows of the nouns that are named: for rehearse(...).resuming(file).")
+    private boolean runs;
 
     @Option(
             names = "--out",
@@ -78,6 +88,9 @@ final class ExportCommand extends NodeCommand {
     int run(NodeClient client) {
         if (events && !nouns.isEmpty()) {
             throw usage("--events exports the messages and takes no nouns");
+        }
+        if (runs && (events || csv)) {
+            throw usage("--runs goes with neither --events nor --csv");
         }
         var table = table(client);
         if (file == null) {
@@ -149,12 +162,31 @@ final class ExportCommand extends NodeCommand {
         if (events) {
             return export(client, Address.of("events"), null, "message", out);
         }
-        for (var noun : nouns.isEmpty() ? every(client) : nouns) {
+        if (runs && !exportRuns(new NodeInventory(client), out)) {
+            return false;
+        }
+        for (var noun : nouns.isEmpty() && !runs ? every(client) : nouns) {
             if (!export(client, Address.of("db", noun), noun, "row of " + noun, out)) {
                 return false;
             }
         }
         return true;
+    }
+
+    private boolean exportRuns(Inventory store, PrintWriter out) {
+        var progress = new Progress(err());
+        var now = Instant.now().toString();
+        var written = new AtomicLong();
+        store.openRuns().keySet().stream()
+                .sorted()
+                .flatMap(store::runs)
+                .takeWhile(_ -> !out.checkError())
+                .forEach(run -> {
+                    out.println(Json.text(((ObjectNode) Wire.tree(run)).put("exportedAt", now)));
+                    progress.at(Text.count(written.incrementAndGet(), "run"));
+                });
+        progress.done(Text.count(written.get(), "run"));
+        return !out.checkError();
     }
 
     private static List<String> every(NodeClient client) {

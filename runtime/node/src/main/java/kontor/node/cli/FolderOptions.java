@@ -24,6 +24,14 @@ public final class FolderOptions {
             description = "A jar with a business or a vocabulary; may be given several times.")
     private List<Path> businesses = new ArrayList<>();
 
+    boolean hasData() {
+        return data != null;
+    }
+
+    boolean hasConf() {
+        return conf != null;
+    }
+
     /** Reads the configuration; refused with KON-1001 when it cannot be used. */
     public NodeConfig config() {
         var environment = System.getenv();

@@ -33,6 +33,10 @@ abstract class NodeCommand extends BaseCommand {
             description = "Print the node's JSON for programs; lists as one line an item.")
     private boolean json;
 
+    final boolean hasUrl() {
+        return url != null;
+    }
+
     final boolean json() {
         return json;
     }

@@ -8,6 +8,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.port.Meters;
 import kontor.node.Businesses;
 import kontor.node.OpenStore;
+import kontor.node.release.Candidate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,9 +36,11 @@ final class RebuildCommand extends BaseCommand {
     @Override
     int execute() {
         var config = folder.config();
-        var model = Businesses.load(config.businesses()).model(_ -> "");
+        var candidate = new Candidate(Businesses.load(config.businesses()));
         var progress = new Progress(err());
-        try (var store = OpenStore.of(config, model, Meters.NONE)) {
+        try (var store = OpenStore.withoutNouns(config, Meters.NONE)) {
+            var model = candidate.modelIn(store);
+            store.adopt(model.nouns());
             long rows = done(store.rebuild(noun, row -> progress.at(Text.count(row, "row"))));
             var known = model.noun(noun);
             long texts = known == null ? 0 : new EmbedAnew(store, known, new MiniLm()).all(progress);

@@ -1,6 +1,7 @@
 package kontor.node.cli;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Operates one run. */
@@ -16,7 +17,7 @@ abstract class RunOperation extends NodeCommand {
 
     @Override
     final int run(NodeClient client) {
-        var answer = client.post(Address.of("runs", id, word));
+        var answer = client.post(with(Address.of("runs", id, word)));
         if (json()) {
             line(answer);
         } else {
@@ -25,14 +26,30 @@ abstract class RunOperation extends NodeCommand {
         return Exit.OK;
     }
 
+    /** Adds the operation's options. */
+    Address with(Address address) {
+        return address;
+    }
+
     /** Tries a failed run again. */
     @Command(
             name = "retry",
             description = "Try a failed run again from the step that failed; what was done stays done.",
             footer = {"", "Example: ./kontor runs --state failed, then ./kontor retry RUN"})
     static final class Retry extends RunOperation {
+        @Option(
+                names = "--newest",
+                description =
+                        "Move the run to the newest code although its steps so far had other values; a sleeping run sleeps on.")
+        private boolean newest;
+
         Retry() {
             super("retry");
+        }
+
+        @Override
+        Address with(Address address) {
+            return newest ? address.with("newest", "true") : address;
         }
     }
 

@@ -49,6 +49,9 @@ final class RunsCommand extends ListingCommand {
     @Option(names = "--rule", paramLabel = "RULE", description = "Only runs of this rule.")
     private @Nullable String rule;
 
+    @Option(names = "--release", paramLabel = "RELEASE", description = "Only runs that follow this release.")
+    private @Nullable String release;
+
     @Option(
             names = {"-f", "--follow"},
             description = "Wait until this run has ended; tells how far an each is meanwhile.")
@@ -60,7 +63,10 @@ final class RunsCommand extends ListingCommand {
             throw usage("which run? --follow takes one that ./kontor runs lists");
         }
         if (id == null) {
-            return list(client, Address.of("runs").with("state", state).with("rule", rule), "no run matches");
+            return list(
+                    client,
+                    Address.of("runs").with("state", state).with("rule", rule).with("release", release),
+                    "no run matches");
         }
         var run = follow ? new RunFollower(client, new Progress(err())).follow(id) : client.get(Address.of("runs", id));
         if (json()) {
@@ -121,6 +127,7 @@ final class RunsCommand extends ListingCommand {
                 .row("run", Text.of(run, "id"))
                 .row("rule", Text.of(run, "rule"))
                 .row("state", Text.of(run, "state"))
+                .row("release", Text.of(run, "release"))
                 .row("event", Text.of(run, "event") + " (" + Text.of(run, "type") + ")")
                 .row("cause", HistoryCommand.cause(run.path("cause")))
                 .row("started", Times.both(run.get("startedAt"), now))
@@ -135,6 +142,14 @@ final class RunsCommand extends ListingCommand {
             about.row("error", error(run.get("error")));
         }
         run.path("operations").forEach(one -> about.row(Text.of(one, "operation"), by(one, now)));
+        run.path("moves")
+                .forEach(move -> about.row(
+                        "moved",
+                        "from " + Text.of(move, "from") + " to " + Text.of(move, "to") + ", "
+                                + Times.both(move.get("at"), now)));
+        if (run.path("stays").isTextual()) {
+            about.row("stays", Text.of(run, "stays"));
+        }
         print(about);
         if (!run.path("steps").isEmpty()) {
             out().println();

@@ -1,7 +1,9 @@
 package kontor.node.cli;
 
+import java.util.List;
 import kontor.kernel.port.Meters;
 import kontor.node.Businesses;
+import kontor.node.release.Candidate;
 import kontor.sdk.KontorException;
 import kontor.store.cassandra.CassandraStore;
 import picocli.CommandLine.Command;
@@ -30,9 +32,11 @@ final class SchemaCommand extends BaseCommand {
                     "the store is embedded, which makes its tables itself; for Cassandra set store.kind = cassandra"
                             + " (KONTOR_STORE)");
         }
-        var nouns = Businesses.load(config.businesses()).model(_ -> "").nouns();
+        var candidate = new Candidate(Businesses.load(config.businesses()));
         var creating = cassandra.creating(cassandra.replication());
-        try (var _ = CassandraStore.open(creating, nouns, config.node().shards(), Meters.NONE)) {
+        try (var store = CassandraStore.open(creating, List.of(), config.node().shards(), Meters.NONE)) {
+            var nouns = candidate.modelIn(store).nouns();
+            store.adopt(nouns);
             out().println("keyspace " + cassandra.keyspace() + ": tables of " + Text.count(nouns.size(), "noun") + ", "
                     + Text.count(config.node().shards(), "shard"));
         }

@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import kontor.kernel.model.Model;
 import kontor.node.config.NodeConfig;
+import kontor.node.dev.Folders;
+import kontor.node.release.Candidate;
+import kontor.node.release.StoreInventory;
 import kontor.sdk.KontorException;
 import kontor.store.cassandra.CassandraSettings;
 import kontor.store.cassandra.CassandraStore;
@@ -27,12 +28,12 @@ final class StoreChecks {
             "KON-3016", "run ./kontor schema with the same businesses");
 
     private final NodeConfig config;
-    private final Model model;
+    private final Candidate candidate;
     private final Progress progress;
 
-    StoreChecks(NodeConfig config, Model model, Progress progress) {
+    StoreChecks(NodeConfig config, Candidate candidate, Progress progress) {
         this.config = config;
-        this.model = model;
+        this.candidate = candidate;
         this.progress = progress;
     }
 
@@ -44,11 +45,12 @@ final class StoreChecks {
     }
 
     private EmbeddedStore open(Path folder) {
-        return EmbeddedStore.open(folder, model.nouns(), config.node().shards(), Settings.standard());
+        return EmbeddedStore.open(folder, List.of(), config.node().shards(), Settings.standard());
     }
 
     private List<Check> stored() {
         try (var store = open(config.data())) {
+            store.adopt(candidate.modelIn(store).nouns());
             return List.of(Check.ok("lock", "no node has the data folder"), integrity(store), rules(store));
         } catch (KontorException e) {
             return e.code().equals(IN_USE)
@@ -56,14 +58,23 @@ final class StoreChecks {
                             Check.note("lock", String.valueOf(e.getMessage()), ""),
                             Check.skipped(
                                     "store", "a node has it", "stop the node and run this again to check the store"))
-                    : List.of(Check.failed("store", e.toString(), "start from a backup if it cannot be mended"));
+                    : List.of(Check.failed(
+                            "store",
+                            e.toString(),
+                            e.code().startsWith("KON-11")
+                                    ? "./kontor check tells more"
+                                    : "start from a backup if it cannot be mended"));
         }
     }
 
     // Nothing is made or changed; nodes may go on meanwhile.
     private List<Check> cluster(CassandraSettings settings) {
-        try (var store =
-                CassandraStore.asItIs(settings, model.nouns(), config.node().shards())) {
+        try (var releases =
+                        CassandraStore.asItIs(settings, List.of(), config.node().shards());
+                var store = CassandraStore.asItIs(
+                        settings,
+                        candidate.modelIn(releases).nouns(),
+                        config.node().shards())) {
             var reached = "keyspace " + settings.keyspace() + ", "
                     + Text.count(config.node().shards(), "shard") + ", tables as they should be";
             return List.of(Check.ok("cassandra", reached), integrity(store), rules(store));
@@ -95,19 +106,16 @@ final class StoreChecks {
         return number == 1 ? "1 entity" : String.format(Locale.ROOT, "%,d entities", number);
     }
 
-    // A run whose rule is gone would wait for ever: a start is refused because of it.
     private Check rules(JournalStore store) {
-        var open = RebuildCommand.done(store.openRuns());
-        var lost = open.entrySet().stream()
-                .filter(entry -> entry.getValue() > 0 && model.rule(entry.getKey()) == null)
-                .map(entry -> entry.getKey() + " (" + entry.getValue() + ")")
-                .sorted()
+        var lost = candidate.check(new StoreInventory(store), Long.MAX_VALUE, progress::at).report().runs().stream()
+                .filter(runs -> runs.blocked() > 0)
+                .map(runs -> runs.rule() + " (" + runs.blocked() + ")")
                 .collect(Collectors.joining(", "));
         return lost.isEmpty()
                 ? Check.ok("open runs", "every open run has its rule")
                 : Check.failed(
                         "open runs",
-                        "rules are gone that have open runs: " + lost,
+                        "rules are gone, or do not fit, that have open runs: " + lost,
                         "load the business that has them with --business, or start once with --allow-lost-rules and cancel"
                                 + " the runs");
     }
@@ -119,21 +127,12 @@ final class StoreChecks {
             try (var store = open(folder)) {
                 RebuildCommand.done(store.verify(_ -> {}));
             } finally {
-                delete(folder);
+                Folders.delete(folder);
             }
             return List.of(Check.ok("store", "none yet; ./kontor run makes it"));
         } catch (IOException | KontorException e) {
             return List.of(
                     Check.failed("store", "a store cannot be made: " + e, "is there room in the temporary folder?"));
         }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            for (var file : files.toList()) {
-                Files.delete(file);
-            }
-        }
-        Files.delete(folder);
     }
 }

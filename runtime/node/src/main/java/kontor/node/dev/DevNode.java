@@ -1,64 +1,46 @@
 package kontor.node.dev;
 
-import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import kontor.kernel.run.RunRecord;
+import kontor.kernel.release.ChangeReport;
 import kontor.node.KontorNode;
-import kontor.node.RulesCheck;
 import kontor.node.config.NodeConfig;
 import org.jspecify.annotations.Nullable;
 
-/** The one node of this process. Other code takes its place as a whole, on the same data and port. */
+/** The one node of this process. It is started with the first code that can run, and each edit is deployed to it. */
 final class DevNode implements AutoCloseable {
-    /** How long an edit waits for runs at work. They go on after the restart, so a long call need not be waited for. */
+    /** How long Ctrl-C waits for runs at work. They go on after the next start, so a long call need not be waited for. */
     private static final Duration LAST_STEPS = Duration.ofMillis(500);
 
-    private NodeConfig config;
+    private final NodeConfig config;
     private @Nullable KontorNode node;
     private @Nullable Code code;
 
     DevNode(NodeConfig config) {
-        // A rule that is renamed would else stop the work until it has its old name again.
+        // A rule that is deleted with its nouns would else stop the work.
         this.config = config.withLostRules(true).withShutdown(LAST_STEPS);
     }
 
-    /**
-     * Runs this code instead of what runs now. When the node refuses it, the code before runs again.
-     *
-     * <p>Refused as {@link KontorNode#start} is.
-     */
-    void run(Code next) throws InterruptedException {
-        var before = code;
-        stop();
+    /** Runs this code instead of what runs now. Refused as {@link KontorNode#start} is; then the code before goes on. */
+    ChangeReport run(Code next) throws InterruptedException {
+        ChangeReport report;
         try {
-            start(next);
+            if (node == null) {
+                node = KontorNode.start(config, next.businesses());
+                report = node.deployments().firstReport();
+            } else {
+                report = node.deploy(next.businesses());
+            }
         } catch (RuntimeException refused) {
             next.close();
-            if (before != null) {
-                start(before);
-            }
             throw refused;
         }
-        if (before != null) {
-            before.close();
+        if (code != null) {
+            code.close();
         }
-    }
-
-    private void start(Code next) throws InterruptedException {
-        var started = KontorNode.start(config, next.businesses());
-        node = started;
         code = next;
-        // The port that was free at first stays the node's.
-        config = config.withPort(URI.create(started.url()).getPort());
-    }
-
-    private void stop() {
-        if (node != null) {
-            node.close();
-            node = null;
-        }
+        return report;
     }
 
     boolean isRunning() {
@@ -70,19 +52,19 @@ final class DevNode implements AutoCloseable {
         return Objects.requireNonNull(node).url();
     }
 
-    /** Rules that have changed while runs of them wait. */
-    List<RulesCheck.Changed> changedRules() {
-        return node == null || code == null ? List.of() : code.rules().changedUnder(node);
-    }
-
-    /** Runs that stopped because their rule has changed. */
-    List<RunRecord> stoppedRuns() {
-        return node == null ? List.of() : RulesCheck.stoppedByChange(node);
+    /** Shows in the console what is wrong with the last edit. */
+    void show(List<String> problems) {
+        if (node != null) {
+            node.show(problems);
+        }
     }
 
     @Override
     public void close() {
-        stop();
+        if (node != null) {
+            node.close();
+            node = null;
+        }
         if (code != null) {
             code.close();
             code = null;

@@ -6,35 +6,28 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kontor.node.RulesCheck;
 import kontor.node.config.NodeConfig;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * A project at work: compiled, run, and after each edit compiled and run again. Compiler and node live in this one JVM, which
+ * A project at work: compiled, run, and after each edit compiled and swapped in the running node. Compiler and node live in this one JVM, which
  * stays warm; what cannot run is told, and what ran before goes on.
  */
 public final class DevSession implements AutoCloseable {
     private static final long PAUSE_MILLIS = 150;
-    /** How many pauses lie between two looks for runs that have stopped. */
-    private static final int LOOKS_PER_CHECK = 10;
 
     private final Path folder;
     private final Steps steps;
     private final DevNode node;
     private final Path output;
-    private final Set<String> knownStops = new HashSet<>();
-    private final Set<RulesCheck.Changed> knownChanges = new HashSet<>();
 
     private WatchedFiles files;
     private @Nullable Project project;
@@ -55,8 +48,8 @@ public final class DevSession implements AutoCloseable {
     private static void quieten() {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             context.getLogger("kontor").setLevel(Level.WARN);
-            // A page that asks in the moment of a restart.
-            context.getLogger("io.helidon.webserver.ServerListener").setLevel(Level.OFF);
+            // Its report is told with the edit.
+            context.getLogger("kontor.node.release.Rollout").setLevel(Level.OFF);
         }
     }
 
@@ -68,13 +61,10 @@ public final class DevSession implements AutoCloseable {
      */
     public void follow(CountDownLatch stop) throws IOException, InterruptedException {
         begin();
-        node.stoppedRuns().forEach(run -> knownStops.add(run.id()));
-        for (int looks = 1; !stop.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS); looks++) {
+        while (!stop.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
             var changed = files.changes();
             if (!changed.isEmpty()) {
                 edited(changed);
-            } else if (looks % LOOKS_PER_CHECK == 0) {
-                tellStoppedRuns();
             }
         }
         steps.say("stopping");
@@ -84,54 +74,60 @@ public final class DevSession implements AutoCloseable {
         ProjectReader.pom(folder);
         Installation.noteIn(folder);
         steps.begin(folder.getFileName() + ":");
-        if (readProject()) {
-            var code = compiled();
-            if (code != null) {
-                run(code);
-                return;
-            }
+        var refused = attempt(true);
+        if (refused != null
+                && !refused.code().startsWith("KON-11")
+                && !refused.code().equals("KON-1033")) {
+            throw refused;
         }
-        steps.end();
-        steps.say(afterMistake());
+        tell(refused);
     }
 
     private void edited(SortedSet<Path> changed) throws IOException, InterruptedException {
         steps.begin(names(changed));
-        if (project == null || changed.stream().anyMatch(project.poms()::contains)) {
-            if (!readProject()) {
-                steps.end();
-                steps.say(afterMistake());
-                return;
-            }
-        }
-        var code = compiled();
-        if (code == null) {
-            steps.end();
-            steps.say(afterMistake());
-            return;
-        }
+        tell(attempt(project == null || changed.stream().anyMatch(project.poms()::contains)));
+    }
+
+    /** Compiles and runs the project; returns the node's refusal, where there is one. */
+    private @Nullable KontorException attempt(boolean readsProject) throws IOException, InterruptedException {
+        var code = !readsProject || readProject() ? compiled() : null;
         try {
-            run(code);
+            if (code == null) {
+                mistake();
+            } else {
+                run(code);
+            }
+            return null;
         } catch (KontorException refused) {
-            steps.end();
-            steps.problem(refused.toString());
-            steps.say(afterMistake());
+            return refused;
         }
+    }
+
+    private void tell(@Nullable KontorException refused) {
+        if (refused != null) {
+            steps.problem(refused.toString());
+            mistake();
+        }
+    }
+
+    private void mistake() {
+        steps.end();
+        node.show(Stream.concat(
+                        Stream.of("The last edit does not run; the code before goes on."), steps.problems().stream())
+                .toList());
+        steps.say(node.isRunning() ? "the code before goes on" : "nothing runs yet; the next edit is tried");
     }
 
     private void run(Code code) throws InterruptedException {
         var isFirst = !node.isRunning();
-        node.run(code);
-        steps.done(isFirst ? "started" : "restarted");
+        var report = node.run(code);
+        node.show(report.isSafe(List.of()) ? List.of() : report.lines());
+        steps.done(isFirst ? "started" : "swapped");
         steps.end();
         if (isFirst) {
             steps.say("runs at " + node.url() + "; edit a file and save it, Ctrl-C stops");
         }
-        tellChangedRules();
-    }
-
-    private String afterMistake() {
-        return node.isRunning() ? "the code before goes on" : "nothing runs yet; the next edit is tried";
+        report.lines().forEach(steps::say);
     }
 
     private static String names(SortedSet<Path> files) {
@@ -184,34 +180,6 @@ public final class DevSession implements AutoCloseable {
         } catch (KontorException refused) {
             steps.problem(refused.toString());
             return null;
-        }
-    }
-
-    private void tellChangedRules() {
-        for (var changed : node.changedRules()) {
-            if (!knownChanges.add(changed)) {
-                continue;
-            }
-            var runs = changed.runs().size() + (changed.runs().size() == 1 ? " run of it is" : " runs of it are");
-            steps.say(
-                    changed.code() == null
-                            ? changed.rule() + " is gone while " + runs + " not ended: blocked until the rule is back,"
-                                    + " or `kontor cancel " + changed.runs().getFirst() + "`"
-                            : changed.rule() + " has changed while " + runs
-                                    + " under way: goes on with the new code where"
-                                    + " its steps so far are the same, else stops with KON-5102");
-        }
-    }
-
-    private void tellStoppedRuns() {
-        for (var run : node.stoppedRuns()) {
-            if (knownStops.add(run.id())) {
-                steps.say(run.rule() + ": run " + run.id()
-                        + " has stopped, because its rule was edited before the place where"
-                        + " the run stood. Put the old code back and `kontor retry " + run.id()
-                        + "`, or `kontor cancel "
-                        + run.id() + "`");
-            }
         }
     }
 

@@ -7,7 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 
 /** Whole folders: copied, deleted. */
-final class Folders {
+public final class Folders {
     private Folders() {}
 
     /** Copies all files of a folder over those of another one; nothing when there is none. */
@@ -26,7 +26,7 @@ final class Folders {
         }
     }
 
-    static void delete(Path folder) throws IOException {
+    public static void delete(Path folder) throws IOException {
         if (!Files.exists(folder)) {
             return;
         }

@@ -14,6 +14,7 @@ final class Steps {
 
     private final PrintWriter out;
     private final List<String> done = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
     private String title = "";
     private long since;
 
@@ -25,6 +26,7 @@ final class Steps {
     void begin(String subject) {
         title = subject;
         done.clear();
+        problems.clear();
         since = System.nanoTime();
     }
 
@@ -43,8 +45,14 @@ final class Steps {
 
     /** Writes what is wrong at once, without the time in front, so that terminals and editors find the place. */
     void problem(String text) {
+        problems.add(text);
         out.println(text);
         out.flush();
+    }
+
+    /** The problems since the line was begun. */
+    List<String> problems() {
+        return problems;
     }
 
     void say(String text) {

@@ -60,6 +60,11 @@ final class Console implements AutoCloseable {
         return open(new NewContextOptions().setViewportSize(1280, 800));
     }
 
+    /** A window on another node. */
+    Window open(String url) {
+        return browser.open(url, new NewContextOptions());
+    }
+
     Window open(NewContextOptions options) {
         return browser.open(node.url(), options);
     }

@@ -17,6 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
+import kontor.kernel.model.Json;
+import kontor.node.change.Operator;
 import kontor.node.config.NodeConfig;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -76,18 +78,22 @@ class DevSessionIT {
     }
 
     @Test
-    void anEditRunsOnTheSameDataAndPort() throws Exception {
+    void anEditIsSwappedInAndLeavesAWaitingRunItsCode() throws Exception {
         send("Purchase.placed", "{'id':'o-1','customer':'ada@example.com','item':'Brompton'}");
         replace(rules, "\"Thank you\"", "\"Merci\"");
         see("Bikes.java: compiled in");
-        see("restarted in");
+        see("swapped in");
         // The order's run waits for its shipping, and has sent the mail that is another one now.
-        see("Bikes.order has changed while 1 run of it is under way");
+        see("Bikes.order: 0 move, 1 stay with their release");
         assertThat(get("/db/Purchase/o-1")).contains("Brompton");
 
         send("Purchase.shipped", "{'id':'o-1'}");
-        see("Bikes.order: run r");
-        see("has stopped, because its rule was edited");
+        new Operator(url)
+                .awaitState(
+                        Json.parse(get("/runs?rule=Bikes.order"))
+                                .at("/items/0/id")
+                                .asText(),
+                        "completed");
     }
 
     @Test
@@ -97,8 +103,10 @@ class DevSessionIT {
         see("the code before goes on");
         assertThat(get("/rules")).contains("Bikes.order");
 
+        assertThat(get("/releases")).contains("Bikes.java:17");
         replace(rules, "days(3);", "days(3));");
-        see("restarted in");
+        see("swapped in");
+        assertThat(get("/releases")).doesNotContain("Bikes.java:17");
         forget();
         // It compiles, but two rules cannot answer for one name.
         var copy = project.resolve("src/main/java/bikes/Copy.java");
@@ -111,14 +119,14 @@ class DevSessionIT {
         forget();
         Files.delete(copy);
         see("Copy.java: compiled in");
-        see("restarted in");
+        see("swapped in");
     }
 
     @Test
     void aChangedPomIsReadAgain() throws Exception {
         replace(project.resolve("pom.xml"), "<version>1.0</version>", "<version>1.1</version>");
         see("pom.xml: read pom.xml in");
-        see("restarted in");
+        see("swapped in");
         forget();
         replace(project.resolve("pom.xml"), "</project>", "");
         see("KON-1952");

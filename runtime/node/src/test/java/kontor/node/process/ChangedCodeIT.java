@@ -1,6 +1,7 @@
 package kontor.node.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -63,43 +64,16 @@ class ChangedCodeIT {
     }
 
     @Test
-    void changedCodeUnderASleepingRunStopsItAndSaysWhatWasRecordedAndWhatIsAskedForNow() throws Exception {
-        shop("""
-                final Rule churn = on($.Subscription.cancelled, s -> {
-                    send($.Analytics.track, Track.of("cancelled", s.account()));
-                    sleep(days(7));
-                });
-                """);
+    void aNodeRefusesToStartWithoutTheBusinessWhoseNounsASleepingRunNeeds() throws Exception {
+        shop(
+                "final Rule churn = on($.Subscription.cancelled, s -> { sleep(days(7)); db.delete($.Account, s.account()); });");
         try (var node = start()) {
             node.post("/events", CANCELLED);
             var asleep = awaitRun(node, "Shop.churn", "sleeping");
             node.stop();
-            shop("""
-                    final Rule churn = on($.Subscription.cancelled, s -> {
-                        send($.Analytics.track, Track.of("left", s.account()));
-                        sleep(days(7));
-                    });
-                    """);
-            node.restart();
-            node.post("/runs/" + asleep.get("id").asText() + "/wake", "");
-            var stopped = awaitRun(node, "Shop.churn", "failed");
-            assertThat(stopped.get("error").toString())
-                    .contains("KON-5102")
-                    .contains("cancelled")
-                    .contains("left")
-                    .contains("put the old code back");
-        }
-    }
-
-    @Test
-    void aNodeRefusesToStartOnSleepingRunsWhoseRuleIsGone() throws Exception {
-        shop("final Rule churn = on($.Subscription.cancelled, s -> sleep(days(7)));");
-        try (var node = start()) {
-            node.post("/events", CANCELLED);
-            var asleep = awaitRun(node, "Shop.churn", "sleeping");
-            node.stop();
-            shop("final Rule other = on($.Subscription.cancelled, s -> sleep(days(7)));");
-            node.launchAndAwaitExit();
+            assertThatThrownBy(
+                            () -> NodeProcess.start(folder, List.of(), Map.of()).close())
+                    .hasMessageContaining("the noun Account, which is gone");
             assertThat(node.log())
                     .contains("KON-1112")
                     .contains("Shop.churn")

@@ -32,7 +32,7 @@ final class ClusterProcesses implements AutoCloseable {
 
     private ClusterProcesses() {}
 
-    /** Starts so many nodes, and waits until all are ready. */
+    /** Starts so many nodes, with the folder's {@code kontor.conf} where there is one, and waits until all are ready. */
     static ClusterProcesses start(
             Path folder, int cassandra, int count, List<Path> businesses, String keyspace, List<String> flags)
             throws IOException {
@@ -70,7 +70,10 @@ final class ClusterProcesses implements AutoCloseable {
             var number = i;
             var store = new Wire(cassandra, _ -> number, (from, forth) -> forth || !unanswered.contains(from));
             wires.add(store);
+            var conf = folder.resolve("kontor.conf");
             var environment = Map.of(
+                    "KONTOR_CONF",
+                    Files.exists(conf) ? conf.toString() : "",
                     "KONTOR_STORE",
                     "cassandra",
                     "KONTOR_CASSANDRA_CONTACT_POINTS",

@@ -216,12 +216,6 @@ final class NodeProcess implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + port);
     }
 
-    /** Starts the process again and waits until it has ended by itself. */
-    int launchAndAwaitExit() throws IOException {
-        process = launch();
-        return awaitExit(STOP);
-    }
-
     HttpResponse<String> get(String path) throws IOException {
         return send(request(path).GET().build());
     }

@@ -18,7 +18,9 @@ import kontor.sdk.Lambdas.Task;
 import kontor.sdk.Lambdas.Test;
 import kontor.sdk.Rate;
 import kontor.sdk.Receipt;
+import kontor.sdk.Unless;
 import kontor.sdk.words.Action;
+import kontor.sdk.words.Awaitable;
 import kontor.sdk.words.Change;
 import kontor.sdk.words.Command;
 import kontor.sdk.words.Condition;
@@ -84,6 +86,26 @@ public interface Run {
 
     <P> Optional<P> next(
             Event<P> event, List<Condition<?>> conditions, @Nullable Test<P> test, @Nullable Duration timeout);
+
+    /** Waits for an event or an edge; empty after the timeout, or after a message that ends the wait early. */
+    default <P> Optional<P> next(
+            Awaitable<P> event,
+            List<Condition<?>> conditions,
+            @Nullable Test<P> test,
+            @Nullable Duration timeout,
+            Unless unless) {
+        throw new UnsupportedOperationException(getClass().getName() + " waits for single events only");
+    }
+
+    /** Returns whether it slept to the end. */
+    default boolean sleep(Instant until, Unless unless) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot end a sleep early");
+    }
+
+    /** The same for a duration that counts from this step. */
+    default boolean sleep(Duration duration, Unless unless) {
+        return sleep(now().plus(duration), unless);
+    }
 
     <E> E create(Noun<E> noun, E entity);
 

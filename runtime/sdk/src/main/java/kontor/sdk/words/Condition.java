@@ -5,6 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A condition on an entity's or a payload's fields: data, so that a store can answer it from an index. */
 public sealed interface Condition<E> {
+    /** Stands for the component that names a message's subject, in a wait. */
+    String SUBJECT = "$subject";
+
     /** Both hold. */
     default Condition<E> and(Condition<E> other) {
         return new All<>(List.of(this, other));

@@ -6,4 +6,4 @@ package kontor.sdk.words;
  * @param name the wire name, as {@code Customer.signup}
  * @param payload the record of the payload
  */
-public record Event<P>(String name, Class<P> payload) implements Verb<P> {}
+public record Event<P>(String name, Class<P> payload) implements Verb<P>, Awaitable<P> {}

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param value the threshold or value, null where the edge has none
  */
 public record Trigger<E>(
-        Noun<E> noun, String field, Edge edge, @Nullable Object value) implements Source<E> {
+        Noun<E> noun, String field, Edge edge, @Nullable Object value) implements Source<E>, Awaitable<E> {
     /** The crossings. */
     public enum Edge {
         /** From below the value to the value or above. */
@@ -46,5 +46,10 @@ public record Trigger<E>(
     public String name() {
         var argument = value instanceof Enum<?> constant ? constant.name().toLowerCase(Locale.ROOT) : value;
         return noun.name() + "." + field + "." + edge.word() + (argument == null ? "" : "(" + argument + ")");
+    }
+
+    @Override
+    public Class<E> payload() {
+        return noun.type();
     }
 }

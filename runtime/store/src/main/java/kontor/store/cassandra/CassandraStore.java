@@ -1,12 +1,14 @@
 package kontor.store.cassandra;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -47,6 +49,7 @@ public final class CassandraStore implements JournalStore {
     private final CqlSession session;
     private final Cql cql;
     private final boolean ours;
+    private final boolean createsSchema;
     private final Figures figures;
     private final Retries retries = new Retries();
     private final InFlight inFlight = new InFlight();
@@ -65,7 +68,15 @@ public final class CassandraStore implements JournalStore {
     private final RunReads runReads;
     private final Pruning pruning;
 
-    private CassandraStore(CqlSession session, boolean ours, Cql cql, NounTables nouns, int shards, Figures figures) {
+    private CassandraStore(
+            CqlSession session,
+            boolean ours,
+            Cql cql,
+            NounTables nouns,
+            int shards,
+            Figures figures,
+            boolean createsSchema) {
+        this.createsSchema = createsSchema;
         this.session = session;
         this.cql = cql;
         this.ours = ours;
@@ -138,14 +149,17 @@ public final class CassandraStore implements JournalStore {
             int shards,
             Meters meters) {
         var cql = new Cql(session);
-        var opening = NounTables.open(cql, models, settings.createSchema()).toCompletableFuture();
-        NounTables nouns;
+        var nouns = await(NounTables.open(cql, models, settings.createSchema()));
+        return new CassandraStore(
+                session, ours, cql, nouns, shards, new Figures(meters, settings.queueBytes()), settings.createSchema());
+    }
+
+    private static <T> T await(CompletionStage<T> stage) {
         try {
-            nouns = opening.join();
-        } catch (java.util.concurrent.CompletionException e) {
+            return stage.toCompletableFuture().join();
+        } catch (CompletionException e) {
             throw Cql.failure(e);
         }
-        return new CassandraStore(session, ours, cql, nouns, shards, new Figures(meters, settings.queueBytes()));
     }
 
     /** Makes rows anew where that has to be done, unless another node has done it meanwhile. Blocks. */
@@ -153,16 +167,14 @@ public final class CassandraStore implements JournalStore {
         for (var noun : List.copyOf(nouns.stale())) {
             var done = turns.with(() -> nouns.isStale(cql, noun)
                     .thenCompose(still -> still ? refresh(noun) : CompletableFuture.<Long>completedStage(0L)));
-            try {
-                done.toCompletableFuture().join();
-            } catch (java.util.concurrent.CompletionException e) {
-                throw Cql.failure(e);
-            }
+            await(done);
         }
     }
 
     private CompletionStage<Long> refresh(String noun) {
-        LOG.info("a field of {} has another type or index than before: its rows are made anew from its events", noun);
+        LOG.info(
+                "a field of {} has another type, default or index than before: its rows are made anew from its events",
+                noun);
         return rebuild.rebuild(noun, rows -> {
             if (rows % TOLD_EVERY == 0) {
                 LOG.info("{} rows of {} done", rows, noun);
@@ -309,18 +321,13 @@ public final class CassandraStore implements JournalStore {
 
     @Override
     public CompletionStage<Optional<String>> claim(Claim claim) {
-        return refusing(() -> {
-            nouns.get(claim.noun());
-            return inFlight.add(unique.claim(claim));
-        });
+        return refusing(() -> inFlight.add(unique.claim(nouns.get(claim.noun()).stored(claim))));
     }
 
     @Override
     public CompletionStage<Void> release(Claim claim) {
-        return refusing(() -> {
-            nouns.get(claim.noun());
-            return inFlight.add(unique.release(claim));
-        });
+        return refusing(
+                () -> inFlight.add(unique.release(nouns.get(claim.noun()).stored(claim))));
     }
 
     // --- meaning
@@ -411,6 +418,28 @@ public final class CassandraStore implements JournalStore {
     }
 
     // --- keeping house
+
+    @Override
+    public void adopt(Collection<NounModel> models) {
+        nouns.use(await(NounTables.open(cql, models, createsSchema)).inOrder());
+        await(settled());
+        refresh();
+    }
+
+    @Override
+    public void refill(Instant after) {
+        await(rebuild.refill(after));
+    }
+
+    @Override
+    public CompletionStage<List<String>> storedNouns() {
+        return read(() -> StoredRows.nouns(cql));
+    }
+
+    @Override
+    public CompletionStage<Page<JsonNode>> storedRows(String noun, @Nullable String cursor) {
+        return read(() -> StoredRows.page(cql, noun, cursor));
+    }
 
     /** Deletes what is old in the shards that are this node's; the others' owners do the same. */
     @Override

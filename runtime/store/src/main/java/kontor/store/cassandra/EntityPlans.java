@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.Translation;
 import kontor.sdk.KontorException;
 import kontor.store.cassandra.Change.Cell;
 import org.jspecify.annotations.Nullable;
@@ -48,13 +49,13 @@ final class EntityPlans {
         var keys = new LinkedHashSet<Key>();
         var counted = new LinkedHashSet<String>();
         for (var write : writes) {
-            var key = new Key(write.noun(), write.id());
+            var key = new Key(nouns.get(write.noun()).storedName(), write.id());
             // Asked for, so that it is not the next to be forgotten.
             if (versions.get(key) == null) {
                 keys.add(key);
             }
-            if (!counts.containsKey(write.noun())) {
-                counted.add(write.noun());
+            if (!counts.containsKey(key.noun())) {
+                counted.add(key.noun());
             }
         }
         return Together.each(keys, AT_ONCE, this::read).thenCompose(_ -> Together.each(counted, AT_ONCE, this::count));
@@ -87,7 +88,7 @@ final class EntityPlans {
     /** The changes; refused with KON-3009 when the version does not follow, and nothing has changed then. */
     List<Change> plan(Stored stored) {
         var table = nouns.get(stored.noun());
-        var key = new Key(stored.noun(), stored.id());
+        var key = new Key(table.storedName(), stored.id());
         var known = versions.get(key);
         if (known == null) {
             throw new IllegalStateException(key + " was not prepared");
@@ -102,13 +103,13 @@ final class EntityPlans {
         var changes = new ArrayList<Change>(3);
         // The event's change comes after the row's: a rebuild may use the timestamp between two changes of a row.
         changes.add(row(table, stored));
-        changes.add(Events.insert(stored.noun(), stored.id(), event));
+        changes.add(Events.insert(key.noun(), stored.id(), event));
         int more = (stored.after().exists() ? 1 : 0) - (stored.before().exists() ? 1 : 0);
         if (more != 0) {
-            long count = counts.merge(stored.noun(), (long) more, Long::sum);
+            long count = counts.merge(key.noun(), (long) more, Long::sum);
             changes.add(Change.insert(
                     "k_count",
-                    List.of(Change.cell("noun", stored.noun()), Change.cell("shard", shard)),
+                    List.of(Change.cell("noun", key.noun()), Change.cell("shard", shard)),
                     List.of(Change.cell("total", count))));
         }
         versions.put(key, event.version());
@@ -123,20 +124,21 @@ final class EntityPlans {
         return switch (stored.event().kind()) {
             case CREATED -> {
                 cells.addAll(kept(after, after.version()));
-                cells.addAll(NounTable.cells(table.fields(), after.state()));
+                cells.addAll(NounTable.cells(table.fields(), stored.stateIn(table.noun())));
                 if (stored.before().version() == 0) {
                     cells.removeIf(cell -> cell.value() == null);
                 }
                 yield Change.insert(table.relation(), key, cells);
             }
             case UPDATED -> {
-                var change = stored.event().change();
+                var change =
+                        Translation.members(table.noun().shape(), stored.event().change());
                 var changed = table.fields().stream()
                         .filter(field -> change.has(field.name()))
                         .toList();
                 cells.add(Change.cell(NounTable.UPDATED, text(after.updatedAt())));
                 cells.add(Change.cell(NounTable.HASH, after.hash()));
-                cells.addAll(NounTable.cells(changed, after.state()));
+                cells.addAll(NounTable.cells(changed, stored.stateIn(table.noun())));
                 yield Change.update(table.relation(), key, cells);
             }
             case DELETED -> {

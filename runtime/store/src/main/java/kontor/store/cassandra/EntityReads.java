@@ -72,10 +72,10 @@ final class EntityReads {
 
     CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit) {
         return asked(() -> {
-            nouns.get(noun);
+            var stored = nouns.get(noun).storedName();
             var page = new PageItems<EntityEvent>(limit, event -> Sizes.of(event.change()));
             long first = Math.max(0, after);
-            return events(noun, id, first, first + Math.max(0, limit), page).thenApply(_ -> page.items());
+            return events(stored, id, first, first + Math.max(0, limit), page).thenApply(_ -> page.items());
         });
     }
 
@@ -100,7 +100,12 @@ final class EntityReads {
         return asked(() -> Question.one(cql, nouns.get(noun).some(List.of()), id)
                 .thenCompose(row -> row.isEmpty()
                         ? CompletableFuture.completedStage(Optional.empty())
-                        : applied(noun, id, key, since, row.get().getLong(1))));
+                        : applied(
+                                nouns.get(noun).storedName(),
+                                id,
+                                key,
+                                since,
+                                row.get().getLong(1))));
     }
 
     // Newest first, a few at a time: mostly it is one of the last.

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import java.math.BigDecimal;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Shape;
+import kontor.store.StoredNames;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param column its column
  * @param key what it is looked up by, null without an index
  * @param ready whether the rows have their keys: an index over a field that was there before holds all only after a rebuild
+ * @param storedName its name in {@code k_column} and in claims, which a rename does not change
+ * @param suffix see {@link StoredNames#suffix}
  */
 record Field(
         String name,
@@ -29,7 +32,9 @@ record Field(
         Kind kind,
         String column,
         @Nullable FieldKey key,
-        boolean ready) {
+        boolean ready,
+        String storedName,
+        String suffix) {
     /** How a field is kept. */
     enum Kind {
         TEXT("text"),
@@ -64,6 +69,11 @@ record Field(
                 case Shape.ListOf _, Shape.MapOf _, Shape.Struct _, Shape.Any _ -> JSON;
             };
         }
+    }
+
+    /** Whether a node with an earlier release leaves one of its cells without the value that it should have. */
+    boolean isDerived() {
+        return !suffix.isEmpty() || !column.equals(storedName) || !keyColumn().equals(column);
     }
 
     /** The column that holds the key. */

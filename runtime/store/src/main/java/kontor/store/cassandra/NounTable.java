@@ -9,10 +9,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.Ids;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Translation;
+import kontor.kernel.port.Store.Claim;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.store.cassandra.Change.Cell;
 import org.jspecify.annotations.Nullable;
@@ -45,19 +48,37 @@ final class NounTable {
     private static final int FIRST = KEPT.size();
 
     private final NounModel noun;
+    private final String storedName;
     private final String relation;
     private final Map<String, Field> byName = new HashMap<>();
     private volatile List<Field> fields;
 
-    NounTable(NounModel noun, String relation, List<Field> fields) {
+    NounTable(NounModel noun, String storedName, List<Field> fields) {
         this.noun = noun;
-        this.relation = relation;
+        this.storedName = storedName;
+        this.relation = NounTables.relation(storedName);
         this.fields = List.copyOf(fields);
         fields.forEach(field -> byName.put(field.name(), field));
     }
 
     NounModel noun() {
         return noun;
+    }
+
+    /** The noun's name in events, counts and claims, which a rename does not change. */
+    String storedName() {
+        return storedName;
+    }
+
+    /** The same for a field. */
+    String storedName(String field) {
+        var known = field(Translation.path(noun.shape(), field));
+        return known == null ? field : known.storedName();
+    }
+
+    /** A claim under these names. */
+    Claim stored(Claim claim) {
+        return new Claim(storedName, storedName(claim.field()), claim.value(), claim.id(), claim.version());
     }
 
     /** The table's name, as changes name it. */
@@ -77,7 +98,15 @@ final class NounTable {
     /** All rows have their keys now. */
     synchronized void ready() {
         fields = fields.stream()
-                .map(field -> new Field(field.name(), field.shape(), field.kind(), field.column(), field.key(), true))
+                .map(field -> new Field(
+                        field.name(),
+                        field.shape(),
+                        field.kind(),
+                        field.column(),
+                        field.key(),
+                        true,
+                        field.storedName(),
+                        field.suffix()))
                 .toList();
         fields.forEach(field -> byName.put(field.name(), field));
     }
@@ -171,18 +200,8 @@ final class NounTable {
                 time(row.getString(2)),
                 time(row.getString(3)),
                 gone != null,
-                gone == null ? state : today(state),
+                gone == null ? state : Entities.normal(noun, state),
                 row.getString(4));
-    }
-
-    // The fields that the record has now, in its order.
-    private ObjectNode today(ObjectNode state) {
-        var result = Json.object();
-        noun.shape().fields().forEach(field -> {
-            var value = state.get(field.name());
-            result.set(field.name(), value == null ? Json.of(null) : value);
-        });
-        return result;
     }
 
     private static @Nullable Instant time(@Nullable String text) {

@@ -14,10 +14,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import kontor.kernel.message.Ids;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.sdk.KontorException;
+import kontor.store.StoredNames;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,10 +33,10 @@ final class NounTables {
     private static final int LONGEST = 24;
     private static final int HASHED = 8;
 
-    private final Map<String, NounTable> byName = new HashMap<>();
+    private final Map<String, NounTable> byName = new ConcurrentHashMap<>();
+    private volatile List<NounTable> current = List.of();
     private final List<String> statements = new ArrayList<>();
     private final List<Column> columns = new ArrayList<>();
-    private final Set<String> stale = ConcurrentHashMap.newKeySet();
 
     /** A row of k_column: how a field was kept when its column was made. */
     record Column(
@@ -109,14 +111,24 @@ final class NounTables {
      */
     static NounTables of(Collection<NounModel> models, List<Column> known) {
         var tables = new NounTables();
+        var names = known.stream().map(Column::noun).collect(Collectors.toSet());
+        var made = new ArrayList<NounTable>();
         for (var model : models) {
+            var stored = StoredNames.key(model.names(), model.name(), names);
             var kept = new HashMap<String, Column>();
             known.stream()
-                    .filter(column -> column.noun().equals(model.name()))
+                    .filter(column -> column.noun().equals(stored))
                     .forEach(column -> kept.put(column.field(), column));
-            tables.byName.put(model.name(), tables.table(model, kept));
+            made.add(tables.table(model, stored, kept));
         }
+        tables.use(made);
         return tables;
+    }
+
+    /** Goes on with these tables. Those before stay within reach of the writes that are under way. */
+    void use(List<NounTable> next) {
+        next.forEach(table -> table.noun().names().forEach(name -> byName.put(name, table)));
+        current = List.copyOf(next);
     }
 
     /** Statements to be run, in order, before the tables can be used; none when they are as they should be. */
@@ -141,7 +153,10 @@ final class NounTables {
 
     /** Nouns whose rows must be made anew from the events: {@link Rebuild}. */
     Set<String> stale() {
-        return stale;
+        return current.stream()
+                .filter(table -> !table.fields().stream().allMatch(Field::ready))
+                .map(table -> table.noun().name())
+                .collect(Collectors.toSet());
     }
 
     /** Whether a noun's rows still must be made anew; another node may have done so meanwhile. */
@@ -149,11 +164,12 @@ final class NounTables {
         var table = get(noun);
         return read(cql).thenApply(known -> {
             boolean still = known.stream()
-                    .filter(column -> column.noun().equals(noun) && table.field(column.field()) != null)
+                    .filter(column -> column.noun().equals(table.storedName())
+                            && table.fields().stream()
+                                    .anyMatch(field -> field.storedName().equals(column.field())))
                     .anyMatch(column -> !column.ready());
             if (!still) {
                 table.ready();
-                stale.remove(noun);
             }
             return still;
         });
@@ -171,7 +187,7 @@ final class NounTables {
 
     /** All tables, by the names of nouns. */
     List<NounTable> inOrder() {
-        return byName.values().stream()
+        return current.stream()
                 .sorted(Comparator.comparing(table -> table.noun().name()))
                 .toList();
     }
@@ -183,18 +199,15 @@ final class NounTables {
                         8,
                         field -> cql.run(
                                 "UPDATE k_column SET ready = true WHERE noun = ? AND field = ?",
-                                table.noun().name(),
-                                field.name()))
-                .thenAccept(_ -> {
-                    table.ready();
-                    stale.remove(table.noun().name());
-                });
+                                table.storedName(),
+                                field.storedName()))
+                .thenAccept(_ -> table.ready());
     }
 
     // --- making them
 
-    private NounTable table(NounModel model, Map<String, Column> kept) {
-        var relation = relation(model.name());
+    private NounTable table(NounModel model, String stored, Map<String, Column> kept) {
+        var relation = relation(stored);
         var fresh = kept.isEmpty();
         var taken = new HashSet<String>();
         kept.values().forEach(column -> taken.add(column.name()));
@@ -202,15 +215,12 @@ final class NounTables {
         var fields = new ArrayList<Field>();
         var added = new ArrayList<Field>();
         for (var shape : model.fields()) {
-            var before = kept.get(shape.name());
-            var field = field(shape, before, taken);
+            var field = field(shape, kept, taken);
+            var before = kept.get(field.storedName());
             fields.add(field);
-            if (before == null || !before.equals(column(model, field))) {
+            if (before == null || !before.equals(column(stored, field))) {
                 added.add(field);
-                columns.add(column(model, field));
-            }
-            if (!field.ready()) {
-                stale.add(model.name());
+                columns.add(column(stored, field));
             }
         }
         if (fresh) {
@@ -222,25 +232,38 @@ final class NounTables {
         if (model.fields().isEmpty() && fresh) {
             columns.add(new Column(model.name(), "", Field.Kind.TEXT.name(), "", null, true));
         }
-        return new NounTable(model, relation, fields);
+        return new NounTable(model, stored, fields);
     }
 
-    private static Field field(FieldShape shape, @Nullable Column before, Set<String> taken) {
+    private static Field field(FieldShape shape, Map<String, Column> kept, Set<String> taken) {
+        var stored = StoredNames.key(shape.names(), shape.name(), kept.keySet());
+        var suffix = StoredNames.suffix(shape, kept.keySet());
+        var before = kept.get(stored);
         var kind = Field.Kind.of(shape.shape());
         var key = shape.indexed() ? FieldKey.of(shape.shape()) : null;
         if (before == null) {
-            // A field that is new has no values yet, so nothing is missing.
-            return new Field(shape.name(), shape.shape(), kind, free(shape.name(), taken), key, true);
+            // A field that is new has no values yet, so nothing is missing but its default.
+            return new Field(
+                    shape.name(),
+                    shape.shape(),
+                    kind,
+                    free(shape.name() + suffix, taken),
+                    key,
+                    kept.isEmpty() || suffix.isEmpty(),
+                    stored,
+                    suffix);
         }
-        boolean same = before.kind().equals(kind.name());
+        boolean same = before.kind().equals(kind.name() + suffix);
         boolean keyed = key == null || key.own() || key.name().equals(before.key());
         return new Field(
                 shape.name(),
                 shape.shape(),
                 kind,
-                same ? before.name() : free(shape.name(), taken),
+                same ? before.name() : free(shape.name() + suffix, taken),
                 key,
-                same && keyed && before.ready());
+                same && keyed && before.ready(),
+                stored,
+                suffix);
     }
 
     private static String free(String field, Set<String> taken) {
@@ -253,12 +276,12 @@ final class NounTables {
         return name;
     }
 
-    private static Column column(NounModel model, Field field) {
+    private static Column column(String noun, Field field) {
         var key = field.key();
         return new Column(
-                model.name(),
-                field.name(),
-                field.kind().name(),
+                noun,
+                field.storedName(),
+                field.kind().name() + field.suffix(),
                 field.column(),
                 key == null ? null : key.name(),
                 field.ready());

@@ -307,7 +307,7 @@ final class Question {
 
     /** How many rows there are, as the owners of shards keep it. */
     static CompletionStage<Long> kept(Cql cql, NounTable table) {
-        return cql.all("SELECT total FROM k_count WHERE noun = ?", table.noun().name())
+        return cql.all("SELECT total FROM k_count WHERE noun = ?", table.storedName())
                 .thenApply(
                         rows -> rows.stream().mapToLong(row -> row.getLong(0)).sum());
     }

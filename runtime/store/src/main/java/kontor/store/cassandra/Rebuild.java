@@ -1,7 +1,13 @@
 package kontor.store.cassandra;
 
+import com.datastax.oss.driver.api.core.cql.Row;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
@@ -9,9 +15,11 @@ import java.util.function.LongConsumer;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.UniqueValues;
+import kontor.kernel.model.Json;
 import kontor.kernel.port.Store.Claim;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
+import kontor.sdk.words.Condition.Operator;
 import kontor.store.cassandra.Change.Cell;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,6 +33,7 @@ final class Rebuild {
     private static final Logger LOG = LoggerFactory.getLogger(Rebuild.class);
     private static final int PIECE = 500;
     private static final int AT_ONCE = 8;
+    private static final Duration CLOCKS_DIFFER = Duration.ofSeconds(10);
 
     private final Cql cql;
     private final NounTables nouns;
@@ -66,6 +75,43 @@ final class Rebuild {
                                 : from(table, ids.getLast(), count, progress)));
     }
 
+    /** See {@link kontor.store.journal.JournalStore#refill}. */
+    CompletionStage<Void> refill(Instant after) {
+        return cql.all("SELECT noun, field, writetime(kind) FROM k_column")
+                .thenCompose(columns -> Together.each(
+                        nouns.inOrder(),
+                        1,
+                        table -> columns.stream()
+                                .filter(column -> mayBeUnfilled(table, column))
+                                .map(column -> Instant.EPOCH.plus(column.getLong(2), ChronoUnit.MICROS))
+                                .filter(made -> made.isAfter(after))
+                                .min(Comparator.naturalOrder())
+                                .map(made -> refill(
+                                        table,
+                                        new Filter.Compare(
+                                                "updatedAt", Operator.GTE, Json.of(made.minus(CLOCKS_DIFFER))),
+                                        null))
+                                .orElse(CompletableFuture.completedStage(null))));
+    }
+
+    private static boolean mayBeUnfilled(NounTable table, Row column) {
+        return table.storedName().equals(column.getString(0))
+                && table.fields().stream()
+                        .anyMatch(field -> (field.isDerived()
+                                        || Objects.requireNonNull(table.noun().field(field.name()))
+                                                .required())
+                                && field.storedName().equals(column.getString(1)));
+    }
+
+    private CompletionStage<Void> refill(NounTable table, Filter written, @Nullable String after) {
+        return new Question(cql, table, written, table.some(List.of()), Long.MAX_VALUE)
+                .ids(after, PIECE)
+                .thenCompose(ids -> Together.each(ids, AT_ONCE, id -> one(table, id))
+                        .thenCompose(_ -> ids.size() < PIECE
+                                ? CompletableFuture.completedStage(null)
+                                : refill(table, written, ids.getLast())));
+    }
+
     private CompletionStage<Void> one(NounTable table, String id) {
         var version = Field.quoted(NounTable.VERSION);
         return cql.first(
@@ -91,7 +137,8 @@ final class Rebuild {
         return Together.each(
                 UniqueValues.held(noun, entity),
                 1,
-                value -> unique.claim(new Claim(noun.name(), value.field(), value.text(), id, entity.version()))
+                value -> unique.claim(
+                                table.stored(new Claim(noun.name(), value.field(), value.text(), id, entity.version())))
                         .thenAccept(other -> other.ifPresent(owner -> LOG.warn(
                                 "{} '{}': its {} is claimed by '{}', and only one may have it; change one of the two",
                                 noun.name(),

@@ -115,8 +115,10 @@ final class Verifying {
     }
 
     private CompletionStage<Optional<String>> claims(EntityId entity, EntityState row, String name) {
-        var held = UniqueValues.held(nouns.get(entity.noun()).noun(), row);
-        return Together.all(held, value -> unique.owner(entity.noun(), value.field(), value.text()))
+        var table = nouns.get(entity.noun());
+        var held = UniqueValues.held(table.noun(), row);
+        return Together.all(
+                        held, value -> unique.owner(table.storedName(), table.storedName(value.field()), value.text()))
                 .thenApply(owners -> {
                     for (int i = 0; i < held.size(); i++) {
                         var value = held.get(i);

@@ -2,12 +2,14 @@ package kontor.store.embedded;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import kontor.sdk.KontorException;
@@ -58,6 +60,33 @@ public final class Backups {
                     e);
         } catch (SQLException e) {
             throw new KontorException("KON-3006", "the store " + source + " could not be copied: " + e.getMessage(), e);
+        }
+    }
+
+    /** Copies a store into an empty folder, to look at it there. No byte in the data folder changes unless a node changes it. */
+    public static void copyForReading(Path folder, Path into) throws IOException {
+        var lock = folder.resolve("lock");
+        try (var channel = Files.exists(lock) ? FileChannel.open(lock, StandardOpenOption.READ) : null) {
+            if (!Files.isRegularFile(folder.resolve("kontor.db")) || (channel != null && isTaken(channel))) {
+                copy(folder, into.resolve("kontor.db"));
+                return;
+            }
+            // Even a reader would leave SQLite's shared memory behind.
+            for (var name : List.of("kontor.db", "kontor.db-wal")) {
+                if (Files.exists(folder.resolve(name))) {
+                    try (var in = Files.newInputStream(folder.resolve(name))) {
+                        Files.copy(in, into.resolve(name));
+                    }
+                }
+            }
+        }
+    }
+
+    private static boolean isTaken(FileChannel lock) throws IOException {
+        try {
+            return lock.tryLock(0, Long.MAX_VALUE, true) == null;
+        } catch (OverlappingFileLockException e) {
+            return true;
         }
     }
 

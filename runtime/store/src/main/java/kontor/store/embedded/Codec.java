@@ -13,6 +13,7 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
 import kontor.kernel.run.OperationRecord;
+import kontor.kernel.run.RunRelease;
 import kontor.kernel.schedule.ScheduleChange;
 import kontor.kernel.shard.EachState;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,18 @@ final class Codec {
 
     static List<OperationRecord> operations(@Nullable String text) {
         return text == null ? List.of() : List.of(read(text, OperationRecord[].class));
+    }
+
+    /** The id alone, as long as there is no more to say. */
+    static String release(RunRelease release) {
+        return release.equals(RunRelease.of(release.id())) ? release.id() : write(release, RunRelease.class);
+    }
+
+    static RunRelease release(@Nullable String text) {
+        if (text == null) {
+            return RunRelease.UNKNOWN;
+        }
+        return text.startsWith("{") ? read(text, RunRelease.class) : RunRelease.of(text);
     }
 
     static String operation(OperationRecord operation) {

@@ -1,5 +1,6 @@
 package kontor.store.embedded;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -7,8 +8,10 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
@@ -69,10 +72,12 @@ public final class EmbeddedStore implements JournalStore {
         this.housekeeping = new Housekeeping(folder, nouns, writer, readers);
         this.plain = new EmbeddedJournal(writer, readers);
         this.people = new EmbeddedStore(this, new Readers(() -> Sqlite.reader(file, settings), settings, figures));
-        if (!nouns.stale().isEmpty()) {
-            housekeeping.refresh(nouns.stale());
-        }
-        housekeeping.claim(nouns.unclaimed());
+        fill(nouns);
+    }
+
+    private void fill(Nouns prepared) {
+        housekeeping.refresh(prepared.stale());
+        housekeeping.claim(prepared.unclaimed());
     }
 
     // The same store with other threads for lists and figures.
@@ -390,6 +395,32 @@ public final class EmbeddedStore implements JournalStore {
     }
 
     // --- keeping house
+
+    @Override
+    public void adopt(Collection<NounModel> models) {
+        var made = new AtomicReference<>(nouns);
+        try {
+            writer.submit(List.of(tables -> made.set(Nouns.prepare(tables.db, models))), 0)
+                    .toCompletableFuture()
+                    .join();
+            var prepared = Objects.requireNonNull(made.get());
+            nouns.use(prepared.inOrder());
+            settled().toCompletableFuture().join();
+            fill(prepared);
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof KontorException refused ? refused : e;
+        }
+    }
+
+    @Override
+    public CompletionStage<List<String>> storedNouns() {
+        return lists.ask(StoredRows::nouns);
+    }
+
+    @Override
+    public CompletionStage<Page<JsonNode>> storedRows(String noun, @Nullable String cursor) {
+        return lists.together(db -> StoredRows.page(db, noun, cursor));
+    }
 
     @Override
     public CompletionStage<Long> prune(Instant before) {

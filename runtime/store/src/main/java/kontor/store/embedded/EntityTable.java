@@ -10,6 +10,7 @@ import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityEvent.Kind;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.Translation;
 import kontor.store.Conflicts;
 import org.jspecify.annotations.Nullable;
 
@@ -52,10 +53,12 @@ final class EntityTable {
         static Encoded of(NounTable table, Stored stored) {
             var created = stored.event().kind() == Kind.CREATED;
             var fresh = stored.before().version() == 0;
-            var columns =
-                    created ? table.columns() : table.changed(stored.event().change());
+            var columns = created
+                    ? table.columns()
+                    : table.changed(Translation.members(
+                            table.noun().shape(), stored.event().change()));
             var values = new ArrayList<@Nullable Object>();
-            NounTable.values(columns, stored.after().state(), values);
+            NounTable.values(columns, stored.stateIn(table.noun()), values);
             return new Encoded(
                     table,
                     stored,

@@ -131,7 +131,7 @@ final class Housekeeping {
     void refresh(List<NounTable> stale) {
         for (var table : stale) {
             LOG.info(
-                    "a field of {} has another type than before: its rows are made anew from its events",
+                    "a field of {} has another type or default than before: its rows are made anew from its events",
                     table.noun().name());
             rebuild(table, rows -> {
                         if (rows % (PIECE * 20) == 0) {

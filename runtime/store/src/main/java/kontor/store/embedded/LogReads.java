@@ -169,7 +169,7 @@ final class LogReads {
         var last = new long[1];
         db.take(
                 sql.toString(),
-                row -> Map.entry(row.getLong(20), Rows.run(row, 1)),
+                row -> Map.entry(row.getLong(21), Rows.run(row, 1)),
                 run -> {
                     boolean taken = page.add(run.getValue());
                     last[0] = taken ? run.getKey() : last[0];
@@ -228,7 +228,7 @@ final class LogReads {
         var found = db.first(
                 RUNS + "WHERE r.id = ?",
                 row -> Map.entry(
-                        row.getLong(20), new RunWithSteps(Rows.run(row, 1), List.of(), Codec.cause(row.getString(19)))),
+                        row.getLong(21), new RunWithSteps(Rows.run(row, 1), List.of(), Codec.cause(row.getString(20)))),
                 id);
         if (found.isEmpty()) {
             return Optional.empty();

@@ -10,13 +10,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.sdk.KontorException;
+import kontor.store.StoredNames;
 
 /** The nouns' tables, brought to today's records when the store is opened. */
 final class Nouns {
-    private final Map<String, NounTable> byName = new HashMap<>();
+    private final Map<String, NounTable> byName = new ConcurrentHashMap<>();
+    private volatile List<NounTable> tables = List.of();
     private final List<NounTable> stale = new ArrayList<>();
     private final List<NounTable> unclaimed = new ArrayList<>();
 
@@ -25,10 +28,18 @@ final class Nouns {
     /** Finds or makes the tables; adds what is new, keeps what is gone. */
     static Nouns prepare(Db db, Collection<NounModel> models) throws SQLException {
         var nouns = new Nouns();
+        var tables = new ArrayList<NounTable>();
         for (var model : models) {
-            nouns.byName.put(model.name(), nouns.table(db, model));
+            tables.add(nouns.table(db, model));
         }
+        nouns.use(tables);
         return nouns;
+    }
+
+    /** Goes on with these tables. Those before stay within reach of the writes that are under way. */
+    void use(List<NounTable> next) {
+        next.forEach(table -> table.noun().names().forEach(name -> byName.put(name, table)));
+        tables = List.copyOf(next);
     }
 
     /** Tables in which a field has another type than before: their rows must be made anew from the events. */
@@ -42,12 +53,12 @@ final class Nouns {
     }
 
     Collection<NounTable> all() {
-        return byName.values();
+        return tables;
     }
 
     /** By name. */
     List<NounTable> inOrder() {
-        return byName.values().stream()
+        return tables.stream()
                 .sorted(Comparator.comparing(table -> table.noun().name()))
                 .toList();
     }
@@ -62,10 +73,11 @@ final class Nouns {
     }
 
     private NounTable table(Db db, NounModel model) throws SQLException {
+        var key = StoredNames.key(model.names(), model.name(), StoredRows.nouns(db));
         var found = db.first(
                 "SELECT noun, relation FROM k_noun WHERE name = ?",
                 row -> Map.entry(row.getInt(1), row.getString(2)),
-                model.name());
+                key);
         int number = found.isPresent()
                 ? found.get().getKey()
                 : (int) db.number("SELECT coalesce(max(noun), 0) + 1 FROM k_noun");
@@ -124,17 +136,29 @@ final class Nouns {
         var result = new ArrayList<Column>();
         for (var field : model.fields()) {
             var kind = Column.kind(field.shape());
-            var known = kept.get(field.name());
-            if (known != null && known[0].equals(kind.name())) {
+            var key = StoredNames.key(field.names(), field.name(), kept.keySet());
+            var suffix = StoredNames.suffix(field, kept.keySet());
+            var known = kept.get(key);
+            if (known != null && known[0].equals(kind.name() + suffix)) {
                 result.add(new Column(field.name(), field.shape(), kind, known[1], field.indexed()));
             } else {
-                result.add(add(db, number, relation, field, taken));
-                if (known != null) {
+                result.add(add(db, relation, field, taken));
+                note(db, number, key, kind.name() + suffix, result.getLast().name());
+                if (known != null || !suffix.isEmpty()) {
                     Schema.put(db, "stale " + number, "yes");
                 }
             }
         }
         return result;
+    }
+
+    private static void note(Db db, int noun, String field, String kind, String column) throws SQLException {
+        db.update(
+                "INSERT OR REPLACE INTO k_column(noun, field, kind, name) VALUES(?, ?, ?, ?)",
+                noun,
+                field,
+                kind,
+                column);
     }
 
     private static Set<String> taken(Db db, String relation) throws SQLException {
@@ -145,8 +169,7 @@ final class Nouns {
         return taken;
     }
 
-    private static Column add(Db db, int number, String relation, FieldShape field, Set<String> taken)
-            throws SQLException {
+    private static Column add(Db db, String relation, FieldShape field, Set<String> taken) throws SQLException {
         var kind = Column.kind(field.shape());
         var name = field.name();
         for (int i = 2; !taken.add(name.toLowerCase(Locale.ROOT)); i++) {
@@ -158,12 +181,6 @@ final class Nouns {
         if (kind == Column.Kind.KEYED) {
             db.exec("ALTER TABLE " + table + " ADD COLUMN " + column.comparable());
         }
-        db.update(
-                "INSERT OR REPLACE INTO k_column(noun, field, kind, name) VALUES(?, ?, ?, ?)",
-                number,
-                field.name(),
-                kind.name(),
-                name);
         return column;
     }
 

@@ -19,7 +19,7 @@ final class Rows {
             "m.id, m.source, m.type, m.subject, m.time, m.accepted, m.data, m.hash, m.cause, m.depth, m.reply";
     /** The columns of {@link #run}. */
     static final String RUN = "r.id, r.shard, r.rule, m.source, m.id, m.type, m.subject, r.origin, r.row, r.state,"
-            + " r.attempts, r.fingerprint, r.started, r.ended, r.wake, r.error, r.result, r.operations";
+            + " r.attempts, r.fingerprint, r.started, r.ended, r.wake, r.error, r.result, r.operations, r.follows";
     /** The columns of {@link #step}. */
     static final String STEP = "step, kind, target, hash, request, outcome, started, ended, attempts";
     /** The columns of {@link #event}. */
@@ -61,7 +61,8 @@ final class Rows {
                 Times.read(row, from + 14),
                 Codec.refused(row.getString(from + 15)),
                 Codec.node(row.getString(from + 16)),
-                Codec.operations(row.getString(from + 17)));
+                Codec.operations(row.getString(from + 17)),
+                Codec.release(row.getString(from + 18)));
     }
 
     static RunState state(String word) {

@@ -93,7 +93,7 @@ final class RunTable {
         long row = last + 1;
         db.update(
                 "INSERT INTO k_run(run, id, shard, rule, message, origin, row, state, attempts, fingerprint, started, ended,"
-                        + " wake, error, result, operations) VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                        + " wake, error, result, operations, follows) VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 row,
                 run.id(),
                 run.shard(),
@@ -109,7 +109,8 @@ final class RunTable {
                 Times.of(run.wakeAt()),
                 encoded.error(),
                 encoded.result(),
-                Codec.operations(run.operations()));
+                Codec.operations(run.operations()),
+                Codec.release(run.release()));
         last = row;
         recent.put(run.id(), new Kept(row, run.rule(), run.state()));
         count(run.rule(), null, run.state());
@@ -120,7 +121,7 @@ final class RunTable {
         var kept = kept(run.id());
         db.update(
                 "UPDATE k_run SET state = ?, attempts = ?, fingerprint = ?, ended = ?, wake = ?, error = ?, result = ?,"
-                        + " operations = ? WHERE run = ?",
+                        + " operations = ?, follows = ? WHERE run = ?",
                 run.state().word(),
                 run.attempts(),
                 run.fingerprint(),
@@ -129,6 +130,7 @@ final class RunTable {
                 encoded.error(),
                 encoded.result(),
                 Codec.operations(run.operations()),
+                Codec.release(run.release()),
                 kept.row());
         recent.put(run.id(), new Kept(kept.row(), kept.rule(), run.state()));
         count(kept.rule(), kept.state(), run.state());

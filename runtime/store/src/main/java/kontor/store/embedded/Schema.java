@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 final class Schema {
     private static final Logger LOG = LoggerFactory.getLogger(Schema.class);
     /** The format of the tables. A store in a newer format is not opened. */
-    static final int FORMAT = 3;
+    static final int FORMAT = 4;
     /** How many positions one row of {@code k_block} covers. */
     static final int BLOCK = 4096;
     /** Every how many versions an entity's history is marked. */
@@ -120,6 +120,7 @@ final class Schema {
             make(db, TABLES);
             make(db, SINCE_2);
             since3(db);
+            since4(db);
             put(db, "format", Integer.toString(FORMAT));
             put(db, "shards", Integer.toString(shards));
             return;
@@ -144,6 +145,7 @@ final class Schema {
                 make(db, SINCE_2);
             }
             since3(db);
+            since4(db);
             put(db, "format", Integer.toString(FORMAT));
         }
     }
@@ -155,6 +157,11 @@ final class Schema {
         column(db, "k_schedule", "times", "TEXT");
         column(db, "k_schedule", "skipped", "INTEGER NOT NULL DEFAULT 0");
         db.exec("CREATE INDEX IF NOT EXISTS k_run_refused ON k_run(run) WHERE state = 'refused'");
+    }
+
+    /** What format 4 has beside format 3: a run's release, and suffixes in the kinds of columns. */
+    private static void since4(Db db) throws SQLException {
+        column(db, "k_run", "follows", "TEXT");
     }
 
     private static void column(Db db, String table, String name, String type) throws SQLException {

@@ -25,7 +25,7 @@ final class ShardReads {
     private static final String ACTIVE = "SELECT r.run, " + Rows.RUN + ", " + Rows.MESSAGE
             + " FROM k_run r JOIN k_message m ON m.position = r.message ";
     private static final int RUN_AT = 2;
-    private static final int MESSAGE_AT = RUN_AT + 18;
+    private static final int MESSAGE_AT = RUN_AT + 19;
 
     private ShardReads() {}
 

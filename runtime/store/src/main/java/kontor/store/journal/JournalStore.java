@@ -1,9 +1,14 @@
 package kontor.store.journal;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
+import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
+import kontor.kernel.port.Store.Page;
 import org.jspecify.annotations.Nullable;
 
 /** What the Pekko plugins need of a store beside the port. */
@@ -16,6 +21,21 @@ public interface JournalStore extends Store, AutoCloseable {
 
     /** Ids of entities, as noun and id, after one of them in their order. */
     CompletionStage<List<EntityId>> entities(@Nullable EntityId after, int limit);
+
+    /** Brings the tables to these nouns while the store is open, as opening it with them does. Blocks. */
+    void adopt(Collection<NounModel> nouns);
+
+    /**
+     * Fills the columns that were made after an instant in the rows that were written since: a node with the release before may have
+     * written them. Blocks. A store of one node has no such rows.
+     */
+    default void refill(Instant after) {}
+
+    /** The nouns that have tables, whichever nouns the store was opened with. */
+    CompletionStage<List<String>> storedNouns();
+
+    /** A page of the rows of one of these, with a member for every column. */
+    CompletionStage<Page<JsonNode>> storedRows(String noun, @Nullable String cursor);
 
     /** Shards that have a record. */
     CompletionStage<List<Integer>> shards();

@@ -10,16 +10,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
+import kontor.kernel.port.Store.Claim;
+import kontor.kernel.where.Filter;
+import kontor.sdk.Default;
 import kontor.sdk.Indexed;
+import kontor.sdk.Unique;
+import kontor.sdk.Was;
+import kontor.sdk.words.Condition.Operator;
+import kontor.testkit.contract.StoreFixtures;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -99,6 +109,54 @@ class KeepingHouseTest {
                                 .isNull())
                         .isTrue();
             }
+        }
+    }
+
+    /** Before a deployment. */
+    public record Singer(String id, @Unique String nick) {}
+
+    /** After it. */
+    public record Member(
+            String id,
+            @Unique @Was("nick") String alias,
+            @Indexed @Default("de") String language) {}
+
+    @Test
+    void aRenamedNounKeepsItsRowsAndClaimsAndTakesThoseOfANodeThatFollowsLater() {
+        var session = Keyspace.emptied();
+        var before = noun("Singer" + System.nanoTime(), Singer.class);
+        var plain = noun("Member", Member.class);
+        var after = new NounModel("Member", plain.noun(), plain.shape(), false, "", List.of(before.name(), "Member"));
+        var german = new Filter.Compare("language", Operator.EQ, Json.of("de"));
+        try (var first = over(session, before);
+                var late = over(session, before)) {
+            Consumer<String> create = id -> {
+                got(late.claim(new Claim(before.name(), "nick", id, id, 1)));
+                write(
+                        late,
+                        stored(
+                                before,
+                                id,
+                                EntityState.NONE,
+                                new EntityCommand.Create(
+                                        Json.object().put("id", id).put("nick", id)),
+                                Duration.between(StoreFixtures.START, Instant.now())
+                                        .toSeconds()));
+            };
+            create.accept("a");
+            assertThat(got(first.storedRows(before.name(), null)).items())
+                    .containsExactly(Json.object().put("id", "a").put("nick", "a"));
+            first.adopt(List.of(after));
+            create.accept("b");
+            assertThat(got(first.ids("Member", german, null, 10))).containsExactly("a");
+
+            late.adopt(List.of(after));
+            late.refill(Instant.EPOCH);
+            assertThat(got(first.ids("Member", german, null, 10))).containsExactly("a", "b");
+            assertThat(got(first.count("Member", Filter.EVERY))).isEqualTo(2);
+            assertThat(got(first.claim(new Claim("Member", "alias", "a", "c", 1))))
+                    .contains("a");
+            assertThat(got(first.verify(_ -> {}))).isEmpty();
         }
     }
 

@@ -11,14 +11,17 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.zip.ZipInputStream;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunRelease;
 import kontor.kernel.run.RunState;
 import kontor.kernel.where.Filter;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A store of an earlier release after {@code kill -9}: ten things in the file, four more with a message and its run in the log,
- * which has no mark of its file yet; the file does not give back space.
+ * which has no mark of its file yet; the file does not give back space. The one in format 3 is the same store after a start of the next release.
  */
 final class ReleasedStoreTest {
     @TempDir
@@ -28,8 +31,9 @@ final class ReleasedStoreTest {
         return stage.toCompletableFuture().join();
     }
 
-    private void unpack() throws IOException {
-        var resource = Objects.requireNonNull(getClass().getResourceAsStream("/released/embedded-format-2.zip"));
+    private void unpack(int format) throws IOException {
+        var resource =
+                Objects.requireNonNull(getClass().getResourceAsStream("/released/embedded-format-" + format + ".zip"));
         try (var zip = new ZipInputStream(resource)) {
             for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Files.copy(zip, folder.resolve(entry.getName()));
@@ -37,13 +41,17 @@ final class ReleasedStoreTest {
         }
     }
 
-    @Test
-    void itOpensWholeAgainAndAgain() throws IOException {
-        unpack();
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void itOpensWholeAgainAndAgain(int format) throws IOException {
+        unpack(format);
         for (int start = 0; start < 2; start++) {
             try (var store = EmbeddedStore.open(folder, List.of(THING), SHARDS, Settings.standard())) {
                 assertThat(got(store.verify(done -> {}))).isEmpty();
                 assertThat(got(store.count("Thing", Filter.EVERY))).isEqualTo(14);
+                assertThat(got(store.runs(null, null, 10, null)).items())
+                        .extracting(RunRecord::release)
+                        .containsExactly(RunRelease.UNKNOWN);
                 assertThat(got(store.history("Thing", "t13", 0, 10))).hasSize(1);
                 assertThat(got(store.message("m-1")).orElseThrow().runs())
                         .singleElement()

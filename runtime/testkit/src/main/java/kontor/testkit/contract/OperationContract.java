@@ -13,6 +13,7 @@ import kontor.kernel.port.Store.Counted;
 import kontor.kernel.port.Store.RunBrief;
 import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunRelease;
 import kontor.kernel.run.RunState;
 import kontor.kernel.schedule.ScheduleChange;
 import kontor.kernel.shard.ShardEvent;
@@ -90,5 +91,25 @@ public interface OperationContract extends StoreUnderTest {
             assertThat(row.changes())
                     .containsExactlyElementsOf(changes.subList(2, 12).reversed());
         });
+    }
+
+    @Test
+    default void aSleepingRunMovesToAnotherReleaseAndIsStillDue() {
+        var asleep = started(1, "r-1")
+                .following(RunRelease.of("old"), "f")
+                .with(RunState.SLEEPING, null, at(50), null, null);
+        record(3, 2, new ShardEvent.Moved(asleep));
+        started(3, "r-2");
+        assertThat(got(store().runsOf("old", null, null, 1, null)).items()).containsExactly(asleep);
+
+        var moved = asleep.following(
+                asleep.release().movedTo("new", at(4)).forcing(2).staying("why"), "g");
+        record(3, 4, new ShardEvent.Moved(moved));
+        assertThat(got(store().runsOf("old", null, null, 10, null)).items()).isEmpty();
+        assertThat(got(store().runsOf("new", RunState.SLEEPING, null, 10, null)).items())
+                .containsExactly(moved);
+        assertThat(got(store().due(3, at(10), at(60))))
+                .singleElement()
+                .satisfies(due -> assertThat(due.run()).isEqualTo("r-1"));
     }
 }

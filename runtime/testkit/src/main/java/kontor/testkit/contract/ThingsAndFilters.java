@@ -106,7 +106,7 @@ final class ThingsAndFilters {
     private JsonNode value(Shape shape) {
         return switch (shape) {
             case Shape.Text _ -> Json.of(one(TEXTS));
-            case Shape.Choice(var names) -> Json.of(one(names));
+            case Shape.Choice(var names, var _) -> Json.of(one(names));
             case Shape.Whole(var bits) -> Json.parse(one(List.of("0", "1", "-1", "10", "9", "1000")));
             case Shape.Decimal _, Shape.Floating _ -> Json.parse(one(NUMBERS));
             case Shape.Bool _ -> Json.of(random.nextBoolean());

@@ -13,7 +13,7 @@ import kontor.kernel.entity.EntityInput;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.RuleModel;
-import kontor.kernel.run.KernelRun;
+import kontor.kernel.run.Resumption;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.EntityAnswer;
@@ -39,14 +39,14 @@ final class Bodies {
     }
 
     void start(Ticket ticket, long token) {
-        var rule = core.model.rule(ticket.run().rule());
+        var rule = core.model.ruleOf(ticket.run());
         if (rule == null) {
             throw new IllegalStateException("a run of an unknown rule was started: " + ticket.run());
         }
         var thread = new RunThread(ticket.run().id(), token);
         atWork.put(thread.run, thread);
-        var host = new VirtualHost(core.model, core.store, shard::lastMoment, thread);
-        thread.begin(() -> KernelRun.execute(ticket, rule, host));
+        var host = new VirtualHost(core.model, core.releases, core.store, shard::lastMoment, thread);
+        thread.begin(() -> Resumption.execute(ticket, host));
         goOn(thread, null);
         limit(rule, thread.run, token);
     }

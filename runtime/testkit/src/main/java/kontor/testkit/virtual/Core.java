@@ -2,7 +2,9 @@ package kontor.testkit.virtual;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.entity.Stored;
@@ -17,6 +19,7 @@ import kontor.testkit.virtual.Chance.Fate;
 /** What the parts of a virtual node share: time, what is to be done next, the store, and chance. */
 final class Core {
     final Model model;
+    final Map<String, Model> releases = new HashMap<>();
     final Store store;
     final Outside outside;
     final Chance chance;

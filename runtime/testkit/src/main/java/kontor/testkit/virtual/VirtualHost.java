@@ -3,6 +3,7 @@ package kontor.testkit.virtual;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -20,12 +21,14 @@ final class VirtualHost implements RunHost {
 
     private static final Progress NOTHING = new Progress(List.of(), List.of());
     private final Model model;
+    private final Map<String, Model> releases;
     private final Store store;
     private final Supplier<Instant> clock;
     private final RunThread thread;
 
-    VirtualHost(Model model, Store store, Supplier<Instant> clock, RunThread thread) {
+    VirtualHost(Model model, Map<String, Model> releases, Store store, Supplier<Instant> clock, RunThread thread) {
         this.model = model;
+        this.releases = releases;
         this.store = store;
         this.clock = clock;
         this.thread = thread;
@@ -34,6 +37,12 @@ final class VirtualHost implements RunHost {
     @Override
     public Model model() {
         return model;
+    }
+
+    @Override
+    public Model release(String id) {
+        var kept = releases.get(id);
+        return kept == null ? RunHost.super.release(id) : kept.beside(id, model);
     }
 
     @Override

@@ -70,6 +70,11 @@ public final class VirtualNode {
         core.task(this::start);
     }
 
+    /** Lets runs go on with an earlier release, which the model must name as kept. */
+    public void keep(String release, Model code) {
+        core.releases.put(release, code);
+    }
+
     // --- parts
 
     VirtualShard shard(int number) {

@@ -3,6 +3,7 @@ package kontor.testkit.virtual;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.shard.ShardCommand;
+import kontor.kernel.where.WaitQueries;
 import kontor.kernel.where.Wanted;
 
 /**
@@ -19,16 +20,15 @@ final class Waits {
     }
 
     void announce(Message message) {
-        for (var wait : core.join(core.store.waiting(message.type()))) {
-            if (Wanted.matches(wait, message)) {
+        for (var wait : core.join(queries().waiting(message.type()))) {
+            if (Wanted.matches(wait, core.model.translate(message))) {
                 matched(wait, message);
             }
         }
     }
 
     void search(Waiting wait) {
-        var found = core.join(core.store.arrived(wait.type(), Wanted.fields(wait), wait.since(), Wanted.limit(wait)));
-        Wanted.first(wait, found).ifPresent(message -> matched(wait, message));
+        core.join(queries().arrived(wait)).ifPresent(message -> matched(wait, message));
     }
 
     /**
@@ -37,11 +37,15 @@ final class Waits {
      */
     void searchAll() {
         for (var verb : core.model.verbs()) {
-            core.join(core.store.waiting(verb.name())).forEach(wait -> core.task(() -> search(wait)));
+            core.join(queries().waiting(verb.name())).forEach(wait -> core.task(() -> search(wait)));
         }
     }
 
     private void matched(Waiting wait, Message message) {
         node.shard(wait.shard()).tell(new ShardCommand.Matched(wait.run(), wait.step(), message));
+    }
+
+    private WaitQueries queries() {
+        return new WaitQueries(core.model, core.store);
     }
 }

@@ -1,0 +1,9 @@
+package kontor.connectors;
+
+import java.util.Map;
+
+/** Makes mails from templates. */
+public interface Renderer {
+    /** See {@link Templates#render}. */
+    Templates.Rendered render(String template, Map<String, ?> data);
+}

@@ -1,0 +1,78 @@
+package kontor.ingress;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import kontor.kernel.message.Wire;
+import kontor.kernel.model.Json;
+import kontor.kernel.release.Inventory;
+
+/** {@code /releases} for people, and {@code /inventory} for {@code kontor check} and {@code kontor export --runs}. */
+final class ReleaseRoutes {
+    private final Node node;
+    private final Inventory inventory;
+    private final Supplier<List<String>> problems;
+
+    ReleaseRoutes(Node node, Inventory inventory, Supplier<List<String>> problems) {
+        this.node = node;
+        this.inventory = inventory;
+        this.problems = problems;
+    }
+
+    List<Route> routes() {
+        return List.of(
+                Route.get("/releases", "The releases that are kept, newest first", "Releases", _ -> releases()),
+                Route.get(
+                        "/inventory",
+                        "The store's releases, nouns and open runs, for kontor check",
+                        "AnyObject",
+                        _ -> overview()),
+                Route.get(
+                        "/inventory/releases/{id}",
+                        "The nouns, verbs and rules of a release",
+                        "AnyObject",
+                        call -> json(inventory.manifest(call.variable("id")))),
+                Route.get(
+                        "/inventory/runs/{id}",
+                        "The open runs of a rule, as they are recorded",
+                        "AnyObject",
+                        call -> json(
+                                inventory.runs(call.variable("id"), call.query().text("cursor"))),
+                        "cursor"),
+                Route.get(
+                        "/inventory/rows/{id}",
+                        "The rows of a table, as they are stored",
+                        "AnyObject",
+                        call -> json(
+                                inventory.rows(call.variable("id"), call.query().text("cursor"))),
+                        "cursor"));
+    }
+
+    private static Reply json(Object value) {
+        return Reply.json(200, Wire.tree(value));
+    }
+
+    private Reply overview() {
+        return json(
+                Map.of("catalog", inventory.catalog(), "nouns", inventory.nouns(), "openRuns", inventory.openRuns()));
+    }
+
+    private Reply releases() {
+        var catalog = inventory.catalog();
+        var body = Views.list(catalog.releases().reversed(), null, release -> {
+            var view = Json.object()
+                    .put("id", release.id())
+                    .put("deployedAt", Views.time(release.deployedAt()))
+                    .put("unusedSince", Views.time(release.unusedSince()));
+            var jars = view.putArray("jars");
+            release.jars()
+                    .forEach(jar -> jars.addObject()
+                            .put("name", jar.name())
+                            .put("sha256", jar.hash())
+                            .put("bytes", jar.bytes()));
+            return view;
+        });
+        body.put("running", node.model().release()).set("report", Json.of(catalog.report()));
+        return Reply.json(200, body.set("problems", Json.of(problems.get())));
+    }
+}

@@ -1,0 +1,74 @@
+package kontor.kernel.entity;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import kontor.kernel.entity.EntityCommand.FieldChange;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Misfits;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Shape;
+import kontor.kernel.model.Translation;
+import kontor.sdk.words.Change;
+
+/** Turns a command of another release into one for today's noun. Fields that are gone are ignored; new ones are left alone. */
+public final class CommandTranslation {
+    private CommandTranslation() {}
+
+    /** The command for this noun. */
+    public static EntityCommand to(NounModel noun, EntityCommand command) {
+        return switch (command) {
+            case EntityCommand.Create(var state) -> new EntityCommand.Create(Entities.normal(noun, state));
+            case EntityCommand.Put(var state) -> put(noun, Translation.members(noun.shape(), state));
+            case EntityCommand.Update(var changes, var create) ->
+                new EntityCommand.Update(changes(noun, changes), create);
+            case EntityCommand.IfVersion(var then, var version) -> new EntityCommand.IfVersion(to(noun, then), version);
+            case EntityCommand.Delete _ -> command;
+        };
+    }
+
+    private static EntityCommand put(NounModel noun, ObjectNode state) {
+        var given =
+                noun.fields().stream().filter(field -> state.has(field.name())).toList();
+        if (given.size() == noun.fields().size()) {
+            return new EntityCommand.Put(Entities.normal(noun, state));
+        }
+        var changes = given.stream()
+                .map(field -> new FieldChange(field.name(), Change.Kind.SET, state.get(field.name())))
+                .toList();
+        return new EntityCommand.Update(changes(noun, changes), true);
+    }
+
+    /** The changes for this noun. */
+    public static List<FieldChange> changes(NounModel noun, List<FieldChange> changes) {
+        var translated = new ArrayList<FieldChange>(changes.size());
+        for (var change : changes) {
+            var field = noun.field(change.field());
+            if (field != null) {
+                var shape = change.kind() != Change.Kind.SET && field.shape() instanceof Shape.ListOf(var element)
+                        ? element
+                        : field.shape();
+                translated.add(new FieldChange(field.name(), change.kind(), Translation.known(shape, change.value())));
+            }
+        }
+        return translated;
+    }
+
+    /** The values in a translated command that the noun has no room for, such as a constant that is gone. */
+    public static List<Misfits.Misfit> misfits(NounModel noun, EntityCommand command) {
+        return switch (command) {
+            case EntityCommand.Create(var state) -> Misfits.unreadable(noun.shape(), state);
+            case EntityCommand.Put(var state) -> Misfits.unreadable(noun.shape(), state);
+            case EntityCommand.Update(var changes, var _) -> {
+                var set = Json.object();
+                changes.stream()
+                        .filter(change -> change.kind() == Change.Kind.SET)
+                        .forEach(change -> set.set(change.field(), change.value()));
+                yield Misfits.unreadable(noun.shape(), set).stream()
+                        .filter(misfit -> set.has(misfit.path().split("\\.", 2)[0]))
+                        .toList();
+            }
+            case EntityCommand.IfVersion _, EntityCommand.Delete _ -> List.of();
+        };
+    }
+}

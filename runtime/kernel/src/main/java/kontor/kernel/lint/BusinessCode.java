@@ -1,0 +1,141 @@
+package kontor.kernel.lint;
+
+import java.lang.classfile.instruction.FieldInstruction;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import kontor.kernel.model.Deployment;
+import kontor.kernel.model.Lineage;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.ModelBuilder;
+import kontor.kernel.model.RuleModel;
+import kontor.kernel.where.Wanted;
+import kontor.sdk.Business;
+import kontor.sdk.KontorException;
+import kontor.sdk.words.Index;
+import org.jspecify.annotations.Nullable;
+
+/** Businesses with what their class files tell: the model, and for each rule what it does, uses and waits for. */
+public final class BusinessCode {
+    private final Wires wires;
+    private final Model model;
+    private final List<DeterminismLint.Finding> findings = new ArrayList<>();
+    private final Map<String, Facts> byFingerprint = new HashMap<>();
+
+    private record Facts(List<Flow.Does> does, Set<String> words, List<WaitScan.Wait> waits) {
+        static final Facts NONE = new Facts(List.of(), Set.of(), List.of());
+    }
+
+    /** A wait in a rule's code that no message can end. */
+    public record FutileWait(String rule, String type, String problem) {}
+
+    /**
+     * Reads businesses. Refused with KON-11xx where they do not fit together.
+     *
+     * @param classes the bytes of a class by its internal name; null where there are none
+     */
+    public BusinessCode(
+            Collection<Index> indexes,
+            Collection<? extends Class<? extends Business>> businesses,
+            Function<String, byte @Nullable []> classes) {
+        this.wires = new Wires(
+                indexes.stream().<Class<?>>map(BusinessCode::vocabulary).toList());
+        var code = new RuleCode(classes);
+        this.model = ModelBuilder.build(indexes, businesses, lambda -> note(code.read(lambda)))
+                .in(new Deployment("", 0, Lineage.NONE, Map.of(), WaitScan.awaited(businesses, classes, wires)));
+    }
+
+    private static Class<?> vocabulary(Index index) {
+        var name = index.getClass().getPackageName() + ".$";
+        try {
+            return Class.forName(name, true, index.getClass().getClassLoader());
+        } catch (ClassNotFoundException e) {
+            throw new KontorException("KON-1033", "the vocabulary " + name + " is not there; build its jar again", e);
+        }
+    }
+
+    private String note(RuleCode.Reading rule) {
+        var words = new TreeSet<String>();
+        var waits = new ArrayList<WaitScan.Wait>();
+        for (var method : rule.methods()) {
+            waits.addAll(new WaitScan(wires).read(method.model()));
+            method.model()
+                    .code()
+                    .ifPresent(code -> code.forEach(element -> {
+                        var word = element instanceof FieldInstruction load ? word(load) : null;
+                        if (word != null) {
+                            words.add(word);
+                        }
+                    }));
+        }
+        findings.addAll(rule.findings());
+        var fingerprint = rule.fingerprint();
+        byFingerprint.put(fingerprint, new Facts(rule.does(wires), words, waits));
+        return fingerprint;
+    }
+
+    private @Nullable String word(FieldInstruction load) {
+        var type = load.type().stringValue();
+        var noun = type.startsWith("L") ? wires.noun(type.substring(1, type.length() - 1)) : null;
+        return noun == null
+                ? wires.verb(load.owner().asInternalName(), load.name().stringValue())
+                : noun;
+    }
+
+    /** The model of this code on its own. */
+    public Model model() {
+        return model;
+    }
+
+    /** The places that would not do the same when they are replayed. */
+    public List<DeterminismLint.Finding> findings() {
+        return findings;
+    }
+
+    /** A rule's effects. */
+    public List<Flow.Does> does(RuleModel rule) {
+        return facts(rule).does();
+    }
+
+    /** The nouns and verbs that a rule's code names. */
+    public Set<String> words(RuleModel rule) {
+        return facts(rule).words();
+    }
+
+    private Facts facts(RuleModel rule) {
+        return byFingerprint.getOrDefault(rule.fingerprint(), Facts.NONE);
+    }
+
+    public List<FutileWait> futileWaits() {
+        var futile = new ArrayList<FutileWait>();
+        for (var rule : model.rules()) {
+            for (var wait : facts(rule).waits()) {
+                var verb = model.verb(wait.type());
+                var reason = verb == null ? null : Wanted.whyNever(verb, wait.fields());
+                if (reason != null) {
+                    futile.add(new FutileWait(rule.name(), wait.type(), reason + " (line " + wait.line() + ")"));
+                }
+            }
+        }
+        return futile;
+    }
+
+    /** Refuses (KON-1114) code with such waits. */
+    public void refuseFutileWaits() {
+        var futile = futileWaits();
+        if (!futile.isEmpty()) {
+            throw new KontorException(
+                    "KON-1114",
+                    futile.stream()
+                            .map(wait -> wait.rule() + " waits for " + wait.type() + ", which can never match: "
+                                    + wait.problem())
+                            .collect(Collectors.joining(". ")));
+        }
+    }
+}

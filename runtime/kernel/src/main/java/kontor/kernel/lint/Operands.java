@@ -1,0 +1,137 @@
+package kontor.kernel.lint;
+
+import java.lang.classfile.Attributes;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.Instruction;
+import java.lang.classfile.Label;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.ArrayLoadInstruction;
+import java.lang.classfile.instruction.ArrayStoreInstruction;
+import java.lang.classfile.instruction.ConstantInstruction;
+import java.lang.classfile.instruction.ConvertInstruction;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LabelTarget;
+import java.lang.classfile.instruction.LineNumber;
+import java.lang.classfile.instruction.LoadInstruction;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.classfile.instruction.NewReferenceArrayInstruction;
+import java.lang.classfile.instruction.OperatorInstruction;
+import java.lang.classfile.instruction.StoreInstruction;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Follows values through one method, far enough to tell the arguments of calls. It keeps the top of the operand stack, one entry a
+ * value, and the variables that are assigned once. At anything else it forgets, so a value that it tells is certain.
+ */
+final class Operands {
+    /** A value about which nothing is known. */
+    static final Object UNKNOWN = new Object();
+
+    private final Deque<Object> stack = new ArrayDeque<>();
+    private final Map<Integer, Object> variables = new HashMap<>();
+    private final Meanings meanings;
+    private int line;
+
+    /** Gives values their meaning. */
+    interface Meanings {
+        /** The value of a field. */
+        Object field(FieldInstruction load);
+
+        /** The result of a call; the receiver is the first argument.  */
+        Object call(InvokeInstruction call, List<Object> arguments, int line);
+    }
+
+    private Operands(Meanings meanings) {
+        this.meanings = meanings;
+    }
+
+    static void follow(CodeModel code, Meanings meanings) {
+        var elements = code.elementList();
+        var joins = new HashSet<Label>();
+        code.findAttribute(Attributes.stackMapTable())
+                .ifPresent(table -> table.entries().forEach(frame -> joins.add(frame.target())));
+        var stores = elements.stream()
+                .filter(StoreInstruction.class::isInstance)
+                .collect(Collectors.groupingBy(store -> ((StoreInstruction) store).slot(), Collectors.counting()));
+        var operands = new Operands(meanings);
+        for (var element : elements) {
+            if (element instanceof LabelTarget target && joins.contains(target.label())) {
+                operands.stack.clear();
+                operands.variables.keySet().removeIf(slot -> stores.getOrDefault(slot, 0L) > 1);
+            } else if (element instanceof LineNumber number) {
+                operands.line = number.line();
+            } else if (element instanceof Instruction instruction) {
+                operands.execute(instruction);
+            }
+        }
+    }
+
+    private void execute(Instruction instruction) {
+        switch (instruction) {
+            case LoadInstruction load -> stack.push(variables.getOrDefault(load.slot(), UNKNOWN));
+            case StoreInstruction store -> variables.put(store.slot(), pop(1).getFirst());
+            case ConstantInstruction _, NewObjectInstruction _ -> stack.push(UNKNOWN);
+            case FieldInstruction field when field.opcode() == Opcode.GETSTATIC -> stack.push(meanings.field(field));
+            case FieldInstruction field when field.opcode() == Opcode.GETFIELD -> replace(1, meanings.field(field));
+            case InvokeInstruction call -> {
+                var type = call.typeSymbol();
+                var result = meanings.call(
+                        call, pop(type.parameterCount() + (call.opcode() == Opcode.INVOKESTATIC ? 0 : 1)), line);
+                if (!type.returnType().descriptorString().equals("V")) {
+                    stack.push(result);
+                }
+            }
+            case InvokeDynamicInstruction dynamic ->
+                replace(dynamic.typeSymbol().parameterCount(), UNKNOWN);
+            case NewReferenceArrayInstruction _ -> replace(1, new Array(new ArrayList<>()));
+            case ArrayStoreInstruction _ -> {
+                var operands = pop(3);
+                if (operands.getFirst() instanceof Array(var stored)) {
+                    stored.add(operands.getLast());
+                }
+            }
+            case ArrayLoadInstruction _ -> replace(2, UNKNOWN);
+            case ConvertInstruction _ -> replace(1, UNKNOWN);
+            case OperatorInstruction operator ->
+                replace(
+                        operator.opcode() == Opcode.ARRAYLENGTH
+                                        || operator.opcode().name().endsWith("NEG")
+                                ? 1
+                                : 2,
+                        UNKNOWN);
+            default -> {
+                switch (instruction.opcode()) {
+                    case DUP -> stack.push(stack.isEmpty() ? UNKNOWN : stack.element());
+                    case POP -> pop(1);
+                    case CHECKCAST -> {}
+                    default -> stack.clear();
+                }
+            }
+        }
+    }
+
+    /** An array, with the elements that were stored in it. */
+    record Array(List<Object> elements) {}
+
+    private void replace(int count, Object result) {
+        pop(count);
+        stack.push(result);
+    }
+
+    private List<Object> pop(int count) {
+        var values = new ArrayList<Object>();
+        for (int i = 0; i < count; i++) {
+            values.addFirst(stack.isEmpty() ? UNKNOWN : stack.pop());
+        }
+        return values;
+    }
+}

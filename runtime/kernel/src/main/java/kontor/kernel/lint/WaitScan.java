@@ -1,0 +1,167 @@
+package kontor.kernel.lint;
+
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kontor.kernel.model.Model;
+import kontor.sdk.words.Condition;
+import kontor.sdk.words.Event;
+import kontor.sdk.words.Field;
+import kontor.sdk.words.PayloadField;
+import org.jspecify.annotations.Nullable;
+
+/** Reads off class files which messages a business waits for, and by which fields. */
+final class WaitScan implements Operands.Meanings {
+    private static final String WORDS = "kontor/sdk/words/";
+
+    private final Wires wires;
+    private final List<Wait> waits = new ArrayList<>();
+    private final Set<String> mentioned = new TreeSet<>();
+    private @Nullable Field<?, ?> last;
+    private boolean uncertain;
+
+    /** A call of {@code next} or {@code unless} whose message is known. */
+    record Wait(String type, List<String> fields, int line) {}
+
+    private record Type(String name) {}
+
+    private record Fields(List<String> names) {}
+
+    WaitScan(Wires wires) {
+        this.wires = wires;
+    }
+
+    List<Wait> read(MethodModel method) {
+        method.code().ifPresent(code -> Operands.follow(code, this));
+        return waits;
+    }
+
+    /**
+     * The types that businesses may wait for. Where the message of some wait is not known, as in a helper that takes it as a parameter,
+     * all that their code mentions.
+     */
+    static Set<String> awaited(
+            Collection<? extends Class<?>> businesses, Function<String, byte @Nullable []> classes, Wires wires) {
+        var scan = new WaitScan(wires);
+        var open = businesses.stream()
+                .flatMap(WaitScan::withNested)
+                .map(type -> type.getName().replace('.', '/'))
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        var seen = new HashSet<>(open);
+        var homes = open.stream()
+                .map(name -> name.substring(0, name.lastIndexOf('/') + 1))
+                .filter(home -> !home.isEmpty())
+                .collect(Collectors.toSet());
+        while (!open.isEmpty()) {
+            var name = open.remove();
+            var bytes =
+                    Stream.of("java/", "kontor/sdk/", "kontor/kernel/builtin/").anyMatch(name::startsWith)
+                            ? null
+                            : classes.apply(name);
+            // A library that knows nothing of the sdk is not followed.
+            if (bytes != null
+                    && (homes.stream().anyMatch(name::startsWith)
+                            || new String(bytes, StandardCharsets.ISO_8859_1).contains("kontor/sdk/"))) {
+                var type = ClassFile.of().parse(bytes);
+                type.methods().forEach(scan::read);
+                for (var entry : type.constantPool()) {
+                    if (entry instanceof MemberRefEntry member
+                            && seen.add(member.owner().asInternalName())) {
+                        open.add(member.owner().asInternalName());
+                    }
+                }
+            }
+        }
+        return scan.uncertain
+                ? scan.mentioned
+                : scan.waits.stream().map(Wait::type).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static Stream<Class<?>> withNested(Class<?> type) {
+        return Stream.concat(
+                Stream.of(type), Stream.of(type.getDeclaredClasses()).flatMap(WaitScan::withNested));
+    }
+
+    @Override
+    public Object field(FieldInstruction load) {
+        return switch (wires.word(load)) {
+            case Event<?> event -> mention(event.name());
+            case Field<?, ?> field -> {
+                last = field;
+                yield field;
+            }
+            case PayloadField<?, ?> field -> field;
+            case null, default -> Operands.UNKNOWN;
+        };
+    }
+
+    private Type mention(String type) {
+        mentioned.add(type);
+        return new Type(type);
+    }
+
+    @Override
+    public Object call(InvokeInstruction call, List<Object> arguments, int line) {
+        var result = call.typeSymbol().returnType().descriptorString();
+        var owner = call.owner().asInternalName();
+        switch (owner + "." + call.name().stringValue()) {
+            case "kontor/sdk/Do.next", "kontor/sdk/Do.unless" -> note(arguments.get(0), arguments.get(1), line);
+            case "kontor/sdk/Unless.or" -> note(arguments.get(1), arguments.get(2), line);
+            case "kontor/sdk/Do.about" -> {
+                return new Fields(List.of(Condition.SUBJECT));
+            }
+            default -> {
+                if (owner.startsWith(WORDS) && result.endsWith("/Trigger;")) {
+                    return edge(arguments.getFirst());
+                }
+                if (owner.startsWith(WORDS) && result.endsWith("/Condition;")) {
+                    return new Fields(
+                            arguments.stream().flatMap(WaitScan::fields).toList());
+                }
+            }
+        }
+        return Operands.UNKNOWN;
+    }
+
+    private Object edge(Object receiver) {
+        if (receiver instanceof Field<?, ?> field) {
+            return mention(Model.written(field.noun().name(), field.name()));
+        }
+        // As in becomes(early ? A : B).
+        if (last != null) {
+            edge(last);
+        }
+        return Operands.UNKNOWN;
+    }
+
+    private void note(Object message, Object condition, int line) {
+        if (message instanceof Type(var name)) {
+            waits.add(new Wait(name, fields(condition).toList(), line));
+        } else {
+            uncertain = true;
+        }
+    }
+
+    private static Stream<String> fields(Object value) {
+        return switch (value) {
+            case Field<?, ?> field -> Stream.of(field.name());
+            case PayloadField<?, ?> field -> Stream.of(field.name());
+            case Fields(var names) -> names.stream();
+            case Operands.Array(var elements) -> elements.stream().flatMap(WaitScan::fields);
+            default -> Stream.empty();
+        };
+    }
+}

@@ -1,0 +1,234 @@
+package kontor.kernel.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kontor.kernel.model.Shape.FieldShape;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The names that one thing has had, and the same for its parts. The root has nouns and rules; a noun has fields and verbs; a field
+ * has fields or constants. Things with one name and no backfill are left out.
+ *
+ * <p>The store keeps the union of all that releases have declared. So old code learns the new names, a rollback finds its data, and
+ * a default that was given to rows stays theirs.
+ *
+ * @param names oldest first
+ * @param backfill a field's value in stored data that lacks it, as JSON text
+ * @param parts the parts that have a lineage
+ */
+public record Lineage(List<String> names, @Nullable String backfill, List<Lineage> parts) {
+    /** A root with nothing below it. */
+    public static final Lineage NONE = new Lineage(List.of(""), null, List.of());
+
+    // No Java name begins with one of these.
+    private static final String VERB = ".";
+    private static final String CONSTANT = "=";
+    private static final String REPLY = ">";
+
+    /** Noun, then verb or field, then the other noun of a relation, or an edge with its value. */
+    private static final Pattern TYPE =
+            Pattern.compile("([^.]+)\\.([^.]+)(?:\\.by\\.([^.(]+)|\\.(\\w+)(?:\\((.*)\\))?)?");
+
+    static Lineage named(List<String> names) {
+        return new Lineage(names, null, List.of());
+    }
+
+    static Lineage ofNoun(List<String> names, Shape.Struct shape) {
+        return of(names, null, shape);
+    }
+
+    static Lineage ofVerb(List<String> nounNames, List<String> names, VerbModel verb) {
+        var own = of(names.stream().map(name -> VERB + name).toList(), null, verb.shape());
+        var reply = verb.reply();
+        return named(nounNames).with(reply == null ? own : own.with(of(List.of(REPLY), null, reply)));
+    }
+
+    private static Lineage of(List<String> names, @Nullable JsonNode backfill, Shape shape) {
+        var lineage = new Lineage(names, backfill == null ? null : Json.text(backfill), List.of());
+        return partsOf(shape).reduce(lineage, Lineage::with);
+    }
+
+    private static Stream<Lineage> partsOf(Shape shape) {
+        return switch (shape) {
+            case Shape.Struct struct ->
+                struct.fields().stream()
+                        .map(field -> of(field.names(), field.evolution().backfill(), field.shape()));
+            case Shape.Choice choice ->
+                choice.aliases().entrySet().stream()
+                        .map(alias -> named(List.of(CONSTANT + alias.getKey(), CONSTANT + alias.getValue())));
+            case Shape.ListOf(var element) -> partsOf(element);
+            case Shape.MapOf(var element) -> partsOf(element);
+            default -> Stream.empty();
+        };
+    }
+
+    /** With one more part, which is joined with those that share a name with it. */
+    Lineage with(Lineage part) {
+        if (part.names.size() == 1 && part.backfill == null && part.parts.isEmpty()) {
+            return this;
+        }
+        var shared = parts.stream()
+                .filter(known -> !Collections.disjoint(known.names, part.names))
+                .toList();
+        var all = new ArrayList<>(parts);
+        all.removeAll(shared);
+        all.add(Stream.concat(shared.stream(), Stream.of(part))
+                .reduce(Lineage::then)
+                .orElseThrow());
+        return new Lineage(names, backfill, List.copyOf(all));
+    }
+
+    /** Joined with a later lineage of the same thing. First names and backfills stay. */
+    public Lineage then(Lineage later) {
+        var all = Stream.concat(names.stream(), later.names.stream()).distinct().toList();
+        return later.parts.stream()
+                .reduce(new Lineage(all, backfill == null ? later.backfill : backfill, parts), Lineage::with);
+    }
+
+    /** The part that has had this name; one without a past where there is none. */
+    public Lineage part(String name) {
+        for (var part : parts) {
+            if (part.names.contains(name)) {
+                return part;
+            }
+        }
+        return named(List.of(name));
+    }
+
+    /** All names that a type of message may have had, asked of the root. */
+    public List<String> spellings(String type) {
+        var match = parts.isEmpty() ? null : TYPE.matcher(type);
+        if (match == null || !match.matches()) {
+            return List.of(type);
+        }
+        var noun = part(match.group(1));
+        if (match.group(4) == null) {
+            var verbs = product(noun.names, noun.part(VERB + match.group(2)).names, name -> name);
+            return match.group(3) == null ? verbs : product(verbs, part(match.group(3)).names, name -> ".by." + name);
+        }
+        var field = noun.part(match.group(2));
+        var edges = product(noun.names, field.names, name -> "." + name + "." + match.group(4));
+        return match.group(5) == null
+                ? edges
+                : product(edges, field.part(CONSTANT + match.group(5)).names, name -> "(" + name.substring(1) + ")");
+    }
+
+    private static List<String> product(List<String> heads, List<String> names, UnaryOperator<String> tail) {
+        return heads.stream()
+                .flatMap(head -> names.stream().map(name -> head + tail.apply(name)))
+                .toList();
+    }
+
+    // --- teaching a model
+
+    NounModel applyTo(NounModel noun) {
+        var own = part(noun.name());
+        return new NounModel(
+                noun.name(), noun.noun(), own.applyTo(noun.shape()), noun.fact(), noun.business(), own.names);
+    }
+
+    VerbModel applyTo(VerbModel verb) {
+        var own = partOf(verb);
+        var reply = verb.reply() == null ? null : own.part(REPLY).applyTo(verb.reply());
+        return new VerbModel(
+                verb.name(), verb.kind(), own.applyTo(verb.shape()), verb.subject(), reply, verb.external());
+    }
+
+    private Lineage partOf(VerbModel verb) {
+        var words = verb.name().split("\\.", -1);
+        // Messages that cannot come from outside carry their entity.
+        return verb.external() ? part(words[0]).part(VERB + words[1]) : part(words[0]);
+    }
+
+    private Shape.Struct applyTo(Shape.Struct struct) {
+        if (parts.isEmpty()) {
+            return struct;
+        }
+        var taken = struct.fields().stream().map(FieldShape::name).toList();
+        return new Shape.Struct(
+                struct.type(),
+                struct.fields().stream()
+                        .map(field -> part(field.name()).applyTo(field, taken))
+                        .toList(),
+                struct.open());
+    }
+
+    private FieldShape applyTo(FieldShape field, List<String> taken) {
+        var shape = applyToValue(field.shape());
+        var own = names.stream()
+                .filter(name -> name.equals(field.name()) || !taken.contains(name))
+                .toList();
+        var fallback = field.evolution().fallback();
+        var kept = backfill == null ? null : Fit.known(Json.parse(backfill), shape, "");
+        return field.with(
+                shape, new Shape.Evolution(own, fallback, kept != null && kept.fits() ? kept.value() : fallback));
+    }
+
+    private Shape applyToValue(Shape shape) {
+        return switch (shape) {
+            case Shape.Struct struct -> applyTo(struct);
+            case Shape.ListOf(var element) -> new Shape.ListOf(applyToValue(element));
+            case Shape.MapOf(var element) -> new Shape.MapOf(applyToValue(element));
+            case Shape.Choice choice -> {
+                var aliases = new TreeMap<>(choice.aliases());
+                choice.names()
+                        .forEach(name -> part(CONSTANT + name)
+                                .names
+                                .forEach(other -> aliases.putIfAbsent(other.substring(1), name)));
+                choice.names().forEach(aliases::remove);
+                yield new Shape.Choice(choice.names(), aliases);
+            }
+            default -> shape;
+        };
+    }
+
+    // --- one thing, one name at a time
+
+    /** Refuses (KON-1115) a model in which two things have names of one: nobody could tell whose the stored data is. */
+    public void refuseAmbiguity(Model model) {
+        refuseShared("the nouns", model.nouns().stream().map(NounModel::name).toList(), name -> part(name).names);
+        refuseShared("the rules", model.rules().stream().map(RuleModel::name).toList(), name -> part(name).names);
+        var verbs = model.verbs().stream().filter(VerbModel::external).toList();
+        refuseShared("the verbs", verbs.stream().map(VerbModel::name).toList(), this::spellings);
+        model.nouns().forEach(noun -> part(noun.name()).refuseAmbiguity(noun.shape()));
+        verbs.forEach(verb -> partOf(verb).refuseAmbiguity(verb.shape()));
+    }
+
+    private void refuseAmbiguity(Shape shape) {
+        switch (shape) {
+            case Shape.Struct struct -> {
+                refuseShared(
+                        "in " + struct.word() + ", the components",
+                        struct.fields().stream().map(FieldShape::name).toList(),
+                        name -> part(name).names);
+                struct.fields().forEach(field -> part(field.name()).refuseAmbiguity(field.shape()));
+            }
+            case Shape.ListOf(var element) -> refuseAmbiguity(element);
+            case Shape.MapOf(var element) -> refuseAmbiguity(element);
+            default -> {
+                // A constant may take its name back.
+            }
+        }
+    }
+
+    private static void refuseShared(String things, List<String> present, Function<String, List<String>> names) {
+        for (var name : present) {
+            for (var other : names.apply(name)) {
+                if (!other.equals(name) && present.contains(other)) {
+                    throw new KontorException(
+                            "KON-1115",
+                            things + " " + name + " and " + other
+                                    + " are one and the same by a @Was of this or an earlier release; give the new one a name that was never used");
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package kontor.kernel.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import kontor.kernel.model.Shape.FieldShape;
+
+/** Finds the places in which stored JSON does not fit today's shape. Unlike {@link Fit}, it asks only whether a rule can read it. */
+public final class Misfits {
+    private final List<Misfit> found = new ArrayList<>();
+
+    private Misfits() {}
+
+    /** What a misfit means. */
+    public enum Kind {
+        /** A rule cannot read the value. */
+        UNREADABLE,
+        /** A required component has neither a value nor a default. */
+        MISSING,
+        /** A primitive has no value, and reads as 0 or false. */
+        ZERO,
+        /** No component reads the value. */
+        GONE
+    }
+
+    /** A misfit at a dotted path. The problem has no values of people in it, so that equal ones can be counted and logged. */
+    public record Misfit(String path, Kind kind, String problem) {}
+
+    /** All misfits of a stored record. */
+    public static List<Misfit> of(Shape.Struct shape, JsonNode stored) {
+        var misfits = new Misfits();
+        misfits.check(shape, Translation.value(shape, stored), "");
+        return misfits.found;
+    }
+
+    /** Those that keep a rule from reading it. */
+    public static List<Misfit> unreadable(Shape.Struct shape, JsonNode stored) {
+        return of(shape, stored).stream()
+                .filter(one -> one.kind() == Kind.UNREADABLE || one.kind() == Kind.MISSING)
+                .toList();
+    }
+
+    private void check(Shape shape, JsonNode value, String path) {
+        switch (shape) {
+            case Shape.Struct struct when value.isObject() -> record(struct, value, path.isEmpty() ? "" : path + ".");
+            case Shape.ListOf(var element) when value.isArray() -> value.forEach(one -> check(element, one, path));
+            case Shape.MapOf(var element) when value.isObject() -> value.forEach(one -> check(element, one, path));
+            default -> {
+                if (!value.isNull() && !Fit.whole(value, shape, "").fits()) {
+                    found.add(new Misfit(path, Kind.UNREADABLE, problem(shape, value)));
+                }
+            }
+        }
+    }
+
+    private static String problem(Shape shape, JsonNode value) {
+        if (shape instanceof Shape.Choice
+                && value.isTextual()
+                && value.textValue().matches("[a-z][a-z0-9_]{0,63}")) {
+            return "has the constant " + value.textValue() + ", which is gone: keep it, or give another one @Was(\""
+                    + value.textValue() + "\")";
+        }
+        return "has a value that is not of its new type (" + shape.word()
+                + "): keep the type, or add a component with another name";
+    }
+
+    private void record(Shape.Struct shape, JsonNode value, String prefix) {
+        for (var field : shape.fields()) {
+            var path = prefix + field.name();
+            if (value.hasNonNull(field.name())) {
+                check(field.shape(), value.get(field.name()), path);
+            } else if (field.required()) {
+                found.add(
+                        isPrimitive(shape, field)
+                                ? new Misfit(path, Kind.ZERO, "has no value, and reads as " + unset(shape, field))
+                                : new Misfit(
+                                        path,
+                                        Kind.MISSING,
+                                        "is required and has no value: give it a @Default, or make it @Nullable; if it was renamed, say @Was"));
+            }
+        }
+        for (var member : value.properties()) {
+            if (!member.getValue().isNull() && shape.field(member.getKey()) == null) {
+                found.add(new Misfit(
+                        prefix + member.getKey(),
+                        Kind.GONE,
+                        "is gone, and its values are left only in the histories; if it was renamed, say @Was"));
+            }
+        }
+    }
+
+    /** The value of a field that was never set: null, but 0 or false for a primitive. */
+    public static JsonNode unset(Shape.Struct shape, FieldShape field) {
+        if (!field.required() || !isPrimitive(shape, field)) {
+            return Json.of(null);
+        }
+        return field.shape() instanceof Shape.Bool ? Json.of(false) : Json.of(0);
+    }
+
+    private static boolean isPrimitive(Shape.Struct shape, FieldShape field) {
+        return !(field.shape() instanceof Shape.Text)
+                && shape.type().isRecord()
+                && Arrays.stream(shape.type().getRecordComponents())
+                        .anyMatch(one -> one.getName().equals(field.name())
+                                && one.getType().isPrimitive());
+    }
+}

@@ -1,0 +1,119 @@
+package kontor.kernel.release;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import kontor.kernel.model.Deployment;
+import kontor.kernel.model.Lineage;
+import kontor.kernel.model.RuleModel;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The releases that a store keeps.
+ *
+ * @param deployments how often another release became the newest
+ * @param releases in the order of their last deployments: the last one is the newest
+ * @param lineage the names and backfills of all releases that ever were deployed
+ * @param report the check of the last deployment, a line each
+ */
+public record Catalog(long deployments, List<Release> releases, Lineage lineage, List<String> report) {
+    public static final Catalog EMPTY = new Catalog(0, List.of(), Lineage.NONE, List.of());
+
+    /**
+     * The code that a node was started with.
+     *
+     * @param id the hash of its jars
+     * @param upload the deployment that stored its manifest
+     * @param jars in the order of the class path; none where the businesses were on the node's own
+     * @param deployedAt when it last became the newest
+     * @param unusedSince when a search first found no run that needs it; null while one does
+     */
+    public record Release(
+            String id,
+            long upload,
+            List<Jar> jars,
+            Instant deployedAt,
+            @Nullable Instant unusedSince) {
+        /** The same as the newest, from an instant on. */
+        public Release deployed(Instant at) {
+            return new Release(id, upload, jars, at, null);
+        }
+    }
+
+    /**
+     * A jar, which releases share.
+     *
+     * @param name the name of its file, for people
+     * @param hash its SHA-256
+     * @param bytes its size
+     * @param upload the deployment that stored it: a jar that is being deleted and one that is stored again are two
+     */
+    public record Jar(String name, String hash, long bytes, long upload) {}
+
+    public Optional<Release> newest() {
+        return releases.isEmpty() ? Optional.empty() : Optional.of(releases.getLast());
+    }
+
+    public Optional<Release> release(String id) {
+        return releases.stream().filter(release -> release.id().equals(id)).findFirst();
+    }
+
+    public boolean isNewest(String id) {
+        return newest().filter(release -> release.id().equals(id)).isPresent();
+    }
+
+    /** The jars of all releases. */
+    public List<Jar> jars() {
+        return releases.stream().flatMap(release -> release.jars().stream()).toList();
+    }
+
+    /** After another deployment. */
+    public Catalog with(Release newest, Lineage learnt, List<String> lines) {
+        var all = new ArrayList<>(releases);
+        all.removeIf(release -> release.id().equals(newest.id()));
+        all.add(newest);
+        return new Catalog(deployments + 1, all, learnt, lines);
+    }
+
+    /**
+     * After a search for the releases that runs need. One goes when two searches, a grace apart, have not found it: a run may change its
+     * state during a search, and its last mails may still need their templates.
+     */
+    public Catalog swept(Set<String> needed, Instant now, Duration grace) {
+        var kept = new ArrayList<Release>();
+        for (var release : releases) {
+            var since = needed.contains(release.id()) || isNewest(release.id())
+                    ? null
+                    : Objects.requireNonNullElse(release.unusedSince(), now);
+            if (since == null || since.plus(grace).isAfter(now)) {
+                kept.add(new Release(release.id(), release.upload(), release.jars(), release.deployedAt(), since));
+            }
+        }
+        return new Catalog(deployments, kept, lineage, report);
+    }
+
+    /** The place of a release among these. */
+    public Deployment deploymentOf(String id, Function<String, Manifest> manifests) {
+        var kept = new LinkedHashMap<String, Map<String, RuleModel>>();
+        var awaited = new TreeSet<String>();
+        for (var release : releases) {
+            if (!release.id().equals(id) && !release.jars().isEmpty()) {
+                var manifest = manifests.apply(release.id());
+                var rules = new HashMap<String, RuleModel>();
+                manifest.rules().forEach((name, rule) -> rules.put(name, rule.withoutCode(name)));
+                kept.put(release.id(), rules);
+                awaited.addAll(manifest.awaited());
+            }
+        }
+        return new Deployment(id, deployments, lineage, kept, awaited);
+    }
+}

@@ -1,0 +1,171 @@
+package kontor.kernel.release;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import kontor.kernel.lint.BusinessCode;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Misfits;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.Shape;
+import kontor.kernel.model.Translation;
+import kontor.kernel.run.OpenRun;
+import kontor.kernel.run.Resumption;
+import org.jspecify.annotations.Nullable;
+
+/** Tells what a release would do to the runs and rows of a store, and changes nothing. */
+public final class ChangeCheck {
+    private final Model model;
+    private final Inventory store;
+    private final Consumer<String> progress;
+    private final DataCheck data;
+    private final ChangeReport report;
+
+    /**
+     * Checks a release.
+     *
+     * @param mostRuns how many runs of each rule are replayed
+     * @param replay why a run cannot move to a model's code; see {@link kontor.kernel.run.DryRun}
+     * @param progress is told of each row and run
+     */
+    public ChangeCheck(
+            String release,
+            BusinessCode code,
+            Inventory store,
+            long mostRuns,
+            BiFunction<Model, OpenRun, Optional<String>> replay,
+            Consumer<String> progress) {
+        this.store = store;
+        this.progress = progress;
+        this.model = code.model().in(store.catalog().deploymentOf(release, store::manifest));
+        this.data = new DataCheck(model, store, progress);
+        this.report = new ChangeReport(
+                release, new ArrayList<>(), data.problems(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        code.futileWaits()
+                .forEach(
+                        wait -> report.waits().add(new ChangeReport.Wait(wait.rule(), wait.type(), wait.problem(), 0)));
+        store.catalog().newest().ifPresent(newest -> compare(store.manifest(newest.id()), Manifest.of(code)));
+        report.notes().addAll(data.notes());
+        new TreeMap<>(store.openRuns()).forEach((rule, open) -> {
+            if (open > 0) {
+                replay(rule, open, mostRuns, replay);
+            }
+        });
+    }
+
+    public ChangeReport report() {
+        return report;
+    }
+
+    public DataCheck data() {
+        return data;
+    }
+
+    private void replay(String rule, long open, long most, BiFunction<Model, OpenRun, Optional<String>> replay) {
+        var check = new RunsCheck(model, store, rule);
+        store.runs(rule).limit(most).forEach(run -> {
+            check.count(
+                    run,
+                    Resumption.follows(run.run(), model)
+                            ? Optional.empty()
+                            : replay.apply(model, store.isLive() ? run.atRest() : run));
+            progress.accept(check.counted() + " of " + ChangeReport.count(open, "run") + " of " + rule);
+        });
+        if (check.counted() > 0 && (!Manifest.isBuiltIn(rule) || check.runs().blocked() > 0)) {
+            report.runs().add(check.runs());
+        }
+        report.waits().addAll(check.waits());
+        if (open > most) {
+            report.notes()
+                    .add(rule + ": " + most + " of " + ChangeReport.count(open, "run")
+                            + " were replayed; kontor check replays all");
+        }
+    }
+
+    private void compare(Manifest before, Manifest after) {
+        var lineage = model.lineage();
+        names(
+                "the rule ",
+                before.rules().keySet(),
+                after.rules().keySet(),
+                name -> lineage.part(name).names());
+        names(
+                "the noun ",
+                before.nouns().keySet(),
+                after.nouns().keySet(),
+                name -> lineage.part(name).names());
+        names("the verb ", before.verbs().keySet(), after.verbs().keySet(), lineage::spellings);
+        after.nouns().forEach((noun, fields) -> {
+            var earlier = Manifest.under(lineage.part(noun).names(), before.nouns());
+            if (earlier != null) {
+                names(
+                        "the field " + noun + ".",
+                        earlier.keySet(),
+                        fields.keySet(),
+                        name -> lineage.part(noun).part(name).names());
+            }
+        });
+        before.verbs().forEach((name, fields) -> {
+            var verb = model.verb(name);
+            if (verb != null) {
+                newlyRequired(verb.shape(), fields)
+                        .forEach(field -> report.notes()
+                                .add(verb.name() + " now requires " + field
+                                        + ": without a @Default, callers are refused and delayed messages have null"));
+            }
+        });
+        after.rules().forEach((name, rule) -> {
+            var earlier = Manifest.under(lineage.part(name).names(), before.rules());
+            schedule(name, earlier == null ? null : earlier.schedule(), rule.schedule());
+        });
+        before.rules().forEach((name, rule) -> {
+            if (model.rule(name) == null) {
+                schedule(name, rule.schedule(), null);
+            }
+        });
+    }
+
+    private void schedule(String rule, @Nullable String before, @Nullable String after) {
+        if (!Objects.equals(before, after)) {
+            report.schedules().add(new ChangeReport.Schedule(rule, before, after));
+        }
+    }
+
+    private void names(String kind, Set<String> before, Set<String> after, Function<String, List<String>> names) {
+        for (var name : after) {
+            if (!before.contains(name)) {
+                report.notes()
+                        .add(kind
+                                + name
+                                + names.apply(name).stream()
+                                        .filter(before::contains)
+                                        .findFirst()
+                                        .map(was -> " was " + was)
+                                        .orElse(" is new"));
+            }
+        }
+        for (var name : before) {
+            if (names.apply(name).stream().noneMatch(after::contains)) {
+                report.notes().add(kind + name + " is gone");
+            }
+        }
+    }
+
+    /** The components that a record needs, and that its earlier form did not have. */
+    static List<String> newlyRequired(Shape.Struct record, Map<String, String> earlier) {
+        var had = earlier.keySet().stream()
+                .map(name -> Translation.path(record, name))
+                .toList();
+        return Misfits.unreadable(record, Json.object()).stream()
+                .map(Misfits.Misfit::path)
+                .filter(name -> !had.contains(name))
+                .toList();
+    }
+}

@@ -1,0 +1,94 @@
+package kontor.kernel.release;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The consequences of a deployment. As JSON, the output of {@code kontor check --json}.
+ *
+ * @param release the release that was checked
+ * @param runs the open runs, by rule
+ * @param data the stored values that the release would not read
+ * @param schedules the schedules that come, go or tick at other times
+ * @param waits the waits that can never match
+ * @param notes the other changes
+ */
+public record ChangeReport(
+        String release,
+        List<Runs> runs,
+        List<Data> data,
+        List<Schedule> schedules,
+        List<Wait> waits,
+        List<String> notes) {
+    /** The open runs of a rule: how many go on with the release, with their own, or with neither, and why. */
+    public record Runs(
+            String rule,
+            long moves,
+            long stays,
+            long blocked,
+            @Nullable String reason) {}
+
+    /** Rows with a problem in a field, or in the whole noun where that is null; {@code refused} where a node would not start. */
+    public record Data(String noun, @Nullable String field, String problem, long rows, boolean refused) {
+        /** As {@code Patient.fax}. */
+        public String place() {
+            return field == null ? noun : noun + "." + field;
+        }
+
+        public String line() {
+            return place() + ", " + count(rows, "row") + ": " + problem;
+        }
+    }
+
+    /** The times of a schedule; null where there is none. */
+    public record Schedule(
+            String rule, @Nullable String before, @Nullable String after) {}
+
+    /** A wait of so many runs; of none where it stands in the new code. */
+    public record Wait(String rule, String type, String problem, long runs) {}
+
+    /** Whether no run is blocked, no wait is in vain, and no value is lost but those that are meant to go. */
+    public boolean isSafe(Collection<String> dropping) {
+        return waits.isEmpty()
+                && runs.stream().allMatch(rule -> rule.blocked() == 0)
+                && data.stream().allMatch(one -> !one.refused() && dropping.contains(one.place()));
+    }
+
+    /** The report for people. */
+    public List<String> lines() {
+        var lines = new ArrayList<String>();
+        runs.forEach(one -> lines.add(line(
+                one.blocked() > 0 ? "BLOCKED" : "runs",
+                String.format(
+                        Locale.ROOT,
+                        "%s: %,d move, %,d stay with their release, %,d blocked%s",
+                        one.rule(),
+                        one.moves(),
+                        one.stays(),
+                        one.blocked(),
+                        one.reason() == null ? "" : ": " + one.reason()))));
+        data.forEach(one -> lines.add(line(one.refused() ? "REFUSED" : "DATA", one.line())));
+        waits.forEach(one -> lines.add(line(
+                "WAIT",
+                one.rule() + (one.runs() == 0 ? "" : ", " + count(one.runs(), "run")) + ": the wait for " + one.type()
+                        + " can never match: " + one.problem())));
+        schedules.forEach(one -> lines.add(line(
+                "schedule",
+                one.rule() + ": " + Objects.requireNonNullElse(one.before(), "none") + " becomes "
+                        + Objects.requireNonNullElse(one.after(), "none"))));
+        notes.forEach(note -> lines.add(line("note", note)));
+        return lines;
+    }
+
+    private static String line(String topic, String text) {
+        return String.format(Locale.ROOT, "%-9s%s", topic, text);
+    }
+
+    static String count(long number, String thing) {
+        return String.format(Locale.ROOT, "%,d %s%s", number, thing, number == 1 ? "" : "s");
+    }
+}

@@ -1,0 +1,190 @@
+package kontor.kernel.release;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import kontor.kernel.model.Lineage;
+import kontor.kernel.model.Misfits;
+import kontor.kernel.model.Misfits.Misfit;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.release.ChangeReport.Data;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the rows of the nouns that a release changes, and counts those that it would not read as they are. */
+public final class DataCheck {
+    /** So many different problems of one noun are told: a text that became an enum has one for each value. */
+    private static final int MOST_PROBLEMS = 50;
+
+    /** So many rows of each noun are read where the store does not know its last release, and so any noun may have changed. */
+    private static final int SAMPLE = 100_000;
+
+    private final Model model;
+    private final Inventory store;
+    private final Consumer<String> progress;
+    private final @Nullable Manifest before;
+    private final List<Data> problems = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private final Set<String> unfilled = new TreeSet<>();
+    private final Lineage lineage;
+
+    /** Checks a model that knows the store's lineage. Refused with KON-1115 where it uses two names of one thing. */
+    public DataCheck(Model model, Inventory store, Consumer<String> progress) {
+        this.model = model;
+        this.store = store;
+        this.progress = progress;
+        this.lineage = model.lineage();
+        this.before = store.catalog()
+                .newest()
+                .map(release -> store.manifest(release.id()))
+                .orElse(null);
+        lineage.refuseAmbiguity(model);
+        var stored = store.nouns();
+        stored.forEach(name -> table(name, stored));
+    }
+
+    public List<Data> problems() {
+        return problems;
+    }
+
+    /** The nouns whose rows must be rebuilt for a new primitive, or for a default whose field comes back after it was gone. */
+    public Set<String> unfilled() {
+        return unfilled;
+    }
+
+    List<String> notes() {
+        return notes;
+    }
+
+    /** Refuses (KON-1119) a release that could not read the rows. */
+    public void refuseUnreadable() {
+        var refused = problems.stream().filter(Data::refused).map(Data::line).toList();
+        if (!refused.isEmpty()) {
+            throw new KontorException(
+                    "KON-1119",
+                    "this release cannot read what is stored, and nothing was changed. " + String.join(". ", refused));
+        }
+    }
+
+    private void table(String name, List<String> stored) {
+        var noun = model.noun(name);
+        var types = before == null ? null : Manifest.under(lineage.part(name).names(), before.nouns());
+        if (noun == null) {
+            if (before == null || types != null) {
+                whole(
+                        name,
+                        "is gone, and its rows are out of reach until it is back; if it was renamed, say @Was",
+                        false);
+            }
+        } else if (noun.names().stream().takeWhile(other -> !other.equals(name)).anyMatch(stored::contains)) {
+            whole(
+                    name,
+                    "has a table beside that of its earlier name: take the @Was away, and move the rows with export and import",
+                    true);
+        } else if (!Manifest.isBuiltIn(noun.shape()) && (types == null || hasChanged(noun, types))) {
+            scan(name, noun, types);
+        }
+    }
+
+    private void whole(String noun, String problem, boolean refused) {
+        long rows = store.rows(noun).count();
+        if (rows > 0) {
+            problems.add(new Data(noun, null, problem, rows, refused));
+        }
+    }
+
+    private static boolean hasChanged(NounModel noun, Map<String, String> types) {
+        return types.keySet().stream().anyMatch(name -> noun.field(name) == null)
+                || noun.fields().stream()
+                        .anyMatch(field -> !Manifest.type(field).equals(Manifest.under(field.names(), types)));
+    }
+
+    private void scan(String table, NounModel noun, @Nullable Map<String, String> types) {
+        var counts = new LinkedHashMap<Misfit, Long>();
+        var filled = new TreeMap<String, Long>();
+        var columns = new HashSet<String>();
+        var read = new AtomicLong();
+        store.rows(table).limit(before == null ? SAMPLE : Long.MAX_VALUE).forEach(row -> {
+            progress.accept(ChangeReport.count(read.incrementAndGet(), "row") + " of " + noun.name());
+            row.fieldNames().forEachRemaining(columns::add);
+            for (var misfit : new LinkedHashSet<>(Misfits.of(noun.shape(), row))) {
+                if (counts.containsKey(misfit) || (counts.size() < MOST_PROBLEMS && isNew(noun, misfit, types))) {
+                    counts.merge(misfit, 1L, Long::sum);
+                }
+            }
+            for (var field : noun.fields()) {
+                if (field.evolution().backfill() != null
+                        && field.names().stream().noneMatch(field.required() ? row::hasNonNull : row::has)) {
+                    filled.merge(field.name(), 1L, Long::sum);
+                }
+            }
+        });
+        if (types != null
+                && noun.fields().stream()
+                        .anyMatch(field -> field.evolution().backfill() != null
+                                && Manifest.under(field.names(), types) == null
+                                && field.names().stream().anyMatch(columns::contains))) {
+            unfilled.add(noun.name());
+        }
+        filled.forEach(
+                (field, rows) -> notes.add(new Data(noun.name(), field, "gets its default", rows, false).line()));
+        counts.forEach((misfit, rows) -> tell(noun, misfit, rows, columns));
+    }
+
+    /** Whether this release brings a misfit. One that the release before had, too, is no reason to refuse. */
+    private boolean isNew(NounModel noun, Misfit misfit, @Nullable Map<String, String> types) {
+        if (types == null) {
+            return true;
+        }
+        var path = List.of(misfit.path().split("\\.", -1));
+        var type =
+                Manifest.under(lineage.part(noun.name()).part(path.getFirst()).names(), types);
+        if (misfit.kind() == Misfits.Kind.GONE) {
+            return type != null && (path.size() == 1 || type.contains(path.getLast() + "="));
+        }
+        if (misfit.kind() != Misfits.Kind.UNREADABLE && path.size() == 1) {
+            // Where it was required already, the history has a value, and the column is only not filled yet.
+            return type == null || Manifest.isOptional(type);
+        }
+        return !Manifest.type(Objects.requireNonNull(noun.field(path.getFirst())))
+                .equals(type);
+    }
+
+    private void tell(NounModel noun, Misfit misfit, long rows, Set<String> columns) {
+        var field = noun.field(misfit.path());
+        // Rows from before releases were kept may have been like this for long: only a new column is surely this
+        // release's doing.
+        var isOurs = before != null || (field != null && field.names().stream().noneMatch(columns::contains));
+        var data = new Data(
+                noun.name(),
+                lastName(noun, misfit.path()),
+                misfit.problem(),
+                rows,
+                misfit.kind() != Misfits.Kind.GONE && isOurs);
+        if (misfit.kind() != Misfits.Kind.ZERO) {
+            problems.add(data);
+            return;
+        }
+        notes.add(data.line());
+        if (field != null) {
+            unfilled.add(noun.name());
+        }
+    }
+
+    /** A column keeps its first name; people know the last one. */
+    private String lastName(NounModel noun, String path) {
+        return noun.field(path) == null
+                ? lineage.part(noun.name()).part(path).names().getLast()
+                : path;
+    }
+}

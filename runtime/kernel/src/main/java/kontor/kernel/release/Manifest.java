@@ -1,0 +1,129 @@
+package kontor.kernel.release;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import kontor.kernel.builtin.BuiltIn;
+import kontor.kernel.lint.BusinessCode;
+import kontor.kernel.model.RuleModel;
+import kontor.kernel.model.RuleModel.Listens;
+import kontor.kernel.model.Shape;
+import kontor.kernel.model.Shape.FieldShape;
+import kontor.kernel.run.EmbedRule;
+import kontor.kernel.run.WriteRule;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The description of a release, so that nobody has to load it for a comparison. Built-in nouns and rules belong to the node, and
+ * are left out.
+ *
+ * @param nouns for each noun the types of its fields, as texts that differ where the types do
+ * @param verbs the same for payloads
+ * @param rules its rules by name
+ * @param awaited the types of messages that its code waits for
+ */
+public record Manifest(
+        Map<String, Map<String, String>> nouns,
+        Map<String, Map<String, String>> verbs,
+        Map<String, Rule> rules,
+        List<String> awaited) {
+    /**
+     * A rule without its code.
+     *
+     * @param answers the verb that it carries out; null where it only listens
+     * @param schedule its times; null where it has none
+     * @param options how it runs
+     * @param fingerprint of its code
+     * @param words the nouns and verbs that its code names
+     */
+    public record Rule(
+            @Nullable String answers,
+            @Nullable String schedule,
+            RuleModel.Options options,
+            String fingerprint,
+            List<String> words) {
+        RuleModel withoutCode(String name) {
+            return new RuleModel(
+                    name,
+                    "",
+                    new Listens.To(Objects.requireNonNullElse(answers, ""), answers != null),
+                    options,
+                    fingerprint,
+                    _ -> false,
+                    _ -> {
+                        throw new IllegalStateException("the code of " + name + " is in its release");
+                    });
+        }
+    }
+
+    public static Manifest of(BusinessCode code) {
+        var model = code.model();
+        var manifest = new Manifest(
+                new TreeMap<>(),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                List.copyOf(model.deployment().awaited()));
+        model.nouns().stream()
+                .filter(noun -> !isBuiltIn(noun.shape()))
+                .forEach(noun -> manifest.nouns.put(noun.name(), types(noun.shape())));
+        model.verbs().stream()
+                .filter(verb -> verb.external() && !isBuiltIn(verb.shape()))
+                .forEach(verb -> manifest.verbs.put(verb.name(), types(verb.shape())));
+        for (var rule : model.rules()) {
+            if (!isBuiltIn(rule.name())) {
+                var answers = rule.listens() instanceof Listens.To to && to.answers() ? to.type() : null;
+                var schedule = rule.listens() instanceof Listens.Ticks ticks
+                        ? ticks.cron().expression() + " " + ticks.cron().zone().getId()
+                        : null;
+                manifest.rules.put(
+                        rule.name(),
+                        new Rule(answers, schedule, rule.options(), rule.fingerprint(), List.copyOf(code.words(rule))));
+            }
+        }
+        return manifest;
+    }
+
+    static boolean isBuiltIn(String rule) {
+        return rule.startsWith(BuiltIn.class.getSimpleName() + ".")
+                || rule.equals(WriteRule.NAME)
+                || rule.equals(EmbedRule.NAME);
+    }
+
+    static boolean isBuiltIn(Shape.Struct record) {
+        return record.type().getPackageName().startsWith("kontor.sdk.");
+    }
+
+    private static Map<String, String> types(Shape.Struct record) {
+        var types = new TreeMap<String, String>();
+        record.fields().forEach(field -> types.put(field.name(), type(field)));
+        return types;
+    }
+
+    static String type(FieldShape field) {
+        return type(field.shape()) + (field.required() ? "" : "?");
+    }
+
+    static boolean isOptional(String type) {
+        return type.endsWith("?");
+    }
+
+    private static String type(Shape shape) {
+        return switch (shape) {
+            case Shape.Struct record -> types(record).toString();
+            case Shape.ListOf(var element) -> "list of " + type(element);
+            case Shape.MapOf(var element) -> "object of " + type(element);
+            case Shape.Whole(var bits) -> "integer" + bits;
+            default -> shape.word();
+        };
+    }
+
+    /** The entry that stands under one of these names; null where there is none. */
+    static <T> @Nullable T under(List<String> names, Map<String, T> entries) {
+        return names.reversed().stream()
+                .map(entries::get)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+}

@@ -1,0 +1,102 @@
+package kontor.kernel.release;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kontor.kernel.model.Model;
+import kontor.kernel.run.OpenRun;
+import kontor.kernel.run.Resumption;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.WaitSteps;
+import org.jspecify.annotations.Nullable;
+
+/** Replays the open runs of one rule with a release, and counts how they would go on. */
+final class RunsCheck {
+    private static final int MOST_REASONS = 3;
+
+    private final Model model;
+    private final Inventory store;
+    private final String rule;
+    private final Set<String> blocking = new LinkedHashSet<>();
+    private final Set<String> staying = new LinkedHashSet<>();
+    private final Map<Map.Entry<String, String>, Long> inVain = new LinkedHashMap<>();
+    private long moves;
+    private long stays;
+    private long blocked;
+
+    RunsCheck(Model model, Inventory store, String rule) {
+        this.model = model;
+        this.store = store;
+        this.rule = rule;
+    }
+
+    /** Counts a run, with the reason for which it cannot move. */
+    void count(OpenRun open, Optional<String> obstacle) {
+        open.steps()
+                .forEach(step -> WaitSteps.inVain(model, step)
+                        .forEach((type, reason) -> inVain.merge(Map.entry(type, reason), 1L, Long::sum)));
+        if (obstacle.isEmpty()) {
+            moves++;
+            return;
+        }
+        var lack = lack(open.run());
+        if (lack == null) {
+            stays++;
+            staying.add(obstacle.get());
+        } else {
+            blocked++;
+            blocking.add(obstacle.get() + ", and " + lack);
+        }
+    }
+
+    /** Why a run's own code could not go on; null where it can. All that the rule names counts, also in steps that are over. */
+    private @Nullable String lack(RunRecord run) {
+        var kept = model.keptRuleOf(run);
+        if (kept == null) {
+            return Resumption.notKept(run);
+        }
+        var own = store.manifest(model.releaseOf(run));
+        for (var word : Objects.requireNonNull(own.rules().get(kept.name())).words()) {
+            if (own.nouns().containsKey(word) && model.noun(word) == null) {
+                return "its own code uses the noun " + word + ", which is gone";
+            }
+            if (model.answering(word) == null
+                    && own.rules().values().stream().anyMatch(other -> word.equals(other.answers()))) {
+                return "its own code sends " + word + ", which no rule carries out any more";
+            }
+            var verb = model.verb(word);
+            var sent = own.verbs().get(word);
+            var missing = verb == null || sent == null || own.awaited().contains(word)
+                    ? List.of()
+                    : ChangeCheck.newlyRequired(verb.shape(), sent);
+            if (!missing.isEmpty()) {
+                return "its own code sends " + word + " without " + missing.getFirst() + ", which has no @Default";
+            }
+        }
+        return null;
+    }
+
+    long counted() {
+        return moves + stays + blocked;
+    }
+
+    ChangeReport.Runs runs() {
+        var reason = Stream.concat(blocking.stream(), staying.stream())
+                .limit(MOST_REASONS)
+                .collect(Collectors.joining("; "));
+        return new ChangeReport.Runs(rule, moves, stays, blocked, reason.isEmpty() ? null : reason);
+    }
+
+    List<ChangeReport.Wait> waits() {
+        return inVain.entrySet().stream()
+                .map(one -> new ChangeReport.Wait(
+                        rule, one.getKey().getKey(), one.getKey().getValue(), one.getValue()))
+                .toList();
+    }
+}

@@ -1,0 +1,143 @@
+package kontor.kernel.run;
+
+import java.util.List;
+import java.util.Objects;
+import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome.Refused;
+import kontor.kernel.model.Misfits;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.RuleModel;
+import kontor.kernel.model.RuleModel.Listens;
+import kontor.kernel.run.RunHost.End;
+import kontor.kernel.run.RunHost.Progress;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the code with which a run goes on: the newest that its past fits, else that of its own release. Nothing is thrown through
+ * an author's code, so the second choice is called from within the first, on the same thread.
+ */
+public final class Resumption implements Trial {
+    private final Ticket ticket;
+    private final RunHost host;
+    private final RunRecord run;
+    private final Model newest;
+
+    private Resumption(Ticket ticket, RunHost host) {
+        this.ticket = ticket;
+        this.host = host;
+        this.run = ticket.run();
+        this.newest = host.model();
+    }
+
+    /** Runs an attempt on the calling thread. Never returns. */
+    public static void execute(Ticket ticket, RunHost host) {
+        var rule = host.model().rule(ticket.run().rule());
+        if (rule != null && follows(ticket.run(), host.model())) {
+            KernelRun.execute(ticket, rule, host);
+        } else {
+            tryNewest(ticket, host, new Resumption(ticket, host));
+        }
+    }
+
+    /** Whether a run has this code already. The fingerprint alone does not tell: it covers neither records nor libraries. */
+    public static boolean follows(RunRecord run, Model model) {
+        return run.release().id().equals(model.release())
+                && run.release().stays() == null
+                && hasFingerprint(run, model);
+    }
+
+    private static boolean hasFingerprint(RunRecord run, Model model) {
+        var rule = model.rule(run.rule());
+        return rule != null && rule.fingerprint().equals(run.fingerprint());
+    }
+
+    static void tryNewest(Ticket ticket, RunHost host, Trial trial) {
+        var model = host.model();
+        var run = ticket.run();
+        var rule = model.rule(run.rule());
+        if (rule == null) {
+            trial.differs("the rule is gone");
+        }
+        // Other code might number the step otherwise, and so do it a second time.
+        else if (ticket.interrupted() && (model.keptRuleOf(run) != null || !hasFingerprint(run, model))) {
+            trial.differs("it was at work, and a step that is not recorded may have taken effect");
+        } else {
+            KernelRun.execute(ticket, rule, model, host, trial);
+        }
+    }
+
+    /** Why a rule cannot take the message that began a run; null where it can. */
+    static @Nullable String refusalOf(Model model, RuleModel rule, RunRecord run, Message message) {
+        var hears = rule.listens() instanceof Listens.Ticks
+                ? message.source().equals(Message.SCHEDULES)
+                : model.rulesFor(message.type()).contains(rule);
+        if (!hears) {
+            return "the rule no longer listens to " + message.type();
+        }
+        // Without a kept release there is no better code, and a missing value reads as null.
+        var verb = model.keptRuleOf(run) == null ? null : model.verb(message.type());
+        var missing = verb == null ? List.<Misfits.Misfit>of() : Misfits.unreadable(verb.shape(), message.data());
+        return missing.isEmpty()
+                ? null
+                : "in its message, " + missing.getFirst().path() + " "
+                        + missing.getFirst().problem();
+    }
+
+    @Override
+    public void fits() {
+        choose(
+                run.release().movedTo(newest.release(), host.clock()),
+                Objects.requireNonNull(newest.rule(run.rule())).fingerprint());
+    }
+
+    @Override
+    public void differs(String reason) {
+        var own = ownRelease(reason);
+        if (!reason.equals(run.release().stays())) {
+            choose(run.release().movedTo(own.release(), host.clock()).staying(reason), run.fingerprint());
+        }
+        KernelRun.execute(ticket, Objects.requireNonNull(own.rule(run.rule())), own, host, null);
+    }
+
+    private void choose(RunRelease release, String fingerprint) {
+        host.record(new Progress(List.of(), List.of(), new RunHost.Choice(release, fingerprint)));
+    }
+
+    private Model ownRelease(String reason) {
+        var unavailable = notKept(run);
+        if (newest.keptRuleOf(run) != null) {
+            try {
+                return host.release(newest.releaseOf(run));
+            } catch (KontorException e) {
+                if (e.code().startsWith("KON-3")) {
+                    end(new End.Unreachable(e.toString()));
+                }
+                unavailable = e.toString();
+            }
+        }
+        var error = blocked(ticket.interrupted(), reason, unavailable);
+        end(new End.Blocked(error.code(), error.detail()));
+        throw new IllegalStateException("a blocked run went on");
+    }
+
+    private void end(End end) {
+        host.finish(new Progress(List.of(), List.of()), end);
+    }
+
+    /** Says that a run's own code is not in the store. */
+    public static String notKept(RunRecord run) {
+        return run.release().id().isEmpty()
+                ? "it began before releases were kept"
+                : "the store has no jar with this rule for release "
+                        + run.release().id();
+    }
+
+    /** The error of a run that neither the newest code nor its own can go on with. */
+    public static Refused blocked(boolean interrupted, String newest, String own) {
+        return new Refused(
+                interrupted ? "KON-5103" : "KON-5102",
+                "the newest code does not fit this run: " + newest + ". Its own code cannot be had: " + own
+                        + ". Deploy the old code once more, or look at its steps and then retry --newest, or cancel it");
+    }
+}

@@ -1,0 +1,51 @@
+package kontor.kernel.run;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.stream.IntStream;
+import kontor.kernel.message.Message;
+import kontor.kernel.model.Json;
+import kontor.sdk.Unless;
+
+/**
+ * The number under which a wait is stored. A step that waits for the first of several messages has a stored wait for each, and every
+ * number tells of all, so that one match can end them. A wait on its own has the index of its step.
+ *
+ * @param step the index of the step
+ * @param which its place among the step's waits
+ * @param count how many the step has, at most 8
+ */
+public record WaitKey(int step, int which, int count) {
+    private static final int STEPS = 1 << 24;
+    private static final int MOST = Unless.MOST + 1;
+
+    public static WaitKey of(int number) {
+        return new WaitKey(number % STEPS, number / STEPS % MOST, number / STEPS / MOST + 1);
+    }
+
+    /** The first wait of a step. */
+    public static WaitKey of(StepRecord step) {
+        return new WaitKey(
+                step.index(),
+                0,
+                step.kind().equals("next")
+                        ? step.request().path(WaitSteps.UNLESS).size() + 1
+                        : 1);
+    }
+
+    public int number() {
+        return step + STEPS * (which + MOST * (count - 1));
+    }
+
+    /** The numbers of all waits of the step. */
+    public IntStream all() {
+        return IntStream.range(0, count).map(one -> new WaitKey(step, one, count).number());
+    }
+
+    /** The outcome of the step when this wait meets a message. */
+    public JsonNode outcome(Message message) {
+        var found = Json.object()
+                .put("id", message.id())
+                .put("accepted", message.accepted().toString());
+        return (which == 0 ? found : found.put("which", which)).set("data", message.data());
+    }
+}

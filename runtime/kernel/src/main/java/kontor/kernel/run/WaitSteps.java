@@ -1,0 +1,210 @@
+package kontor.kernel.run;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import kontor.kernel.entity.Triggers;
+import kontor.kernel.message.Outcome.Done;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.Translation;
+import kontor.kernel.port.Store.Waiting;
+import kontor.kernel.run.RunHost.Suspension;
+import kontor.kernel.where.WaitQueries;
+import kontor.kernel.where.Wanted;
+import kontor.sdk.KontorException;
+import kontor.sdk.Lambdas.Test;
+import kontor.sdk.Unless;
+import kontor.sdk.words.Awaitable;
+import kontor.sdk.words.Condition;
+import kontor.sdk.words.Trigger;
+import org.jspecify.annotations.Nullable;
+
+/** The verbs that wait for messages, as steps. */
+public final class WaitSteps {
+    /** The member of a step's request with the further messages that end it. */
+    static final String UNLESS = "unless";
+
+    private final Ticket ticket;
+    private final RunHost host;
+    private final Steps steps;
+
+    WaitSteps(Ticket ticket, RunHost host, Steps steps) {
+        this.ticket = ticket;
+        this.host = host;
+        this.steps = steps;
+    }
+
+    /** One kind of message that a step waits for. */
+    private record Case(String type, Map<String, String> where, SeenMessages.Wait seen) {
+        Map<String, String> wanted() {
+            return Wanted.of(where, seen.seen());
+        }
+    }
+
+    <P> Optional<P> next(
+            Awaitable<P> event,
+            List<Condition<?>> conditions,
+            @Nullable Test<P> test,
+            Steps.@Nullable Deadline until,
+            Unless unless) {
+        var cases = cases(unless);
+        cases.addFirst(caseOf(event, conditions));
+        var verb = steps.code().verb(cases.getFirst().type());
+        Function<JsonNode, P> payload =
+                data -> Values.of(verb == null ? data : Translation.value(verb.shape(), data), event.payload());
+        var found = first(cases, until, data -> test == null || test.test(payload.apply(data)));
+        return found.isNull() || found.has("which") ? Optional.empty() : Optional.of(payload.apply(found.get("data")));
+    }
+
+    /** Returns whether it slept to the end. */
+    boolean sleep(Steps.Deadline until, Unless unless) {
+        var cases = cases(unless);
+        if (cases.isEmpty()) {
+            steps.sleep(until);
+            return true;
+        }
+        if (!first(cases, until, _ -> true).isNull()) {
+            return false;
+        }
+        // A time that has passed already rings before the search for earlier messages has ended.
+        var late = Values.done(steps.read("arrived", "", Json.object(), step -> new Done(arrived(step, cases))));
+        return late.isNull() || !take(cases, late);
+    }
+
+    private JsonNode arrived(int step, List<Case> cases) {
+        var queries = new WaitQueries(host.model(), host.store());
+        for (int i = 0; i < cases.size(); i++) {
+            var one = cases.get(i);
+            var found = host.await(queries.arrived(new Waiting(
+                    ticket.run().id(),
+                    step,
+                    ticket.run().shard(),
+                    one.wanted(),
+                    one.seen().since(),
+                    one.type())));
+            if (found.isPresent()) {
+                return new WaitKey(step, i, cases.size()).outcome(found.get());
+            }
+        }
+        return Json.of(null);
+    }
+
+    /** The first new message; one of the first case must pass the test. JSON null after the deadline. */
+    private JsonNode first(List<Case> cases, Steps.@Nullable Deadline until, Predicate<JsonNode> test) {
+        var request =
+                Json.object().<ObjectNode>set("where", Json.of(cases.getFirst().where()));
+        if (until != null) {
+            request.put("until", until.asked().toString());
+        }
+        cases.stream()
+                .skip(1)
+                .forEach(one -> request.withArrayProperty(UNLESS)
+                        .addObject()
+                        .put("type", one.type())
+                        .set("where", Json.of(one.where())));
+        while (true) {
+            var found = steps.next(
+                    cases.getFirst().type(),
+                    request,
+                    step -> suspension(step, cases, until == null ? null : until.due()));
+            if (found.isNull() || (take(cases, found) && (found.has("which") || test.test(found.get("data"))))) {
+                return found;
+            }
+        }
+    }
+
+    private boolean take(List<Case> cases, JsonNode found) {
+        var one = cases.get(Math.min(found.path("which").asInt(), cases.size() - 1));
+        var id = found.get("id").asText();
+        var accepted = Instant.parse(found.get("accepted").asText());
+        one.seen().passOver(id, accepted);
+        return steps.consumed().take(id, one.type(), accepted);
+    }
+
+    private Suspension suspension(int step, List<Case> cases, @Nullable Instant due) {
+        for (var one : cases) {
+            var reason = whyNever(steps.code(), one.type(), one.where());
+            if (reason != null) {
+                throw new KontorException("KON-2467", "the wait for " + one.type() + " can never match: " + reason);
+            }
+        }
+        var waits = cases.stream()
+                .map(one -> new Suspension.Next(
+                        step, one.type(), one.wanted(), one.seen().since(), due))
+                .toList();
+        return waits.size() == 1 ? waits.getFirst() : new Suspension.AnyOf(waits);
+    }
+
+    private List<Case> cases(Unless unless) {
+        return unless.cases().stream()
+                .map(one -> caseOf(one.event(), List.of(one.condition())))
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    private Case caseOf(Awaitable<?> event, List<Condition<?>> conditions) {
+        var where = new TreeMap<String, String>();
+        conditions.forEach(condition -> equalities(condition, where));
+        var type = event.name();
+        if (event instanceof Trigger<?> trigger) {
+            type = Model.written(trigger.noun().name(), trigger.field());
+            where.putAll(Wanted.edge(trigger));
+        }
+        var verb = steps.code().verb(type);
+        if (verb != null && verb.subject() != null && where.containsKey(Condition.SUBJECT)) {
+            where.put(verb.subject(), where.remove(Condition.SUBJECT));
+        }
+        return new Case(
+                type, where, steps.consumed().new Wait(type, ticket.message().accepted()));
+    }
+
+    private static void equalities(Condition<?> condition, Map<String, String> equals) {
+        switch (condition) {
+            case Condition.Compare<?>(var field, var operator, var value)
+            when operator == Condition.Operator.EQ -> equals.put(field, Json.text(Json.of(value)));
+            case Condition.All<?>(var all) -> all.forEach(one -> equalities(one, equals));
+            default ->
+                throw new KontorException(
+                        "KON-2467",
+                        "next(...) waits for equalities, as $.Return.id.is(id); put anything else into its test");
+        }
+    }
+
+    // --- waits that can never match
+
+    /** For each type that an open step waits for in vain under a model, the reason. */
+    public static Map<String, String> inVain(Model model, StepRecord step) {
+        var reasons = new TreeMap<String, String>();
+        if (step.kind().equals("next") && step.outcome() == null) {
+            reasons.computeIfAbsent(step.target(), type -> whyNever(model, type, where(step.request())));
+            step.request()
+                    .path(UNLESS)
+                    .forEach(other -> reasons.computeIfAbsent(
+                            other.get("type").asText(), type -> whyNever(model, type, where(other))));
+        }
+        return reasons;
+    }
+
+    static Map<String, String> where(JsonNode wait) {
+        return wait.path("where")
+                .propertyStream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, entry -> entry.getValue().asText()));
+    }
+
+    private static @Nullable String whyNever(Model model, String type, Map<String, String> where) {
+        var verb = model.verb(type);
+        if (verb == null || !Triggers.isStored(model, verb)) {
+            return "no such message is stored. If it was renamed, say @Was; an update or an edge must be named in the code, as $.Invoice.updated";
+        }
+        return Wanted.whyNever(verb, where.keySet());
+    }
+}

@@ -1,0 +1,118 @@
+package kontor.node.cli;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import kontor.kernel.model.Json;
+import kontor.kernel.port.Meters;
+import kontor.kernel.release.ChangeReport;
+import kontor.kernel.release.Inventory;
+import kontor.node.Businesses;
+import kontor.node.OpenStore;
+import kontor.node.config.NodeConfig;
+import kontor.node.dev.Folders;
+import kontor.node.release.Candidate;
+import kontor.node.release.StoreInventory;
+import kontor.sdk.KontorException;
+import kontor.store.cassandra.CassandraStore;
+import kontor.store.embedded.Backups;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Tells what a deployment would do. */
+@Command(
+        name = "check",
+        description = {
+            "Tell what new business jars would do to the open runs and the data; nothing is changed.",
+            "",
+            "It asks a running node, or with --data or --conf reads the store. Exits with 1 where a run would be blocked, a wait could never match, or data would be lost."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ./kontor check --business new.jar --url https://kontor.example.com",
+            "  ./kontor check --business new.jar --data data --json",
+            "  ./kontor check --business new.jar --dropping Patient.fax"
+        })
+final class CheckCommand extends NodeCommand {
+    @Mixin
+    private final FolderOptions folder = new FolderOptions();
+
+    @Option(
+            names = "--dropping",
+            paramLabel = "NOUN[.FIELD]",
+            split = ",",
+            description = "A field or noun that is meant to go with its values.")
+    private List<String> dropping = new ArrayList<>();
+
+    // So that --business target/*.jar works as it is typed.
+    @Parameters(arity = "0..*", paramLabel = "JAR", description = "Further jars of the release.")
+    private List<Path> more = new ArrayList<>();
+
+    @Override
+    int run(NodeClient client) {
+        if (hasUrl() && folder.hasData()) {
+            throw usage("--url and --data name two stores; give one of them");
+        }
+        var config = folder.config();
+        var jars = Stream.concat(config.businesses().stream(), more.stream()).toList();
+        if (jars.isEmpty()) {
+            throw usage("which release? Name all its jars with --business");
+        }
+        var candidate = new Candidate(Businesses.load(jars));
+        var report = !hasUrl() && (folder.hasData() || folder.hasConf())
+                ? checkStore(candidate, config)
+                : check(candidate, new NodeInventory(client));
+        var safe = report.isSafe(dropping);
+        if (json()) {
+            line(((ObjectNode) Json.of(report)).put("safe", safe));
+        } else {
+            report.lines().forEach(line -> out().println(Text.plain(line)));
+            out().println("release " + report.release()
+                    + (safe
+                            ? " can be deployed"
+                            : " is not safe: see the lines in capitals; --dropping accepts those of DATA"));
+        }
+        return safe ? Exit.OK : Exit.REFUSED;
+    }
+
+    private ChangeReport checkStore(Candidate candidate, NodeConfig config) {
+        if (config.cassandra() != null) {
+            try (var store = CassandraStore.asItIs(
+                    config.cassandra(), List.of(), config.node().shards())) {
+                return check(candidate, new StoreInventory(store));
+            }
+        }
+        // Opening a store writes to it.
+        try {
+            var copy = Files.createTempDirectory("kontor-check");
+            try {
+                Backups.copyForReading(config.data(), copy);
+                try (var store = OpenStore.withoutNouns(config.withData(copy), Meters.NONE)) {
+                    return check(candidate, new StoreInventory(store));
+                }
+            } finally {
+                Folders.delete(copy);
+            }
+        } catch (IOException e) {
+            throw new KontorException(
+                    "KON-3005",
+                    "the store in " + config.data() + " cannot be copied to the temporary folder: " + e
+                            + "; make room there, or ask a node with --url",
+                    e);
+        }
+    }
+
+    private ChangeReport check(Candidate candidate, Inventory store) {
+        var progress = new Progress(err());
+        var report = candidate.check(store, Long.MAX_VALUE, progress::at).report();
+        progress.clear();
+        return report;
+    }
+}

@@ -1,0 +1,221 @@
+package kontor.node.release;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import kontor.connectors.Renderer;
+import kontor.connectors.Templates;
+import kontor.ingress.Deployed;
+import kontor.kernel.model.Model;
+import kontor.kernel.release.Catalog;
+import kontor.kernel.release.ChangeReport;
+import kontor.node.config.NodeConfig;
+import kontor.pekko.LiveModel;
+import kontor.pekko.PekkoNode;
+import kontor.sdk.KontorException;
+import kontor.store.journal.JournalStore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a node on the newest release of its store. The node deploys the release that it is started with, and follows when another
+ * node deploys one; see docs/internals/releases.md.
+ */
+public final class Deployments implements LiveModel.Releases, Renderer, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Deployments.class);
+    private static final Duration IDLE = Duration.ofMinutes(5);
+    private static final Duration SWEEP = Duration.ofHours(1);
+
+    private final NodeConfig config;
+    private final JournalStore store;
+    private final ReleaseStore releases;
+    private final StoreInventory inventory;
+    private final KeptReleases kept;
+    private final LiveModel live;
+    private final ChangeReport firstReport;
+    private final CompletableFuture<String> lost = new CompletableFuture<>();
+    private final ScheduledExecutorService worker = Executors.newScheduledThreadPool(
+            2, Thread.ofPlatform().daemon().name("releases-", 0).factory());
+    private volatile Running running;
+    private Consumer<Deployed> listener = _ -> {};
+
+    private record Running(KeptReleases.Loaded release, Instant since, Renderer templates) {}
+
+    /** Deploys a node's first release; refused as {@link #deploy} is. */
+    public Deployments(NodeConfig config, JournalStore store, Candidate first) {
+        this.config = config;
+        this.store = store;
+        this.releases = new ReleaseStore(store.plain());
+        this.inventory = new StoreInventory(store, releases, true);
+        this.kept = new KeptReleases(releases, config.data());
+        var result =
+                new Rollout(config, store, releases, new StoreInventory(store, releases, false)).of(first, () -> {});
+        this.firstReport = result.report();
+        this.running = running(new KeptReleases.Loaded(first.businesses, first.code), result.catalog());
+        this.live = new LiveModel(result.model(), this);
+        LOG.info("release {} runs", first.id);
+        every(IDLE, IDLE, this::unloadIdle);
+        every(IDLE, SWEEP, () -> sweep(PekkoNode.CLOCK.instant()));
+        if (config.cassandra() != null) {
+            every(Duration.ZERO, Duration.ofSeconds(1), this::follow);
+        }
+    }
+
+    private void every(Duration first, Duration period, Runnable task) {
+        var _ = worker.scheduleWithFixedDelay(
+                () -> {
+                    try {
+                        task.run();
+                    } catch (RuntimeException e) {
+                        if (!worker.isShutdown()) {
+                            LOG.warn(
+                                    "the releases of the store: {}; tried again in {} s",
+                                    e.toString(),
+                                    period.toSeconds());
+                        }
+                    }
+                },
+                first.toSeconds(),
+                period.toSeconds(),
+                TimeUnit.SECONDS);
+    }
+
+    public LiveModel live() {
+        return live;
+    }
+
+    /** The check of the node's first release. */
+    public ChangeReport firstReport() {
+        return firstReport;
+    }
+
+    /** The release as the HTTP side needs it. */
+    public synchronized Deployed deployed() {
+        return new Deployed(live.get(), running.release().code::does, inventory);
+    }
+
+    /** Tells a listener of each release after the one that it has. */
+    public synchronized void listen(Deployed known, Consumer<Deployed> next) {
+        listener = next;
+        if (known.model() != live.get()) {
+            next.accept(deployed());
+        }
+    }
+
+    /** Completes with the reason when the store has a newest release that this node cannot load. */
+    public CompletionStage<String> lost() {
+        return lost;
+    }
+
+    /** Swaps the release of the running node. Refused with KON-11xx; then the release before goes on. */
+    public synchronized ChangeReport deploy(Candidate candidate) {
+        var paused = new AtomicBoolean();
+        try {
+            var result = new Rollout(config, store, releases, inventory).of(candidate, () -> {
+                paused.set(true);
+                live.pause();
+            });
+            run(new KeptReleases.Loaded(candidate.businesses, candidate.code), result.model(), result.catalog());
+            return result.report();
+        } catch (RuntimeException e) {
+            if (paused.get()) {
+                store.adopt(live.get().nouns());
+                // Another object, so that entities which were read meanwhile are read again.
+                live.resume(live.get().in(live.get().deployment()));
+            }
+            throw e;
+        }
+    }
+
+    private synchronized void follow() {
+        var catalog = releases.read().catalog();
+        if (catalog.deployments() <= live.get().deployment().number()) {
+            return;
+        }
+        var newest = catalog.newest().orElseThrow();
+        // Businesses on another node's own class path cannot be loaded here.
+        var id = newest.jars().isEmpty() ? live.get().release() : newest.id();
+        try {
+            var release = id.equals(live.get().release()) ? running.release() : kept.get(id);
+            var model = release.code.model().in(catalog.deploymentOf(id, releases::manifest));
+            live.pause();
+            store.adopt(model.nouns());
+            store.refill(running.since());
+            run(release, model, catalog);
+        } catch (KontorException e) {
+            if (e.code().equals("KON-1035")) {
+                lost.complete(e.toString());
+            }
+            throw e;
+        }
+    }
+
+    private void run(KeptReleases.Loaded release, Model model, Catalog catalog) {
+        running = running(release, catalog);
+        live.resume(model);
+        listener.accept(deployed());
+        LOG.info("release {} runs", model.release());
+    }
+
+    private Running running(KeptReleases.Loaded release, Catalog catalog) {
+        return new Running(
+                release,
+                catalog.newest().orElseThrow().deployedAt(),
+                new ReleaseTemplates(config.connectors().templates(), release.businesses.loader(), this::keptLoaders));
+    }
+
+    private Stream<ClassLoader> keptLoaders() {
+        return releases.read().catalog().releases().reversed().stream()
+                .skip(1)
+                .filter(release -> !release.jars().isEmpty())
+                .map(release -> kept.get(release.id()).businesses.loader());
+    }
+
+    @Override
+    public Model load(String id, Model newest) {
+        return kept.get(id).beside(id, newest);
+    }
+
+    @Override
+    public CompletionStage<Void> catchUp() {
+        return config.cassandra() == null
+                ? CompletableFuture.completedStage(null)
+                : CompletableFuture.runAsync(this::follow, worker);
+    }
+
+    @Override
+    public Templates.Rendered render(String template, Map<String, ?> data) {
+        return running.templates().render(template, data);
+    }
+
+    void unloadIdle() {
+        kept.unloadIdle();
+    }
+
+    /** Deletes the releases that no run has needed since the sweep before. */
+    void sweep(Instant now) {
+        var before = releases.read();
+        var model = live.get();
+        if (before.catalog().deployments() == model.deployment().number()
+                && before.catalog().releases().size() > 1) {
+            var after = before.catalog().swept(inventory.needed(model), now, SWEEP);
+            if (!after.equals(before.catalog()) && releases.replace(before, after)) {
+                releases.delete(before.catalog(), after);
+            }
+        }
+        kept.deleteCopies(releases.read().catalog());
+    }
+
+    @Override
+    public void close() {
+        worker.shutdownNow();
+    }
+}

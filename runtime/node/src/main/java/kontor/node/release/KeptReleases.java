@@ -1,0 +1,141 @@
+package kontor.node.release;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.ref.Cleaner;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import kontor.kernel.lint.BusinessCode;
+import kontor.kernel.model.Model;
+import kontor.kernel.release.Catalog;
+import kontor.node.Businesses;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Loads releases from the store when they are needed, each in a class loader of its own over this node's sdk, and lets idle ones go. */
+final class KeptReleases {
+    private static final Logger LOG = LoggerFactory.getLogger(KeptReleases.class);
+    private static final Cleaner CLEANER = Cleaner.create();
+
+    private final ReleaseStore store;
+    private final Map<String, Loaded> loaded = new ConcurrentHashMap<>();
+    private final Path data;
+    private @Nullable Path folder;
+
+    /** A release in memory. */
+    static final class Loaded {
+        final Businesses businesses;
+        final BusinessCode code;
+        private volatile boolean used = true;
+        private @Nullable Model beside;
+
+        Loaded(Businesses businesses, BusinessCode code) {
+            this.businesses = businesses;
+            this.code = code;
+        }
+
+        synchronized Model beside(String id, Model newest) {
+            if (beside == null
+                    || beside.deployment().number() != newest.deployment().number()) {
+                beside = code.model().beside(id, newest);
+            }
+            return beside;
+        }
+    }
+
+    KeptReleases(ReleaseStore store, Path data) {
+        this.store = store;
+        this.data = data;
+    }
+
+    /** Refused with KON-1035 where the release cannot be had, KON-3xxx where that may pass. */
+    Loaded get(String id) {
+        var release = loaded.get(id);
+        release = release == null ? load(id) : release;
+        release.used = true;
+        return release;
+    }
+
+    private synchronized Loaded load(String id) {
+        var meanwhile = loaded.get(id);
+        if (meanwhile != null) {
+            return meanwhile;
+        }
+        var release = store.read()
+                .catalog()
+                .release(id)
+                .orElseThrow(() -> new KontorException("KON-1035", "the release " + id + " is not kept any more"));
+        var jars = release.jars().stream().map(this::file).toList();
+        try {
+            var businesses = Businesses.load(jars);
+            var one = new Loaded(businesses, businesses.code());
+            // A run may still be at work in a release that was let go. It holds a model, and all models of a release
+            // share their rules.
+            CLEANER.register(one.code.model().rules().iterator().next(), businesses::unload);
+            loaded.put(id, one);
+            LOG.info("release {} is loaded from the store", id);
+            return one;
+        } catch (KontorException | LinkageError e) {
+            throw new KontorException(
+                    "KON-1035", "the release " + id + " cannot be loaded by this version of Kontor: " + e, e);
+        }
+    }
+
+    private Path file(Catalog.Jar jar) {
+        try {
+            var file = folder().resolve(jar.hash() + ".jar");
+            if (!Files.exists(file)
+                    || !JarContent.hash(Files.readAllBytes(file)).equals(jar.hash())) {
+                var bytes = store.bytes(jar);
+                Files.move(
+                        Files.write(Files.createTempFile(folder(), jar.hash(), ".part"), bytes),
+                        file,
+                        StandardCopyOption.ATOMIC_MOVE);
+            }
+            return file;
+        } catch (IOException e) {
+            throw new KontorException(
+                    "KON-3005",
+                    "the jar " + jar.name() + " of a kept release cannot be written: " + e
+                            + "; is there room in the data folder?",
+                    e);
+        }
+    }
+
+    private Path folder() throws IOException {
+        if (folder == null) {
+            // A node of a cluster may have no data folder.
+            folder = Files.isWritable(data) ? data.resolve("releases") : Files.createTempDirectory("kontor-releases");
+        }
+        return Files.createDirectories(folder);
+    }
+
+    /** Lets go of the releases that nobody has asked for since the last call. */
+    void unloadIdle() {
+        loaded.values().removeIf(release -> !release.used);
+        loaded.values().forEach(release -> release.used = false);
+    }
+
+    /** Deletes the copies of jars that the store has no more. */
+    synchronized void deleteCopies(Catalog catalog) {
+        var copies = folder == null ? data.resolve("releases") : folder;
+        if (!Files.isDirectory(copies)) {
+            return;
+        }
+        try (var files = Files.newDirectoryStream(copies, "?".repeat(64) + "*.{jar,part}")) {
+            for (var file : files) {
+                if (catalog.jars().stream()
+                        .noneMatch(jar -> file.getFileName().toString().startsWith(jar.hash()))) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

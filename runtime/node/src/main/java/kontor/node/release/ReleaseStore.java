@@ -1,0 +1,192 @@
+package kontor.node.release;
+
+import java.io.ByteArrayOutputStream;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import kontor.kernel.message.Wire;
+import kontor.kernel.release.Catalog;
+import kontor.kernel.release.Catalog.Jar;
+import kontor.kernel.release.Manifest;
+import kontor.sdk.KontorException;
+import kontor.store.journal.PlainJournal;
+import kontor.store.journal.PlainJournal.Bounds;
+import kontor.store.journal.PlainJournal.Entry;
+import kontor.store.journal.PlainJournal.Packed;
+import kontor.store.journal.PlainJournal.Snapshot;
+
+/**
+ * Releases in a store's journal, so that both stores and their backups have them without tables of their own. Each state of the
+ * catalog is an event, which only one node can add; jars and manifests are snapshots, a piece each. Calls block.
+ */
+final class ReleaseStore {
+    private static final String CATALOG = "kontor|releases";
+    private static final int PIECE = 512 * 1024;
+
+    /** So many states of the catalog stay, so that a slow node finds the place of its own taken. */
+    private static final int STATES = 16;
+
+    private static final Bounds ALL = new Bounds(0, Long.MAX_VALUE, 0, Long.MAX_VALUE);
+
+    private final PlainJournal journal;
+    private final Map<String, Manifest> manifests = new ConcurrentHashMap<>();
+    private volatile State last = new State(0, Catalog.EMPTY);
+
+    /** The catalog, and how often it was written. */
+    record State(long sequence, Catalog catalog) {}
+
+    ReleaseStore(PlainJournal journal) {
+        this.journal = journal;
+    }
+
+    State read() {
+        var known = last;
+        var later = await(journal.read(
+                CATALOG, Math.max(known.sequence + 1, await(journal.highest(CATALOG))), Long.MAX_VALUE, 1));
+        if (later.isEmpty()) {
+            return known;
+        }
+        var state = new State(
+                later.getFirst().sequence(),
+                Wire.read(later.getFirst().payload().bytes(), Catalog.class));
+        manifests.keySet().removeIf(id -> state.catalog.release(id).isEmpty());
+        last = state;
+        return state;
+    }
+
+    /** Replaces the catalog; false where another node has done so since it was read. */
+    boolean replace(State before, Catalog next) {
+        if (read().sequence != before.sequence) {
+            return false;
+        }
+        try {
+            await(journal.append(List.of(new Entry(
+                    CATALOG,
+                    before.sequence + 1,
+                    0,
+                    UUID.randomUUID().toString(),
+                    "",
+                    packed(Wire.write(next, Catalog.class)),
+                    null))));
+        } catch (KontorException e) {
+            if (e.code().equals("KON-3009")) {
+                return false;
+            }
+            throw e;
+        }
+        if (before.sequence > STATES) {
+            await(journal.delete(CATALOG, before.sequence - STATES));
+        }
+        return true;
+    }
+
+    /** Stores a candidate, but for the jars that the catalog has already. */
+    Catalog.Release upload(Candidate candidate, Catalog catalog, Instant now) {
+        long upload = catalog.deployments() + 1;
+        var jars = candidate.jars.stream()
+                .map(content -> catalog.jars().stream()
+                        .filter(jar -> jar.hash().equals(content.hash))
+                        .findFirst()
+                        .orElseGet(() -> {
+                            var jar = new Jar(content.name, content.hash, content.bytes.length, upload);
+                            save(key(jar), content.bytes);
+                            return jar;
+                        }))
+                .toList();
+        var release = new Catalog.Release(
+                candidate.id,
+                catalog.release(candidate.id).map(Catalog.Release::upload).orElse(upload),
+                jars,
+                now,
+                null);
+        if (release.upload() == upload) {
+            save(key(release), Wire.write(Manifest.of(candidate.code), Manifest.class));
+        }
+        return release;
+    }
+
+    /** Deletes the releases and jars that a catalog has lost. */
+    void delete(Catalog before, Catalog after) {
+        before.releases().stream()
+                .filter(release -> after.release(release.id()).isEmpty())
+                .forEach(release -> await(journal.deleteSnapshots(key(release), ALL)));
+        before.jars().stream()
+                .distinct()
+                .filter(jar -> !after.jars().contains(jar))
+                .forEach(jar -> await(journal.deleteSnapshots(key(jar), ALL)));
+    }
+
+    /** Refused with KON-1404 where there is no such release. */
+    Manifest manifest(String id) {
+        var known = manifests.get(id);
+        if (known == null) {
+            var release = last.catalog
+                    .release(id)
+                    .or(() -> read().catalog.release(id))
+                    .orElseThrow(() -> new KontorException(
+                            "KON-1404", "there is no release '" + id + "'; GET /releases lists them"));
+            known = Wire.read(load(key(release)), Manifest.class);
+            manifests.put(id, known);
+        }
+        return known;
+    }
+
+    /** Refused with KON-1035 where the bytes are not those that were stored. */
+    byte[] bytes(Jar jar) {
+        var bytes = load(key(jar));
+        if (!JarContent.hash(bytes).equals(jar.hash())) {
+            throw new KontorException(
+                    "KON-1035",
+                    "the stored jar " + jar.name() + " does not have its SHA-256 " + jar.hash()
+                            + "; restore the store from a backup");
+        }
+        return bytes;
+    }
+
+    private static String key(Jar jar) {
+        return "kontor|jar|" + jar.hash() + "|" + jar.upload();
+    }
+
+    private static String key(Catalog.Release release) {
+        return "kontor|release|" + release.id() + "|" + release.upload();
+    }
+
+    // The last piece is never full.
+    private void save(String key, byte[] bytes) {
+        for (int from = 0; from <= bytes.length; from += PIECE) {
+            await(journal.save(new Snapshot(
+                    key,
+                    from,
+                    0,
+                    packed(Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + PIECE))),
+                    null)));
+        }
+    }
+
+    private byte[] load(String key) {
+        var bytes = new ByteArrayOutputStream();
+        for (int from = 0; from == bytes.size(); from += PIECE) {
+            await(journal.load(key, new Bounds(from, from, 0, 0)))
+                    .ifPresent(piece -> bytes.writeBytes(piece.payload().bytes()));
+        }
+        return bytes.toByteArray();
+    }
+
+    /** As Pekko's serializer of byte arrays packs them, for readers of the whole journal. */
+    private static Packed packed(byte[] bytes) {
+        return new Packed(4, "", bytes);
+    }
+
+    static <T> T await(CompletionStage<T> stage) {
+        try {
+            return stage.toCompletableFuture().join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof KontorException refused ? refused : e;
+        }
+    }
+}

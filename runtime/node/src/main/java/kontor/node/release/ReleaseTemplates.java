@@ -1,0 +1,59 @@
+package kontor.node.release;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import kontor.connectors.Renderer;
+import kontor.connectors.Templates;
+import kontor.node.text.SavedText;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Renders a mail with the newest template that it fits. A run in a kept release may name a template that is gone, or give it fields
+ * under their earlier names.
+ */
+final class ReleaseTemplates implements Renderer {
+    private static final Set<String> MISFITS = Set.of("KON-4101", "KON-4102");
+
+    private final @Nullable Path folder;
+    private final Templates newest;
+    private final Supplier<Stream<ClassLoader>> kept;
+
+    ReleaseTemplates(@Nullable Path folder, ClassLoader newest, Supplier<Stream<ClassLoader>> kept) {
+        this.folder = folder;
+        this.newest = of(newest);
+        this.kept = kept;
+    }
+
+    private Templates of(ClassLoader release) {
+        return new Templates(List.of(release), folder, SavedText::of);
+    }
+
+    @Override
+    public Templates.Rendered render(String template, Map<String, ?> data) {
+        try {
+            return newest.render(template, data);
+        } catch (KontorException misfit) {
+            if (!MISFITS.contains(misfit.code())) {
+                throw misfit;
+            }
+            return kept.get()
+                    .flatMap(release -> attempt(release, template, data).stream())
+                    .findFirst()
+                    .orElseThrow(() -> misfit);
+        }
+    }
+
+    private Optional<Templates.Rendered> attempt(ClassLoader release, String template, Map<String, ?> data) {
+        try {
+            return Optional.of(of(release).render(template, data));
+        } catch (KontorException misfit) {
+            return Optional.empty();
+        }
+    }
+}

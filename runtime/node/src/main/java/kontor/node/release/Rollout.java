@@ -1,0 +1,131 @@
+package kontor.node.release;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import kontor.kernel.model.Model;
+import kontor.kernel.release.Catalog;
+import kontor.kernel.release.ChangeReport;
+import kontor.kernel.release.Inventory;
+import kontor.node.config.NodeConfig;
+import kontor.pekko.PekkoNode;
+import kontor.sdk.KontorException;
+import kontor.store.journal.JournalStore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Makes a candidate the newest release of a store: checks it, stores it, brings the tables to it, and enters it in the catalog. */
+final class Rollout {
+    private static final Logger LOG = LoggerFactory.getLogger(Rollout.class);
+
+    /** So many runs of each rule are replayed: a start does not wait for a million. */
+    private static final int MOST_RUNS = 1_000;
+
+    private static final Duration TOLD_EVERY = Duration.ofSeconds(5);
+
+    private final NodeConfig config;
+    private final JournalStore store;
+    private final ReleaseStore releases;
+    private final Inventory inventory;
+    private long told = System.nanoTime();
+
+    /** The model to run, and the check; that is empty where the release was the newest already. */
+    record Result(Model model, Catalog catalog, ChangeReport report) {}
+
+    Rollout(NodeConfig config, JournalStore store, ReleaseStore releases, Inventory inventory) {
+        this.config = config;
+        this.store = store;
+        this.releases = releases;
+        this.inventory = inventory;
+    }
+
+    /**
+     * Refused with KON-1112, KON-1115, KON-1118 or KON-1119 before anything is changed.
+     *
+     * @param pause is called before the tables change
+     */
+    Result of(Candidate candidate, Runnable pause) {
+        while (true) {
+            var before = releases.read();
+            var catalog = before.catalog();
+            if (catalog.isNewest(candidate.id)) {
+                return again(candidate, catalog, pause);
+            }
+            var check = candidate.check(inventory, MOST_RUNS, this::progress);
+            var report = check.report();
+            LOG.info("release {} is checked against the store", candidate.id);
+            report.lines().forEach(report.isSafe(List.of()) ? LOG::info : LOG::warn);
+            check.data().refuseUnreadable();
+            var model = modelIn(catalog, candidate);
+            refuseLosses(model, report);
+            var release = releases.upload(candidate, catalog, PekkoNode.CLOCK.instant());
+            pause.run();
+            store.adopt(model.nouns());
+            check.data()
+                    .unfilled()
+                    .forEach(noun -> ReleaseStore.await(
+                            store.rebuild(noun, rows -> progress(rows + " rows of " + noun + " rebuilt"))));
+            catalog.newest().ifPresent(last -> store.refill(last.deployedAt()));
+            var next = catalog.with(release.deployed(PekkoNode.CLOCK.instant()), model.lineage(), report.lines());
+            if (releases.replace(before, next)) {
+                return new Result(modelIn(next, candidate), next, report);
+            }
+        }
+    }
+
+    private Result again(Candidate candidate, Catalog catalog, Runnable pause) {
+        var model = modelIn(catalog, candidate);
+        if (inventory.openRuns().entrySet().stream()
+                .anyMatch(rule -> rule.getValue() > 0 && model.rule(rule.getKey()) == null)) {
+            refuseLosses(
+                    model, candidate.check(inventory, MOST_RUNS, this::progress).report());
+        }
+        pause.run();
+        store.adopt(model.nouns());
+        return new Result(
+                model, catalog, new ChangeReport(candidate.id, List.of(), List.of(), List.of(), List.of(), List.of()));
+    }
+
+    private Model modelIn(Catalog catalog, Candidate candidate) {
+        return candidate.code.model().in(catalog.deploymentOf(candidate.id, releases::manifest));
+    }
+
+    // Most often somebody has forgotten a jar.
+    private void refuseLosses(Model model, ChangeReport report) {
+        if (config.allowLostRules()) {
+            return;
+        }
+        var rules = report.runs().stream()
+                .filter(runs -> runs.blocked() > 0 && model.rule(runs.rule()) == null)
+                .map(runs ->
+                        runs.rule() + " (" + runs.blocked() + " open: " + someRuns(runs.rule()) + "): " + runs.reason())
+                .toList();
+        if (!rules.isEmpty()) {
+            throw new KontorException(
+                    "KON-1112",
+                    "runs are not ended whose rules are gone: " + String.join(", ", rules)
+                            + ". Either load the business that has them (a renamed rule needs @Was), or start once with --allow-lost-rules, which leaves the runs blocked, and cancel them: ./kontor cancel RUN");
+        }
+        var nouns = report.data().stream()
+                .filter(data -> data.field() == null)
+                .map(ChangeReport.Data::noun)
+                .toList();
+        if (config.cassandra() != null && inventory.catalog().newest().isPresent() && !nouns.isEmpty()) {
+            throw new KontorException(
+                    "KON-1112",
+                    "all nodes would follow this release, which lacks nouns that have rows: " + String.join(", ", nouns)
+                            + ". Either load their businesses, or start once with --allow-lost-rules");
+        }
+    }
+
+    private String someRuns(String rule) {
+        return inventory.runs(rule).limit(10).map(open -> open.run().id()).collect(Collectors.joining(" "));
+    }
+
+    private void progress(String state) {
+        if (System.nanoTime() - told > TOLD_EVERY.toNanos()) {
+            told = System.nanoTime();
+            LOG.info("deploying: {}", state);
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package kontor.node.release;
+
+import static kontor.node.release.ReleaseStore.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kontor.kernel.model.Model;
+import kontor.kernel.port.Store.Page;
+import kontor.kernel.release.Catalog;
+import kontor.kernel.release.Inventory;
+import kontor.kernel.release.Manifest;
+import kontor.kernel.run.OpenRun;
+import kontor.kernel.run.RunState;
+import kontor.sdk.KontorException;
+import kontor.store.cassandra.CassandraStore;
+import kontor.store.journal.JournalStore;
+import org.jspecify.annotations.Nullable;
+
+/** The contents of a store that this process has open. */
+public final class StoreInventory implements Inventory {
+    private static final int PAGE = 32;
+
+    /** The place of a state among {@link OpenRun#STATES}, and the store's cursor within it. */
+    private static final Pattern CURSOR = Pattern.compile("(\\d)\\.(.+)?");
+
+    private final JournalStore store;
+    private final ReleaseStore releases;
+    private final boolean live;
+
+    /** Of a store on which this process runs no node. */
+    public StoreInventory(JournalStore store) {
+        this(store, new ReleaseStore(store.plain()), false);
+    }
+
+    StoreInventory(JournalStore store, ReleaseStore releases, boolean hasNode) {
+        this.store = store;
+        this.releases = releases;
+        this.live = hasNode || store instanceof CassandraStore;
+    }
+
+    @Override
+    public boolean isLive() {
+        return live;
+    }
+
+    @Override
+    public Catalog catalog() {
+        return releases.read().catalog();
+    }
+
+    @Override
+    public Manifest manifest(String release) {
+        return releases.manifest(release);
+    }
+
+    @Override
+    public Map<String, Long> openRuns() {
+        return await(store.openRuns());
+    }
+
+    @Override
+    public Page<OpenRun> runs(String rule, @Nullable String cursor) {
+        var place = CURSOR.matcher(cursor == null ? "0." : cursor);
+        int state = place.matches() ? Integer.parseInt(place.group(1)) : OpenRun.STATES.size();
+        if (state >= OpenRun.STATES.size()) {
+            throw new KontorException("KON-3422", "the cursor is not one of this list; begin without one");
+        }
+        var page = await(store.forPeople().runs(OpenRun.STATES.get(state), rule, PAGE, place.group(2)));
+        var reads =
+                page.items().stream().map(run -> OpenRun.read(store, run.id())).toList();
+        var nextState = state + 1 < OpenRun.STATES.size() ? (state + 1) + "." : null;
+        return new Page<>(
+                reads.stream()
+                        .flatMap(read -> await(read).stream())
+                        .filter(open -> !open.run().state().ended())
+                        .toList(),
+                page.cursor() == null ? nextState : state + "." + page.cursor());
+    }
+
+    @Override
+    public List<String> nouns() {
+        return await(store.storedNouns());
+    }
+
+    @Override
+    public Page<JsonNode> rows(String noun, @Nullable String cursor) {
+        return await(store.storedRows(noun, cursor));
+    }
+
+    /** The kept releases that runs may go on with: open ones, and failed ones that somebody may retry. */
+    Set<String> needed(Model model) {
+        return Stream.concat(OpenRun.STATES.stream(), Stream.of(RunState.FAILED))
+                .flatMap(state ->
+                        Inventory.paged(cursor -> await(store.forPeople().runs(state, null, 1_000, cursor))))
+                .filter(run -> model.keptRuleOf(run) != null)
+                .map(model::releaseOf)
+                .distinct()
+                .limit(model.deployment().kept().size())
+                .collect(Collectors.toSet());
+    }
+}

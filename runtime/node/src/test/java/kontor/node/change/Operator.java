@@ -1,0 +1,144 @@
+package kontor.node.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import kontor.kernel.model.Json;
+import kontor.node.cli.Commands;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Somebody with curl and the command line. JSON is written with single quotes. */
+public record Operator(String url) {
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    /** The exit code of a command, and what it printed. */
+    public record Printed(int exit, String out, String err) {
+        public JsonNode json() {
+            return Json.parse(out);
+        }
+    }
+
+    public static JsonNode json(String text) {
+        return Json.parse(text.replace('\'', '"'));
+    }
+
+    /** The answer, or the problem. A node that cannot take the request now is asked again, under the same key. */
+    public JsonNode call(String method, String path, String body) {
+        var request = HttpRequest.newBuilder(URI.create(url + path))
+                .header("content-type", "application/json")
+                .header("idempotency-key", UUID.randomUUID().toString())
+                .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
+                .timeout(Duration.ofMinutes(2))
+                .build();
+        return await(() -> send(request), answer -> answer.path("status").asInt() != 503);
+    }
+
+    private static JsonNode send(HttpRequest request) {
+        try {
+            return Json.parse(
+                    HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body());
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    public JsonNode get(String path) {
+        return call("GET", path, "");
+    }
+
+    /** A write that must be taken. */
+    public JsonNode write(String method, String path, String body) {
+        var answer = call(method, path, body);
+        assertThat(answer.has("code"))
+                .as("%s %s is refused: %s", method, path, answer)
+                .isFalse();
+        return answer;
+    }
+
+    /** Sends an event; returns the id of its first run. */
+    public String send(String type, String data) {
+        return write("POST", "/events", "{'type':'" + type + "','data':" + data + "}")
+                .at("/runs/0/id")
+                .asText();
+    }
+
+    public JsonNode awaitState(String run, String state) {
+        return await(
+                () -> get("/runs/" + run), found -> found.path("state").asText().equals(state));
+    }
+
+    public void wake(String run) {
+        write("POST", "/runs/" + run + "/wake", "");
+    }
+
+    /** Wakes a run, and returns it once it has completed. */
+    public JsonNode finish(String run) {
+        wake(run);
+        return awaitState(run, "completed");
+    }
+
+    public long count(String noun, String where) {
+        var answer = get("/db/" + noun + "/count?where=" + encoded(where));
+        assertThat(answer.has("count")).as(answer::toString).isTrue();
+        return answer.get("count").asLong();
+    }
+
+    /** Waits until an address has got exactly the mails with these subjects. */
+    public void awaitMails(String to, List<String> subjects) {
+        var wanted = subjects.stream().sorted().toList();
+        var mails = await(
+                () -> get("/db/Delivery?where=" + encoded("{'to':'" + to + "'}")).findValuesAsText("subject").stream()
+                        .sorted()
+                        .toList(),
+                found -> found.size() >= wanted.size());
+        assertThat(mails).as("the mails to " + to).isEqualTo(wanted);
+    }
+
+    private static String encoded(String json) {
+        return URLEncoder.encode(json.replace('\'', '"'), StandardCharsets.UTF_8);
+    }
+
+    public Printed check(Path jar) {
+        return kontor("check", "--business", jar.toString(), "--json", "--url", url);
+    }
+
+    public static Printed kontor(String... arguments) {
+        var out = new StringWriter();
+        var err = new StringWriter();
+        int exit = Commands.addTo(new CommandLine(CommandSpec.create()))
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err, true))
+                .execute(arguments);
+        return new Printed(exit, out.toString(), err.toString());
+    }
+
+    public static <T> T await(Supplier<T> look, Predicate<T> isThere) {
+        long until = System.nanoTime()
+                + Duration.ofSeconds(Long.getLong("kontor.patience", 90)).toNanos();
+        for (var seen = look.get(); ; seen = look.get()) {
+            if (isThere.test(seen)) {
+                return seen;
+            }
+            assertThat(System.nanoTime()).as("the time to get past %s", seen).isLessThan(until);
+            LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+        }
+    }
+}

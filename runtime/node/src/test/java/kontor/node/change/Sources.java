@@ -1,0 +1,108 @@
+package kontor.node.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kontor.sdk.Business;
+import kontor.vocabulary.VocabularyProcessor;
+import org.jspecify.annotations.Nullable;
+
+/** The files of a business as texts, which a test edits and builds as its author would. */
+public record Sources(Map<String, String> files) {
+    private static final String IMPORTS = """
+            import static kontor.sdk.Do.*;
+            import java.math.*;
+            import java.util.*;
+            import kontor.sdk.*;
+            import kontor.sdk.builtin.Email.Mail;
+            import org.jspecify.annotations.Nullable;
+            """;
+
+    /** A vocabulary without nouns, and the name of its business. */
+    public static Sources of(String pack, String business) {
+        return new Sources(Map.of(
+                pack + "/package-info.java",
+                "@kontor.sdk.Vocabulary package " + pack + ";",
+                "META-INF/services/kontor.sdk.Business",
+                pack + "." + business));
+    }
+
+    /** With a type, as {@code clinic.Chart}. */
+    public Sources type(String name, String source) {
+        return file(
+                name.replace('.', '/') + ".java",
+                "package " + name.substring(0, name.lastIndexOf('.')) + ";\n" + IMPORTS + source);
+    }
+
+    public Sources file(String name, String text) {
+        var all = new TreeMap<>(files);
+        all.put(name, text);
+        return new Sources(all);
+    }
+
+    /** With a text replaced in all files and their names. */
+    public Sources edit(String old, String by) {
+        var all = new TreeMap<String, String>();
+        files.forEach((name, text) -> all.put(name.replace(old, by), text.replace(old, by)));
+        assertThat(all).as("the files after replacing " + old).isNotEqualTo(files);
+        return new Sources(all);
+    }
+
+    /** Builds a new jar in a folder. */
+    public Path jar(Path folder) {
+        try {
+            var work = Files.createTempDirectory(folder, "release");
+            var classes = Files.createDirectory(work.resolve("classes"));
+            var arguments = new ArrayList<>(List.of(
+                    "-d", classes.toString(), "-cp", classPath(), "-processor", VocabularyProcessor.class.getName()));
+            for (var entry : files.entrySet()) {
+                var file = classes.resolve(entry.getKey());
+                Files.createDirectories(file.getParent());
+                Files.writeString(file, entry.getValue());
+                if (entry.getKey().endsWith(".java")) {
+                    arguments.add(file.toString());
+                }
+            }
+            run("javac", arguments.toArray(String[]::new));
+            var jar = work.resolve("business.jar");
+            run("jar", "-cf", jar.toString(), "-C", classes.toString(), ".");
+            return jar;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    // Opening all of the node's jars would take longer than the compilation.
+    private static String classPath() {
+        return Stream.of(Business.class, Nullable.class)
+                .map(type -> Path.of(URI.create(type.getProtectionDomain()
+                                .getCodeSource()
+                                .getLocation()
+                                .toString()))
+                        .toString())
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private static void run(String tool, String... arguments) {
+        var said = new StringWriter();
+        assertThat(ToolProvider.findFirst(tool)
+                        .orElseThrow()
+                        .run(new PrintWriter(said), new PrintWriter(said), arguments))
+                .as(said::toString)
+                .isZero();
+    }
+}

@@ -1,0 +1,87 @@
+package kontor.node.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import kontor.node.change.ClinicYear;
+import kontor.node.change.Operator;
+import kontor.testkit.cassandra.CassandraServer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@link ClinicYear} on real processes. Each jar takes the place of the one before, so that only the store has the old code. */
+class ClinicYearIT {
+    @TempDir
+    Path folder;
+
+    /** Nodes that are restarted in turn, one for each deployment. */
+    private record Restarts(Deque<NodeProcess> nodes, Path jar) implements ClinicYear.Site {
+        @Override
+        public void deploy(Path next) throws IOException {
+            var node = nodes.remove();
+            if (nodes.isEmpty()) {
+                node.kill();
+            } else {
+                node.stop();
+            }
+            Files.move(next, jar, StandardCopyOption.REPLACE_EXISTING);
+            node.restart();
+            nodes.add(node);
+            for (var one : nodes) {
+                one.awaitReady();
+            }
+        }
+
+        @Override
+        public Operator operator() {
+            return new Operator(nodes.getLast().url().toString());
+        }
+
+        @Override
+        public boolean staysUp() {
+            return nodes.size() > 1;
+        }
+    }
+
+    @Test
+    void oneNodeIsKilledBeforeEachEdit() throws IOException {
+        var year = new ClinicYear(folder);
+        var jar = year.firstJar();
+        try (var node = NodeProcess.start(folder, List.of(jar), Map.of())) {
+            year.pass(new Restarts(new ArrayDeque<>(List.of(node)), jar));
+            assertThat(node.log())
+                    .contains(
+                            "Clinic.remind: 0 move, 2 stay with their release, 0 blocked: step 1 was send Email.send, now with another 'subject'",
+                            "Chart.fax, 16 rows: is gone",
+                            "of Clinic.dun moved to release",
+                            "of Clinic.dun stays with release");
+        }
+    }
+
+    @Test
+    void threeNodesAreUpdatedInTurnUnderLoad() throws IOException {
+        var year = new ClinicYear(folder);
+        var jar = year.firstJar();
+        try (var cassandra = CassandraServer.create(folder.resolve("cassandra"))) {
+            cassandra.start();
+            // Ten hand-overs of 128 shards would take most of the time.
+            Files.writeString(folder.resolve("kontor.conf"), "kontor.shards = 12");
+            try (var cluster =
+                    ClusterProcesses.start(folder, cassandra.address().getPort(), 3, List.of(jar), "clinic")) {
+                try {
+                    year.pass(new Restarts(
+                            new ArrayDeque<>(List.of(cluster.node(0), cluster.node(1), cluster.node(2))), jar));
+                } catch (AssertionError | RuntimeException e) {
+                    throw new AssertionError(e + cluster.logs(), e);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package kontor.pekko;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import kontor.kernel.model.Model;
+import kontor.sdk.KontorException;
+import org.apache.pekko.actor.setup.Setup;
+
+/**
+ * The model that a node runs, which a deployment replaces. While it is being replaced no model is current: runs stop at their next
+ * step, entities leave memory, and both wait for {@link #ready}. Fronts go on accepting messages.
+ */
+public final class LiveModel extends Setup {
+    private final Releases releases;
+    private volatile Model model;
+    private volatile CompletableFuture<Model> ready;
+    private long wanted;
+
+    /** The releases in the node's store. */
+    public interface Releases {
+        /** Loads a kept release; see {@link kontor.kernel.run.RunHost#release}. */
+        Model load(String id, Model newest);
+
+        /** Completes when the node has the deployment that the store had at the call. */
+        CompletionStage<Void> catchUp();
+    }
+
+    /** The releases of a node that keeps none. */
+    private static final class None implements Releases {
+        @Override
+        public Model load(String id, Model newest) {
+            throw new KontorException("KON-1035", "the release " + id + " is not kept");
+        }
+
+        @Override
+        public CompletionStage<Void> catchUp() {
+            return CompletableFuture.completedStage(null);
+        }
+    }
+
+    public LiveModel(Model model, Releases releases) {
+        this.releases = releases;
+        this.model = model;
+        this.ready = CompletableFuture.completedFuture(model);
+    }
+
+    LiveModel(Model model) {
+        this(model, new None());
+    }
+
+    /** The last model that was current. */
+    public Model get() {
+        return model;
+    }
+
+    Releases releases() {
+        return releases;
+    }
+
+    boolean isCurrent(Model given) {
+        return ready.isDone() && given == model;
+    }
+
+    /** Completes with the model when one is current. */
+    CompletableFuture<Model> ready() {
+        return ready;
+    }
+
+    /** No model is current until {@link #resume}. */
+    public synchronized void pause() {
+        if (ready.isDone()) {
+            ready = new CompletableFuture<>();
+        }
+    }
+
+    /** Goes on with a model, unless another node is known to be further still. */
+    public synchronized void resume(Model next) {
+        pause();
+        model = next;
+        if (next.deployment().number() >= wanted) {
+            ready.complete(next);
+        }
+    }
+
+    /** Another node has spoken in the names of a deployment: pauses until this node has it, too. */
+    synchronized CompletionStage<Model> reach(long deployment) {
+        if (deployment > Math.max(wanted, model.deployment().number())) {
+            wanted = deployment;
+            pause();
+            var _ = releases.catchUp();
+        }
+        return ready;
+    }
+}
