@@ -36,7 +36,6 @@ public final class Ingress implements AutoCloseable {
     private static final Duration LAST_REQUESTS = Duration.ofSeconds(10);
 
     private final IngressSettings settings;
-
     private final InFlight inFlight = new InFlight();
     private final Metrics metrics;
     private final IoWatch watch = new IoWatch(SLOWEST);
@@ -58,7 +57,6 @@ public final class Ingress implements AutoCloseable {
             Embedder embedder,
             NodeMeters meters) {
         this.settings = settings;
-
         this.metrics = new Metrics(meters);
         this.streams = new Streams(settings.limits().streams());
         var waiters = new Waiters(gateway, settings.limits().waiters());

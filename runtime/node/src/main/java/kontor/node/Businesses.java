@@ -37,7 +37,6 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
      * <p>Refused with KON-1033 when a jar is not there, or a business in it cannot be loaded.
      */
     public static Businesses load(List<Path> jars) {
-
         ClassLoader parent = Businesses.class.getClassLoader();
         var loader = jars.isEmpty() ? parent : new Jars(jars, parent);
         var classes = new ArrayList<Class<? extends Business>>();

@@ -93,7 +93,6 @@ public final class KontorNode implements AutoCloseable {
         Vendors vendors = null;
         PekkoNode pekko = null;
         try {
-
             var embedder = new MiniLm();
             vendors = Vendors.open(config);
             deployments = new Deployments(config, store, candidate);
@@ -135,7 +134,6 @@ public final class KontorNode implements AutoCloseable {
     private static List<Connector> connectors(
             NodeConfig config, Renderer templates, Embedder embedder, Vendors vendors) {
         var settings = config.connectors();
-
         var connectors = new ArrayList<>(vendors.connectors());
         connectors.add(new MailConnector(templates, settings.mail()));
         connectors.add(new SlackConnector(settings.slack()));

@@ -43,7 +43,6 @@ final class ShardActor extends AbstractPersistentActor {
     private final Instant born;
     private final ActorRef self = getSelf();
     private final FrontRuns runs;
-
     private final Map<Object, Cancellable> patience = new IdentityHashMap<>();
     private ShardSnapshot snapshot;
     private ShardDriver driver;
@@ -64,7 +63,6 @@ final class ShardActor extends AbstractPersistentActor {
         this.shard = shard;
         this.epoch = epoch;
         this.parts = parts;
-
         this.born = parts.clock().instant();
         this.snapshot = ShardSnapshot.empty(shard);
         this.runs = new FrontRuns(parts, command -> self.tell(command, ActorRef.noSender()));

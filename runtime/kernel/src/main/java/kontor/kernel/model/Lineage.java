@@ -93,6 +93,12 @@ public record Lineage(List<String> names, @Nullable String backfill, List<Lineag
                 .reduce(new Lineage(all, backfill == null ? later.backfill : backfill, parts), Lineage::with);
     }
 
+    /** The names alone. */
+    Lineage withoutBackfills() {
+        return new Lineage(
+                names, null, parts.stream().map(Lineage::withoutBackfills).toList());
+    }
+
     /** The part that has had this name; one without a past where there is none. */
     public Lineage part(String name) {
         for (var part : parts) {

@@ -92,9 +92,19 @@ public final class Model {
         return new Model(nouns, verbs, rules, triggers, businesses, joined);
     }
 
-    /** The same code as a kept release, which reads what the newest one writes. */
-    public Model beside(String release, Model newest) {
-        return in(new Deployment(release, newest.deployment.number(), newest.lineage(), Map.of(), Set.of()));
+    /**
+     * The same code as a kept release. It learns the names of the newest one, but no later default: its runs must read their recorded
+     * steps as they did.
+     *
+     * @param own the store's lineage when the release was deployed
+     */
+    public Model beside(String release, Lineage own, Model newest) {
+        return in(new Deployment(
+                release,
+                newest.deployment.number(),
+                newest.lineage().withoutBackfills().then(own),
+                Map.of(),
+                Set.of()));
     }
 
     public Deployment deployment() {

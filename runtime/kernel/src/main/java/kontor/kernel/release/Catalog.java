@@ -22,11 +22,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param deployments how often another release became the newest
  * @param releases in the order of their last deployments: the last one is the newest
- * @param lineage the names and backfills of all releases that ever were deployed
  * @param report the check of the last deployment, a line each
  */
-public record Catalog(long deployments, List<Release> releases, Lineage lineage, List<String> report) {
-    public static final Catalog EMPTY = new Catalog(0, List.of(), Lineage.NONE, List.of());
+public record Catalog(long deployments, List<Release> releases, List<String> report) {
+    public static final Catalog EMPTY = new Catalog(0, List.of(), List.of());
 
     /**
      * The code that a node was started with.
@@ -34,6 +33,7 @@ public record Catalog(long deployments, List<Release> releases, Lineage lineage,
      * @param id the hash of its jars
      * @param upload the deployment that stored its manifest
      * @param jars in the order of the class path; none where the businesses were on the node's own
+     * @param lineage the names and backfills of all deployments up to its last one
      * @param deployedAt when it last became the newest
      * @param unusedSince when a search first found no run that needs it; null while one does
      */
@@ -41,11 +41,12 @@ public record Catalog(long deployments, List<Release> releases, Lineage lineage,
             String id,
             long upload,
             List<Jar> jars,
+            Lineage lineage,
             Instant deployedAt,
             @Nullable Instant unusedSince) {
         /** The same as the newest, from an instant on. */
-        public Release deployed(Instant at) {
-            return new Release(id, upload, jars, at, null);
+        public Release deployed(Lineage learnt, Instant at) {
+            return new Release(id, upload, jars, learnt, at, null);
         }
     }
 
@@ -77,11 +78,11 @@ public record Catalog(long deployments, List<Release> releases, Lineage lineage,
     }
 
     /** After another deployment. */
-    public Catalog with(Release newest, Lineage learnt, List<String> lines) {
+    public Catalog with(Release newest, List<String> lines) {
         var all = new ArrayList<>(releases);
         all.removeIf(release -> release.id().equals(newest.id()));
         all.add(newest);
-        return new Catalog(deployments + 1, all, learnt, lines);
+        return new Catalog(deployments + 1, all, lines);
     }
 
     /**
@@ -95,10 +96,16 @@ public record Catalog(long deployments, List<Release> releases, Lineage lineage,
                     ? null
                     : Objects.requireNonNullElse(release.unusedSince(), now);
             if (since == null || since.plus(grace).isAfter(now)) {
-                kept.add(new Release(release.id(), release.upload(), release.jars(), release.deployedAt(), since));
+                kept.add(new Release(
+                        release.id(),
+                        release.upload(),
+                        release.jars(),
+                        release.lineage(),
+                        release.deployedAt(),
+                        since));
             }
         }
-        return new Catalog(deployments, kept, lineage, report);
+        return new Catalog(deployments, kept, report);
     }
 
     /** The place of a release among these. */
@@ -114,6 +121,6 @@ public record Catalog(long deployments, List<Release> releases, Lineage lineage,
                 awaited.addAll(manifest.awaited());
             }
         }
-        return new Deployment(id, deployments, lineage, kept, awaited);
+        return new Deployment(id, deployments, newest().map(Release::lineage).orElse(Lineage.NONE), kept, awaited);
     }
 }

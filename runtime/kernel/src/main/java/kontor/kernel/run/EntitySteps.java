@@ -128,7 +128,6 @@ final class EntitySteps {
     private EntityAnswer ask(NounModel noun, String id, EntityCommand command, int step, String hash) {
         kontor.kernel.message.Admission.checkId(id, "/id");
         var blind = noun.fact() || (command instanceof EntityCommand.Create && steps.hasMade(id));
-
         var request = new EntityRequest(
                 noun,
                 id,

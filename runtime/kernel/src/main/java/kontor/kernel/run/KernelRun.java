@@ -59,7 +59,6 @@ public final class KernelRun implements Run {
     public static final int MAX_DEPTH = 64;
 
     private final RuleModel rule;
-
     private final Steps steps;
     private final MessageSteps messages;
     private final WaitSteps waits;
@@ -69,7 +68,6 @@ public final class KernelRun implements Run {
 
     private KernelRun(Ticket ticket, RuleModel rule, Model code, RunHost host, @Nullable Trial trial) {
         this.rule = rule;
-
         this.steps = new Steps(ticket, rule, code, host, trial);
         this.waits = new WaitSteps(ticket, host, steps);
         this.messages = new MessageSteps(ticket, rule, host, steps);
@@ -234,7 +232,7 @@ public final class KernelRun implements Run {
     // --- entities
 
     private <E> E entity(JsonNode state, Noun<E> noun) {
-        return Values.of(Translation.value(noun(noun.name()).shape(), state), noun.type());
+        return Values.of(steps.entity(noun(noun.name()), state), noun.type());
     }
 
     @Override
@@ -274,7 +272,7 @@ public final class KernelRun implements Run {
         if (noun == null) {
             throw new KontorException("KON-1111", type.getName() + " is not a noun of a loaded vocabulary");
         }
-        return Values.of(Translation.value(noun.shape(), entities.get(noun, id)), type);
+        return Values.of(steps.entity(noun, entities.get(noun, id)), type);
     }
 
     @Override

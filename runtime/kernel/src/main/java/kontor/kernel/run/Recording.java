@@ -12,7 +12,9 @@ import kontor.kernel.message.Ids;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.Misfits;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.Shape;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.RunHost.End;
@@ -40,6 +42,7 @@ final class Recording {
     private final List<Outgoing> sends = new ArrayList<>();
     private final StepMatch match;
     private final int forced;
+    private final boolean hasOwnCode;
     /** Null once it is known that the code fits. */
     private @Nullable Trial trial;
 
@@ -53,6 +56,7 @@ final class Recording {
         this.match = new StepMatch(code);
         this.forced = ticket.run().release().forced();
         this.trial = trial;
+        this.hasOwnCode = trial != null && code.keptRuleOf(ticket.run()) != null;
         this.host = host;
         this.rows = rows;
         this.undoing = new Undoing(ticket.steps());
@@ -179,6 +183,15 @@ final class Recording {
                     + (end instanceof End.Returned ? "ends" : "fails") + " before it");
         } else if (end instanceof End.Threw(var code, var _) && code.equals("KON-1422")) {
             differs("the answer to step " + (next - 1) + " does not fit its new record");
+        }
+    }
+
+    /** Code on trial must find in a recorded entity all that its record requires. */
+    void requireComplete(Shape.Struct shape, JsonNode entity) {
+        if (trial != null && hasOwnCode) {
+            Misfits.unreadable(shape, entity)
+                    .forEach(misfit -> differs(
+                            "in the answer to step " + (next - 1) + ", " + misfit.path() + " " + misfit.problem()));
         }
     }
 

@@ -109,8 +109,8 @@ public final class Resumption implements Trial {
         if (newest.keptRuleOf(run) != null) {
             try {
                 return host.release(newest.releaseOf(run));
-            } catch (KontorException e) {
-                if (e.code().startsWith("KON-3")) {
+            } catch (RuntimeException e) {
+                if (!(e instanceof KontorException refused) || !refused.code().equals("KON-1035")) {
                     end(new End.Unreachable(e.toString()));
                 }
                 unavailable = e.toString();

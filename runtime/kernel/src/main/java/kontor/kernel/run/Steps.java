@@ -73,7 +73,13 @@ final class Steps {
         return code;
     }
 
-    /** Whether that is an earlier release than the store's. */
+    /** An entity from the answer to a step, in that release's names. */
+    JsonNode entity(NounModel noun, JsonNode state) {
+        recording.requireComplete(noun.shape(), state);
+        return Translation.value(noun.shape(), state);
+    }
+
+    /** Whether the code is of an earlier release than the store's. */
     boolean isKept() {
         return !code.release().equals(host.model().release());
     }
@@ -311,7 +317,7 @@ final class Steps {
         var row = EntitySteps.row(this, host, noun, filter, id);
         end(false, () -> {
             if (!row.isNull()) {
-                body.run(Translation.value(noun.shape(), row));
+                body.run(entity(noun, row));
             }
             return Json.object().put("row", id).put("skipped", row.isNull());
         });

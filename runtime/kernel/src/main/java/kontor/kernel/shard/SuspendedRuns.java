@@ -22,7 +22,6 @@ import kontor.sdk.KontorException;
 final class SuspendedRuns {
     private final Supplier<Model> model;
     private final Runs runs;
-
     private final Operations operations;
     private final Waiters waiters;
     private final Backlog backlog;
@@ -34,7 +33,6 @@ final class SuspendedRuns {
         this.backlog = backlog;
         this.model = model;
         this.runs = runs;
-
         this.operations = new Operations(model, runs, this);
     }
 

@@ -13,7 +13,6 @@ import kontor.node.Businesses;
  *
  * @param folder its classes and resources, in a folder that goes with it
  * @param businesses what it holds
- *
  */
 record Code(Path folder, Businesses businesses) implements AutoCloseable {
     /** Loads classes with the jars that they need. Refused with KON-1033. */

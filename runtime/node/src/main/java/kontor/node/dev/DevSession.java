@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * A project at work: compiled, run, and after each edit compiled and swapped in the running node. Compiler and node live in this one JVM, which
- * stays warm; what cannot run is told, and what ran before goes on.
+ * A project at work: compiled, run, and after each edit compiled and swapped in the running node. Compiler and node live in
+ * this one JVM, which stays warm; what cannot run is told, and what ran before goes on.
  */
 public final class DevSession implements AutoCloseable {
     private static final long PAUSE_MILLIS = 150;

@@ -181,7 +181,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
 
     @Override
     public Model load(String id, Model newest) {
-        return kept.get(id).beside(id, newest);
+        return kept.model(id, newest);
     }
 
     @Override

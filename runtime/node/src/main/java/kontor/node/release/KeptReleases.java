@@ -32,19 +32,11 @@ final class KeptReleases {
         final Businesses businesses;
         final BusinessCode code;
         private volatile boolean used = true;
-        private @Nullable Model beside;
+        private volatile @Nullable Model beside;
 
         Loaded(Businesses businesses, BusinessCode code) {
             this.businesses = businesses;
             this.code = code;
-        }
-
-        synchronized Model beside(String id, Model newest) {
-            if (beside == null
-                    || beside.deployment().number() != newest.deployment().number()) {
-                beside = code.model().beside(id, newest);
-            }
-            return beside;
         }
     }
 
@@ -61,16 +53,23 @@ final class KeptReleases {
         return release;
     }
 
+    /** A release's model beside the newest one; refused as {@link #get} is. */
+    Model model(String id, Model newest) {
+        var release = get(id);
+        var model = release.beside;
+        if (model == null || model.deployment().number() != newest.deployment().number()) {
+            model = release.code.model().beside(id, entry(id).lineage(), newest);
+            release.beside = model;
+        }
+        return model;
+    }
+
     private synchronized Loaded load(String id) {
         var meanwhile = loaded.get(id);
         if (meanwhile != null) {
             return meanwhile;
         }
-        var release = store.read()
-                .catalog()
-                .release(id)
-                .orElseThrow(() -> new KontorException("KON-1035", "the release " + id + " is not kept any more"));
-        var jars = release.jars().stream().map(this::file).toList();
+        var jars = entry(id).jars().stream().map(this::file).toList();
         try {
             var businesses = Businesses.load(jars);
             var one = new Loaded(businesses, businesses.code());
@@ -80,10 +79,17 @@ final class KeptReleases {
             loaded.put(id, one);
             LOG.info("release {} is loaded from the store", id);
             return one;
-        } catch (KontorException | LinkageError e) {
+        } catch (RuntimeException | LinkageError e) {
             throw new KontorException(
                     "KON-1035", "the release " + id + " cannot be loaded by this version of Kontor: " + e, e);
         }
+    }
+
+    private Catalog.Release entry(String id) {
+        return store.read()
+                .catalog()
+                .release(id)
+                .orElseThrow(() -> new KontorException("KON-1035", "the release " + id + " is not kept any more"));
     }
 
     private Path file(Catalog.Jar jar) {

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import kontor.kernel.message.Wire;
+import kontor.kernel.model.Lineage;
 import kontor.kernel.release.Catalog;
 import kontor.kernel.release.Catalog.Jar;
 import kontor.kernel.release.Manifest;
@@ -85,8 +86,8 @@ final class ReleaseStore {
         return true;
     }
 
-    /** Stores a candidate, but for the jars that the catalog has already. */
-    Catalog.Release upload(Candidate candidate, Catalog catalog, Instant now) {
+    /** Stores a candidate, but for the jars that the catalog has already. The release is not deployed yet. */
+    Catalog.Release upload(Candidate candidate, Catalog catalog) {
         long upload = catalog.deployments() + 1;
         var jars = candidate.jars.stream()
                 .map(content -> catalog.jars().stream()
@@ -102,7 +103,8 @@ final class ReleaseStore {
                 candidate.id,
                 catalog.release(candidate.id).map(Catalog.Release::upload).orElse(upload),
                 jars,
-                now,
+                Lineage.NONE,
+                Instant.EPOCH,
                 null);
         if (release.upload() == upload) {
             save(key(release), Wire.write(Manifest.of(candidate.code), Manifest.class));

@@ -58,7 +58,7 @@ final class Rollout {
             check.data().refuseUnreadable();
             var model = modelIn(catalog, candidate);
             refuseLosses(model, report);
-            var release = releases.upload(candidate, catalog, PekkoNode.CLOCK.instant());
+            var release = releases.upload(candidate, catalog);
             pause.run();
             store.adopt(model.nouns());
             check.data()
@@ -66,7 +66,7 @@ final class Rollout {
                     .forEach(noun -> ReleaseStore.await(
                             store.rebuild(noun, rows -> progress(rows + " rows of " + noun + " rebuilt"))));
             catalog.newest().ifPresent(last -> store.refill(last.deployedAt()));
-            var next = catalog.with(release.deployed(PekkoNode.CLOCK.instant()), model.lineage(), report.lines());
+            var next = catalog.with(release.deployed(model.lineage(), PekkoNode.CLOCK.instant()), report.lines());
             if (releases.replace(before, next)) {
                 return new Result(modelIn(next, candidate), next, report);
             }

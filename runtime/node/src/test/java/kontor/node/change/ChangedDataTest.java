@@ -183,6 +183,32 @@ class ChangedDataTest extends OnStage {
     }
 
     @Test
+    void aLaterDefaultDoesNotChangeWhatARunHasRead() throws Exception {
+        var first =
+                begin(Choir.then("/* then */").edit("mail(\"Hello\");", "var read = db.get($.Singer, singer.id());"));
+        var nullable = first.edit("int fee", "int fee, @Nullable String town")
+                .edit("/* then */", "mail(\"In \" + read.town()); sleep(days(1));");
+        stage.deploy(nullable);
+        operator.wake(run);
+        operator.awaitState(run, "sleeping");
+        stage.deploy(nullable.edit("@Nullable String", "@Default(\"Ulm\") String"));
+
+        assertThat(operator.finish(run).get("stays").asText()).contains("step 2");
+        awaitMails("In null");
+    }
+
+    @Test
+    void aRunStaysWhereItsRecordedReadLacksAFieldThatIsRequiredNow() throws Exception {
+        var first = begin(Choir.then("/* then */")
+                .edit("mail(\"Hello\");", "var read = db.get($.Singer, singer.id());")
+                .edit("int fee", "int fee, @Nullable String town"));
+        operator.write("PATCH", "/db/Singer/ada", "{'town':'Ulm'}");
+        stage.deploy(first.edit("@Nullable String", "String").edit("/* then */", "mail(read.town().strip());"));
+
+        assertThat(operator.finish(run).get("stays").asText()).startsWith("in the answer to step 0, town is required");
+    }
+
+    @Test
     void aDelayedOrRepeatedMessageIsReadUnderItsNewNames() throws Exception {
         var first = begin(Choir.then("send($.Singer.answered, new Singer.Answered(\"Later\"), in(seconds(2)));")
                 .edit("// rules", "final Rule hear = on($.Singer.answered, answer -> mail(answer.who()));"));

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
-import kontor.kernel.model.Lineage;
 import kontor.kernel.release.Catalog;
 import kontor.node.Businesses;
 import kontor.node.change.Choir;
@@ -81,9 +80,8 @@ class KeptReleasesTest {
                 var release = releases.upload(
                         new Candidate(Businesses.load(
                                 List.of(library, Choir.then(code).jar(folder)))),
-                        before.catalog(),
-                        Instant.EPOCH);
-                assertThat(releases.replace(before, before.catalog().with(release, Lineage.NONE, List.of())))
+                        before.catalog());
+                assertThat(releases.replace(before, before.catalog().with(release, List.of())))
                         .isTrue();
                 assertThat(releases.replace(before, Catalog.EMPTY))
                         .as("a node that has read the catalog before")

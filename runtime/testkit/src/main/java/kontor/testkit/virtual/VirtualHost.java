@@ -42,7 +42,7 @@ final class VirtualHost implements RunHost {
     @Override
     public Model release(String id) {
         var kept = releases.get(id);
-        return kept == null ? RunHost.super.release(id) : kept.beside(id, model);
+        return kept == null ? RunHost.super.release(id) : kept.beside(id, kept.lineage(), model);
     }
 
     @Override
