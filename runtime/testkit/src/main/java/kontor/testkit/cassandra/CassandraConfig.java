@@ -40,6 +40,7 @@ final class CassandraConfig {
             saved_caches_directory: FOLDER/data/saved_caches
             # Acknowledged is what is on the disk.
             commitlog_sync: batch
+            paxos_variant: v2
             commitlog_segment_size: 16MiB
             commitlog_total_space: 256MiB
             hinted_handoff_enabled: false
@@ -131,7 +132,7 @@ final class CassandraConfig {
     }
 
     /** What the virtual machine is given. */
-    static List<String> jvm(Path folder) {
+    static List<String> jvm(Path folder, int jmxPort) {
         var options = new ArrayList<String>();
         EXPORTS.forEach(name -> options.addAll(List.of("--add-exports", name + "=ALL-UNNAMED")));
         OPENS.forEach(name -> options.addAll(List.of("--add-opens", name + "=ALL-UNNAMED")));
@@ -156,8 +157,8 @@ final class CassandraConfig {
                 "-Dcassandra.skip_wait_for_gossip_to_settle=0",
                 "-Dcassandra.disable_mlock=true",
                 "-Dcassandra.load_ring_state=false",
-                // JMX on a free port of loopback: it cannot be turned off.
-                "-Dcassandra.jmx.local.port=0"));
+                // On loopback only.
+                "-Dcassandra.jmx.local.port=" + jmxPort));
         return options;
     }
 }

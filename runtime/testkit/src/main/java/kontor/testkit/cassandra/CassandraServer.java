@@ -14,6 +14,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import javax.management.Attribute;
+import javax.management.JMException;
+import javax.management.ObjectName;
+import javax.management.remote.JMXConnectorFactory;
+import javax.management.remote.JMXServiceURL;
 import kontor.testkit.FreePorts;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +49,7 @@ public final class CassandraServer implements AutoCloseable {
     private final @Nullable Guard guard;
     private @Nullable Process shell;
     private @Nullable ProcessHandle server;
+    private int jmxPort;
 
     /** Where it is: the ports for clients, for other servers, of the first server of its ring, and its token. */
     record Place(int port, int storagePort, int seedPort, long token) {}
@@ -142,7 +148,8 @@ public final class CassandraServer implements AutoCloseable {
         Files.writeString(conf("logback.xml"), CassandraConfig.LOGBACK);
         var command = new ArrayList<>(List.of("/bin/sh", "-c", WATCHED, "sh"));
         command.add(Jdk17.java().toString());
-        command.addAll(CassandraConfig.jvm(folder));
+        jmxPort = FreePorts.one();
+        command.addAll(CassandraConfig.jvm(folder, jmxPort));
         command.addAll(List.of("-cp", classPath(), "org.apache.cassandra.service.CassandraDaemon"));
         var builder =
                 new ProcessBuilder(command).directory(folder.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD);
@@ -153,6 +160,28 @@ public final class CassandraServer implements AutoCloseable {
         var pid = started.inputReader(StandardCharsets.UTF_8).readLine();
         server = ProcessHandle.of(Long.parseLong(pid))
                 .orElseThrow(() -> new IOException("Cassandra ended at once: " + tail()));
+    }
+
+    /**
+     * Changes a setting while it runs, as {@code nodetool} does, and returns the value before.
+     *
+     * @param bean {@code StorageService} or {@code StorageProxy}
+     * @param attribute an attribute of that MBean, such as {@code TombstoneFailureThreshold}
+     */
+    public Object set(String bean, String attribute, Object value) {
+        if (server == null) {
+            throw new IllegalStateException("it does not run, or was not started by this process");
+        }
+        var url = "service:jmx:rmi:///jndi/rmi://127.0.0.1:" + jmxPort + "/jmxrmi";
+        try (var connector = JMXConnectorFactory.connect(new JMXServiceURL(url))) {
+            var beans = connector.getMBeanServerConnection();
+            var name = new ObjectName("org.apache.cassandra.db:type=" + bean);
+            var before = beans.getAttribute(name, attribute);
+            beans.setAttribute(name, new Attribute(attribute, value));
+            return before;
+        } catch (IOException | JMException e) {
+            throw new IllegalStateException(attribute + " of " + bean + " could not be set to " + value, e);
+        }
     }
 
     /** Ends it at once, as {@code kill -9} does. It can be started again. */
