@@ -17,6 +17,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.servererrors.QueryExecutionException;
+import com.datastax.oss.driver.api.core.servererrors.ReadFailureException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,13 +35,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks Cassandra. Statements are prepared once; consistency is QUORUM, of conditional statements SERIAL and QUORUM.
- * A failure that may pass (no answer, too few replicas, overload) is a KON-3502, any other a KON-3501.
+ * A failure that may pass (no answer, too few replicas, overload) is a KON-3502, a read over too many tombstones a
+ * KON-3080, any other a KON-3501.
  *
  * <p>What follows an answer runs on a virtual thread, so that it holds up no connection.
  */
 final class Cql {
     /** Cassandra does not answer now. */
     static final String UNREACHABLE = "KON-3502";
+
+    /** Cassandra gave a read up because of its tombstones, and will do so again: see {@link Slice}. */
+    static final String TOMBSTONES = "KON-3080";
+
+    // A replica's reason for a failure, as the native protocol numbers it.
+    private static final int READ_TOO_MANY_TOMBSTONES = 1;
 
     private static final ConsistencyLevel QUORUM = DefaultConsistencyLevel.QUORUM;
     private static final ConsistencyLevel SERIAL = DefaultConsistencyLevel.SERIAL;
@@ -191,6 +199,13 @@ final class Cql {
         var cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof KontorException refused) {
             return refused;
+        }
+        if (cause instanceof ReadFailureException read && read.getReasonMap().containsValue(READ_TOO_MANY_TOMBSTONES)) {
+            return new KontorException(
+                    TOMBSTONES,
+                    "Cassandra gave up a read that passed more tombstones than its tombstone_failure_threshold allows;"
+                            + " its log names the table. Raise the threshold (Kontor expects 100,000 or more)",
+                    cause);
         }
         return passes(cause)
                 ? new KontorException(UNREACHABLE, "Cassandra does not answer now: " + cause.getMessage(), cause)

@@ -26,6 +26,7 @@ final class DuePlans {
     private final Slots slots;
     private final Map<String, Instant> delayed = new LinkedHashMap<>(64, 0.75f, true);
     private final Map<Key, Row> waiting = new LinkedHashMap<>();
+    private @Nullable Instant lastUndelayed;
 
     private record Key(Instant due, String kind, String id) {}
 
@@ -51,6 +52,12 @@ final class DuePlans {
         return delayed.containsKey(message);
     }
 
+    /** When the delayed message that was sent last was due; null before the first. */
+    @Nullable
+    Instant lastUndelayed() {
+        return lastUndelayed;
+    }
+
     /** The buckets with rows, in order. */
     List<Long> buckets() {
         return slots.names(Kind.DUE).stream().map(Long::valueOf).sorted().toList();
@@ -66,6 +73,7 @@ final class DuePlans {
         var due = delayed.remove(message);
         if (due != null) {
             remove(due, OF_MESSAGE, message);
+            lastUndelayed = due;
         }
     }
 

@@ -31,8 +31,7 @@ final class Lookups {
     private static final String IDENTITIES =
             "SELECT id, source, position, type FROM " + ShardTables.IDENTITY + " WHERE id IN ?";
     private static final String STEP = "SELECT body FROM " + ShardTables.RUN + " WHERE id = ? AND step = ?";
-    private static final String DUES =
-            "SELECT second, nano, kind, id FROM " + ShardTables.DUE + " WHERE shard = ? AND bucket = ?";
+    private static final String DUES = "second, nano, kind, id";
     private static final String PAGE_RUNS =
             "SELECT run FROM " + ShardTables.RUNS + " WHERE bucket = ? AND slot = ? AND position = ?";
 
@@ -88,7 +87,7 @@ final class Lookups {
         var identities = identities();
         var found = runs(missing);
         var steps = Together.all(unsure, this::step);
-        var delayed = delayed(due.buckets(), 0, new HashMap<>());
+        var delayed = delayed();
         return identities
                 .thenCombine(found, (there, kept) -> new Found(there, kept, List.of(), Map.of(), Map.of()))
                 .thenCombine(
@@ -189,19 +188,27 @@ final class Lookups {
                         .toList());
     }
 
-    // Whoever undelays a message has been woken by it: it is among the first that are due. Those that are met on the
-    // way are
-    // remembered: they come next.
-    private CompletionStage<Map<String, Instant>> delayed(List<Long> buckets, int at, Map<String, Instant> found) {
-        if (undelayed.isEmpty() || at >= buckets.size()) {
-            return CompletableFuture.completedStage(found);
+    // Messages are undelayed in the order of their times, so the search begins at the last one, behind the
+    // tombstones of those before it. Those that are met on the way are remembered: they come next.
+    private CompletionStage<Map<String, Instant>> delayed() {
+        if (undelayed.isEmpty()) {
+            return CompletableFuture.completedStage(Map.of());
         }
-        return cql.all(DUES, shard, buckets.get(at)).thenCompose(rows -> {
-            for (var row : rows) {
-                take(row, found);
-            }
-            return delayed(buckets, at + 1, found);
-        });
+        var found = new HashMap<String, Instant>();
+        var buckets = due.buckets();
+        var last = due.lastUndelayed();
+        CompletionStage<Void> near = last == null
+                ? CompletableFuture.completedStage(null)
+                : delayed(ShardTables.dueBucket(last), last, found);
+        return near.thenCompose(_ -> Together.each(buckets, 1, bucket -> delayed(bucket, Instant.MIN, found)))
+                .thenApply(_ -> found);
+    }
+
+    private CompletionStage<Void> delayed(long bucket, Instant from, Map<String, Instant> found) {
+        return undelayed.isEmpty()
+                ? CompletableFuture.completedStage(null)
+                : ShardSlices.due(cql, DUES, shard, bucket, from, Instant.MAX)
+                        .thenAccept(rows -> rows.forEach(row -> take(row, found)));
     }
 
     private void take(Row row, Map<String, Instant> found) {

@@ -38,15 +38,6 @@ final class MessageReads {
     private static final String BY_ID = "SELECT position, type FROM " + ShardTables.IDENTITY + " WHERE id = ?";
     private static final String BODY = "SELECT position, body FROM " + ShardTables.MESSAGE
             + " WHERE type = ? AND bucket = ? AND slot = ? AND position = ?";
-    private static final String OF_TYPE_OLDER = "SELECT position, body FROM " + ShardTables.MESSAGE
-            + " WHERE type = ? AND bucket = ? AND slot = ? AND position < ? AND position >= ?"
-            + " ORDER BY position DESC LIMIT ?";
-    private static final String OF_TYPE_NEWER = "SELECT position, body FROM " + ShardTables.MESSAGE
-            + " WHERE type = ? AND bucket = ? AND slot = ? AND position > ? LIMIT ?";
-    private static final String OLDER = "SELECT position, type FROM " + ShardTables.FEED
-            + " WHERE bucket = ? AND slot = ? AND position < ? AND position >= ? LIMIT ?";
-    private static final String NEWER = "SELECT position, type FROM " + ShardTables.FEED
-            + " WHERE bucket = ? AND slot = ? AND position > ? ORDER BY position ASC LIMIT ?";
     private static final String RUNS =
             "SELECT run, n FROM " + ShardTables.RUNS + " WHERE bucket = ? AND slot = ? AND position = ?";
 
@@ -186,7 +177,8 @@ final class MessageReads {
                 true,
                 Position.bucket(from),
                 Position.bucket(before),
-                (partition, most) -> cql.all(OLDER, partition.bucket(), partition.slot(), before, from, most),
+                (partition, most) ->
+                        ShardSlices.feed(cql, partition, from, before - 1).highest(most),
                 MessageReads::place,
                 Comparator.comparingLong(Place::position).reversed());
         return lists.read(search, limit)
@@ -201,8 +193,8 @@ final class MessageReads {
                         true,
                         Position.bucket(from),
                         Position.bucket(before),
-                        (partition, most) ->
-                                cql.all(OF_TYPE_OLDER, type, partition.bucket(), partition.slot(), before, from, most),
+                        (partition, most) -> ShardSlices.ofType(cql, type, partition, from, before - 1)
+                                .highest(most),
                         row -> new Listed(row.getLong("position"), Optional.of(found(row))),
                         Comparator.comparingLong(Listed::position).reversed()),
                 limit);
@@ -226,7 +218,8 @@ final class MessageReads {
                 false,
                 Position.bucket(Math.max(0, after)),
                 Position.bucket(Long.MAX_VALUE),
-                (partition, most) -> cql.all(OF_TYPE_NEWER, type, partition.bucket(), partition.slot(), after, most),
+                (partition, most) -> ShardSlices.ofType(cql, type, partition, after + 1, Long.MAX_VALUE)
+                        .lowest(most),
                 MessageReads::found,
                 Comparator.comparingLong(Found::position));
         return lists.read(search, ARRIVED_AT_ONCE).thenCompose(read -> {
@@ -285,7 +278,8 @@ final class MessageReads {
                         false,
                         Position.bucket(Math.max(0, after)),
                         Position.bucket(Long.MAX_VALUE),
-                        (partition, most) -> cql.all(NEWER, partition.bucket(), partition.slot(), after, most),
+                        (partition, most) -> ShardSlices.feed(cql, partition, after + 1, Long.MAX_VALUE)
+                                .lowest(most),
                         MessageReads::place,
                         Comparator.comparingLong(Place::position)),
                 limit);
@@ -297,7 +291,8 @@ final class MessageReads {
                 true,
                 0,
                 Position.bucket(Long.MAX_VALUE),
-                (partition, most) -> cql.all(OLDER, partition.bucket(), partition.slot(), Long.MAX_VALUE, 0L, most),
+                (partition, most) ->
+                        ShardSlices.feed(cql, partition, 0, Long.MAX_VALUE).highest(most),
                 MessageReads::place,
                 Comparator.comparingLong(Place::position).reversed());
         return lists.read(search, 1)

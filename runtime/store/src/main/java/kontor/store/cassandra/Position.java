@@ -65,6 +65,16 @@ final class Position {
         return position >> BUCKET_AT;
     }
 
+    /** The first position of a bucket. */
+    static long firstOf(long bucket) {
+        return bucket << BUCKET_AT;
+    }
+
+    /** The last position of a bucket. */
+    static long lastOf(long bucket) {
+        return firstOf(bucket) | ((1L << BUCKET_AT) - 1);
+    }
+
     /** The given number of shards, when positions can tell so many apart. */
     static int checked(int shards) {
         if (shards > SHARDS) {

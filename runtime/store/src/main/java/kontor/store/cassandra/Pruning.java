@@ -5,11 +5,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import kontor.kernel.message.Message;
 import kontor.store.cassandra.Lists.Partition;
 import kontor.store.cassandra.MessagePlans.Place;
@@ -22,19 +26,15 @@ import kontor.store.cassandra.Pruned.Old;
 final class Pruning {
     private static final int AT_ONCE = 200;
     private static final String FENCED = "KON-3020";
-    private static final String OLD = "SELECT position, type FROM " + ShardTables.FEED
-            + " WHERE bucket = ? AND slot = ? AND position > ? AND position < ? ORDER BY position ASC LIMIT ?";
-    private static final String ANY =
-            "SELECT position FROM " + ShardTables.FEED + " WHERE bucket = ? AND slot = ? LIMIT 1";
     private static final String NOTHING =
             "DELETE FROM " + ShardTables.HAS + " WHERE what = ? AND bucket = ? AND slot = ?";
     private static final String NOTES = "SELECT DISTINCT what FROM " + ShardTables.HAS;
-    private static final String FORGET = "DELETE FROM " + ShardTables.HAS + " WHERE what = ? AND bucket < ?";
 
     private final Cql cql;
     private final Logs logs;
     private final Lists lists;
     private final MessageReads messages;
+    private final Map<Partition, Swept> swept = new ConcurrentHashMap<>();
 
     /** The logs of the shards that this node owns. */
     interface Logs {
@@ -57,40 +57,70 @@ final class Pruning {
         var gone = new AtomicLong();
         long end = Position.first(before);
         return lists.upTo(ShardTables.MESSAGES, Position.bucket(end))
-                .thenCompose(partitions -> partitions(partitions, 0, before, gone))
+                .thenCompose(partitions -> {
+                    swept.keySet().retainAll(Set.copyOf(partitions));
+                    return Together.each(
+                            partitions,
+                            1,
+                            partition -> new Pass(partition, before).run().thenAccept(gone::addAndGet));
+                })
                 .thenCompose(_ -> forget(end))
                 .thenApply(_ -> gone.get());
     }
 
-    private CompletionStage<Void> partitions(List<Partition> partitions, int at, Instant before, AtomicLong gone) {
-        if (at >= partitions.size()) {
-            return CompletableFuture.completedStage(null);
-        }
-        var partition = partitions.get(at);
-        return rows(partition, 0, before, gone)
-                .thenCompose(_ -> empty(partition, Position.first(before)))
-                .thenCompose(_ -> partitions(partitions, at + 1, before, gone));
-    }
+    /** One pass over a partition of the list of all messages. */
+    private final class Pass {
+        private final Partition partition;
+        private final Instant before;
+        private final Swept known;
+        private final AtomicLong seen = new AtomicLong();
+        private final AtomicLong gone = new AtomicLong();
 
-    private CompletionStage<Void> rows(Partition partition, long after, Instant before, AtomicLong gone) {
-        long end = Position.first(before);
-        return cql.all(OLD, partition.bucket(), partition.slot(), after, end, AT_ONCE)
-                .thenCompose(rows -> {
-                    if (rows.isEmpty()) {
-                        return CompletableFuture.completedStage(null);
-                    }
-                    var owned = logs.owned();
-                    var places = rows.stream()
-                            .map(row -> new Place(row.getLong("position"), ShardTables.string(row, "type")))
-                            .filter(place -> owned.contains(Position.shard(place.position())))
-                            .toList();
-                    return Together.all(places, this::old)
-                            .thenCompose(found -> write(
-                                    found.stream().flatMap(Optional::stream).toList(), before, gone))
-                            .thenCompose(_ -> rows.size() < AT_ONCE
-                                    ? CompletableFuture.completedStage(null)
-                                    : rows(partition, rows.getLast().getLong("position"), before, gone));
-                });
+        Pass(Partition partition, Instant before) {
+            this.partition = partition;
+            this.before = before;
+            this.known = swept.computeIfAbsent(partition, _ -> new Swept(partition.bucket()));
+        }
+
+        /** Answers how many messages it has deleted. */
+        CompletionStage<Long> run() {
+            long end = Position.first(before);
+            return Together.each(known.left(end), 1, stretch -> rows(stretch.from(), stretch.to()))
+                    // Nobody adds to a bucket that is over: its end is hours away from now.
+                    .thenCompose(_ -> gone.get() >= seen.get() && partition.bucket() < Position.bucket(end)
+                            ? unlistIfEmpty(partition)
+                            : CompletableFuture.completedStage(null))
+                    .thenApply(_ -> gone.get());
+        }
+
+        private CompletionStage<Void> rows(long from, long to) {
+            return ShardSlices.feed(cql, partition, from, to).lowest(AT_ONCE).thenCompose(rows -> {
+                var places = rows.stream()
+                        .map(row -> new Place(row.getLong("position"), ShardTables.string(row, "type")))
+                        .toList();
+                seen.addAndGet(places.size());
+                long next = from;
+                for (var place : places) {
+                    known.nothing(next, place.position());
+                    next = place.position() + 1;
+                }
+                if (places.size() < AT_ONCE) {
+                    known.nothing(next, to + 1);
+                    return delete(places);
+                }
+                return delete(places).thenCompose(_ -> rows(places.getLast().position() + 1, to));
+            });
+        }
+
+        private CompletionStage<Void> delete(List<Place> places) {
+            var owned = logs.owned();
+            var ours = places.stream()
+                    .filter(place -> owned.contains(Position.shard(place.position())))
+                    .toList();
+            return Together.all(ours, Pruning.this::old)
+                    .thenCompose(found ->
+                            write(found.stream().flatMap(Optional::stream).toList(), before, gone));
+        }
     }
 
     private CompletionStage<Optional<Old>> old(Place place) {
@@ -119,24 +149,38 @@ final class Pruning {
                         : CompletableFuture.failedStage(failure));
     }
 
-    // Nobody adds to a bucket that is over: its end is hours away from now.
-    private CompletionStage<Void> empty(Partition partition, long end) {
-        return partition.bucket() >= Position.bucket(end)
-                ? CompletableFuture.completedStage(null)
-                : cql.first(ANY, partition.bucket(), partition.slot())
-                        .thenCompose(row -> row.isPresent()
-                                ? CompletableFuture.completedStage(null)
-                                : cql.run(NOTHING, ShardTables.MESSAGES, partition.bucket(), partition.slot()));
+    // Reads all of it once more: what is remembered only saves work, and never hides a message from the lists.
+    private CompletionStage<Void> unlistIfEmpty(Partition partition) {
+        swept.remove(partition);
+        return ShardSlices.feed(cql, partition, 0, Long.MAX_VALUE)
+                .highest(1)
+                .thenCompose(rows -> rows.isEmpty()
+                        ? unlist(ShardTables.MESSAGES, partition)
+                        : CompletableFuture.completedStage(null));
     }
 
-    // What is noted of types, rules and states before the first message that is left.
+    private CompletionStage<Void> unlist(String what, Partition partition) {
+        return cql.run(NOTHING, what, partition.bucket(), partition.slot());
+    }
+
+    // Lists of types, rules and states need not read the tombstones of partitions whose messages are all gone.
     private CompletionStage<Void> forget(long end) {
-        return lists.upTo(ShardTables.MESSAGES, Position.bucket(end)).thenCompose(left -> {
-            long first = left.isEmpty() ? Position.bucket(end) : left.getFirst().bucket();
-            return cql.all(NOTES)
-                    .thenCompose(rows -> Together.all(what(rows), what -> cql.run(FORGET, what, first))
-                            .thenAccept(_ -> {}));
-        });
+        long last = Position.bucket(end) - 1;
+        return lists.upTo(ShardTables.MESSAGES, last)
+                .thenCompose(left -> cql.all(NOTES)
+                        .thenCompose(rows -> Together.each(what(rows), 1, what -> forget(what, last, left))));
+    }
+
+    private CompletionStage<Void> forget(String what, long last, List<Partition> left) {
+        var kept = left.stream()
+                .map(one ->
+                        ShardTables.isType(what) ? new Partition(one.bucket(), ShardTables.ofType(one.slot())) : one)
+                .collect(Collectors.toSet());
+        return lists.upTo(what, last)
+                .thenCompose(noted -> Together.each(
+                        noted.stream().filter(one -> !kept.contains(one)).toList(),
+                        ShardTables.OF_FEED,
+                        one -> unlist(what, one)));
     }
 
     private static List<String> what(List<Row> rows) {

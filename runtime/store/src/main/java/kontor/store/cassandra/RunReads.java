@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Sizes;
@@ -35,10 +36,9 @@ final class RunReads {
     private static final int LEAST = 50;
     private static final String WHOLE =
             "SELECT step, id, position, n, type, body, result FROM " + ShardTables.RUN + " WHERE id = ?";
-    private static final String OF_KIND =
-            "SELECT name, n, m, body FROM " + ShardTables.SHARD + " WHERE shard = ? AND kind = ?";
-    private static final String OLDER = "SELECT position, n, run FROM " + ShardTables.RUNS
-            + " WHERE bucket = ? AND slot = ? AND (position, n) < (?, ?)";
+    private static final String OLDER =
+            "SELECT position, n, run FROM " + ShardTables.RUNS + " WHERE bucket = ? AND slot = ?";
+    private static final String FILTERED = " LIMIT ? ALLOW FILTERING";
     private static final Comparator<Candidate> NEWEST_FIRST = Comparator.comparingLong(Candidate::position)
             .thenComparingInt(Candidate::n)
             .reversed();
@@ -113,7 +113,7 @@ final class RunReads {
         return cql.first(KeptRun.BY_ID, id)
                 .thenCompose(row -> row.isEmpty()
                         ? CompletableFuture.completedStage(Optional.empty())
-                        : cql.all(OF_KIND, KeptRun.of(row.get()).run().shard(), Kind.EACH.code)
+                        : ShardSlices.own(cql, KeptRun.of(row.get()).run().shard(), Kind.EACH)
                                 .thenApply(rows -> rows.stream()
                                         .filter(each -> WaitPlans.run(ShardTables.string(each, "name"))
                                                 .equals(id))
@@ -170,14 +170,12 @@ final class RunReads {
             @Nullable RunState state, @Nullable String rule, Before before, PageItems<Listed> page) {
         int asked = Math.max(LEAST, page.room());
         var noted = state != null && KeptRun.isNoted(state) ? state.word() : null;
-        var cql = OLDER + (noted == null ? "" : " AND state = ?") + (rule == null ? "" : " AND rule = ?")
-                + " LIMIT ? ALLOW FILTERING";
         var search = new Lists.Search<>(
                 noted != null ? ShardTables.state(noted) : rule != null ? ShardTables.rule(rule) : ShardTables.MESSAGES,
                 true,
                 0,
                 Position.bucket(before.position()),
-                (partition, most) -> this.cql.all(cql, values(partition, before, noted, rule, most)),
+                (partition, most) -> listed(partition, before, noted, rule, most),
                 row -> new Candidate(row.getLong("position"), row.getInt("n"), ShardTables.string(row, "run")),
                 NEWEST_FIRST);
         return lists.read(search, asked)
@@ -193,18 +191,28 @@ final class RunReads {
                                         page)));
     }
 
-    private static Object[] values(
+    private CompletionStage<List<Row>> listed(
             Lists.Partition partition, Before before, @Nullable String state, @Nullable String rule, int most) {
-        var values =
-                new ArrayList<Object>(List.of(partition.bucket(), partition.slot(), before.position(), before.n()));
+        var values = new ArrayList<Object>(List.of(partition.bucket(), partition.slot()));
         if (state != null) {
             values.add(state);
         }
         if (rule != null) {
             values.add(rule);
         }
-        values.add(most);
-        return values.toArray();
+        var select = OLDER + (state == null ? "" : " AND state = ?") + (rule == null ? "" : " AND rule = ?");
+        var earlier = Slice.of(
+                cql, select, List.copyOf(values), KeyRange.positions(partition.bucket(), 0, before.position() - 1));
+        if (partition.bucket() != Position.bucket(before.position())
+                || partition.slot() != ShardTables.ofFeed(Position.shard(before.position()))) {
+            return earlier.first(most, true, FILTERED);
+        }
+        // The page before may have ended among the runs of one message.
+        values.addAll(List.of(before.position(), before.n(), most));
+        return cql.all(select + " AND position = ? AND n < ?" + FILTERED, values.toArray())
+                .thenCompose(same -> earlier.first(most - same.size(), true, FILTERED)
+                        .thenApply(rest ->
+                                Stream.concat(same.stream(), rest.stream()).toList()));
     }
 
     // A list says where to look; what a run's state is, its own row says.
@@ -225,7 +233,7 @@ final class RunReads {
     // --- what all shards tell
 
     private CompletionStage<List<Row>> ofKind(Kind kind) {
-        return Together.all(IntStream.range(0, shards).boxed().toList(), shard -> cql.all(OF_KIND, shard, kind.code))
+        return Together.all(IntStream.range(0, shards).boxed().toList(), shard -> ShardSlices.own(cql, shard, kind))
                 .thenApply(rows -> rows.stream()
                         .flatMap(List::stream)
                         .filter(row -> !ShardTables.string(row, "name").isEmpty())

@@ -32,12 +32,7 @@ import kontor.store.cassandra.SchedulePlans.Schedule;
 
 /** Reads shards for their recovery, what is due, and who waits for a message. */
 final class ShardReads {
-    private static final String ROWS = "SELECT kind, name, n, m, body FROM " + ShardTables.SHARD + " WHERE shard = ?";
-    private static final String BUCKETS =
-            "SELECT kind, name, n, m, body FROM " + ShardTables.SHARD + " WHERE shard = ? AND kind = ?";
-    private static final String DUE = "SELECT second, nano, kind, id, body FROM " + ShardTables.DUE
-            + " WHERE shard = ? AND bucket = ? AND (second, nano) > (?, ?) AND (second, nano) <= (?, ?)";
-    private static final String WAITING = "SELECT body FROM " + ShardTables.WAIT + " WHERE type = ?";
+    private static final String DUE = "second, nano, kind, id, body";
     private static final Comparator<Waiting> BY_RUN =
             Comparator.comparing(Waiting::run).thenComparingInt(Waiting::step);
 
@@ -72,7 +67,7 @@ final class ShardReads {
     // --- recovery
 
     CompletionStage<ShardSnapshot> shard(int shard, Instant horizon) {
-        return cql.all(ROWS, shard).thenCompose(rows -> {
+        return ShardSlices.own(cql, shard).thenCompose(rows -> {
             var own = rows.stream().map(Own::of).flatMap(Optional::stream).toList();
             return due(shard, buckets(own), Instant.MIN, horizon)
                     .thenCompose(due -> parts(own, due).thenApply(parts -> snapshot(shard, own, due, parts)));
@@ -205,7 +200,7 @@ final class ShardReads {
     // --- what is due
 
     CompletionStage<List<Due>> due(int shard, Instant after, Instant until) {
-        return cql.all(BUCKETS, shard, Kind.DUE.code)
+        return ShardSlices.own(cql, shard, Kind.DUE)
                 .thenCompose(rows -> due(
                         shard,
                         buckets(rows.stream()
@@ -227,18 +222,12 @@ final class ShardReads {
         var wanted = buckets.stream()
                 .filter(bucket -> bucket >= ShardTables.dueBucket(after) && bucket <= ShardTables.dueBucket(until))
                 .toList();
-        return Together.all(
-                        wanted,
-                        bucket -> cql.all(
-                                DUE,
-                                shard,
-                                bucket,
-                                after.getEpochSecond(),
-                                after.getNano(),
-                                until.getEpochSecond(),
-                                until.getNano()))
-                .thenApply(rows ->
-                        rows.stream().flatMap(List::stream).map(ShardReads::due).toList());
+        return Together.all(wanted, bucket -> ShardSlices.due(cql, DUE, shard, bucket, after, until))
+                .thenApply(rows -> rows.stream()
+                        .flatMap(List::stream)
+                        .map(ShardReads::due)
+                        .filter(due -> due.at().isAfter(after) && !due.at().isAfter(until))
+                        .toList());
     }
 
     private static Due due(Row row) {
@@ -251,7 +240,7 @@ final class ShardReads {
     // --- for every shard
 
     CompletionStage<List<Waiting>> waiting(String type) {
-        return cql.all(WAITING, type)
+        return ShardSlices.waits(cql, type, shards)
                 .thenApply(rows -> rows.stream()
                         .map(row -> ShardTables.bytes(row, "body"))
                         .filter(body -> body.length > 0)
@@ -270,7 +259,7 @@ final class ShardReads {
 
     /** The number of a shard's last record, 0 when there is none. */
     CompletionStage<Long> sequence(int shard) {
-        return cql.all(BUCKETS, shard, Kind.HEAD.code)
+        return ShardSlices.own(cql, shard, Kind.HEAD)
                 .thenApply(rows -> rows.stream()
                         .filter(row -> ShardPlans.HEAD.equals(row.getString("name")))
                         .map(row -> row.getLong("n"))

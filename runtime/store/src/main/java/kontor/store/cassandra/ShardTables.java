@@ -26,7 +26,7 @@ final class ShardTables {
     /** A bucket's lists lie in so many partitions. */
     static final int OF_FEED = 16;
     /** What is due within 2^13 seconds, which are 2.3 hours, lies in one partition. */
-    private static final int DUE_BITS = 13;
+    static final int DUE_BITS = 13;
 
     private ShardTables() {}
 
@@ -107,6 +107,10 @@ final class ShardTables {
 
     static String type(String type) {
         return "type " + type;
+    }
+
+    static boolean isType(String what) {
+        return what.startsWith(type(""));
     }
 
     static String rule(String rule) {

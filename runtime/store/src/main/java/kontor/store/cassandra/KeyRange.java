@@ -1,0 +1,149 @@
+package kontor.store.cassandra;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Values of a clustering column, and how a {@link Slice} of them is cut. */
+sealed interface KeyRange {
+    String column();
+
+    /** The range as CQL that follows other conditions. */
+    String condition();
+
+    /** The values of the condition's markers. */
+    List<Object> values();
+
+    /** Narrower ranges with the same values, in ascending order; none if it cannot be cut. */
+    List<KeyRange> parts();
+
+    default boolean isEmpty() {
+        return false;
+    }
+
+    /** Of a {@code bigint} column, both ends included. */
+    static KeyRange longs(String column, long from, long to) {
+        return new Numbers(column, true, from, to);
+    }
+
+    /** Of an {@code int} column, both ends included. */
+    static KeyRange ints(String column, int from, int to) {
+        return new Numbers(column, false, from, to);
+    }
+
+    /** Of an {@code int} column whose values are given out from 0 upwards. */
+    static KeyRange counting(String column) {
+        return ints(column, 0, Integer.MAX_VALUE);
+    }
+
+    /** The positions of a bucket between two, both included. */
+    static KeyRange positions(long bucket, long from, long to) {
+        return longs("position", Math.max(from, Position.firstOf(bucket)), Math.min(to, Position.lastOf(bucket)));
+    }
+
+    /** All values of a text column, which must be the last one of the key. */
+    static KeyRange texts(String column) {
+        return new Texts(column, "", null, true);
+    }
+
+    /** Whole numbers, both ends included. */
+    record Numbers(String column, boolean bigint, long from, long to) implements KeyRange {
+        // A read that is given up costs as much as hundreds of empty ones, so halves would be slower.
+        private static final int PARTS = 16;
+        // Where there is no upper end, the rows are at the lower one.
+        private static final int OPEN_WIDTH = 1 << 16;
+
+        @Override
+        public boolean isEmpty() {
+            return from > to;
+        }
+
+        @Override
+        public String condition() {
+            return " AND " + column + (from == to ? " = ?" : " >= ? AND " + column + " <= ?");
+        }
+
+        @Override
+        public List<Object> values() {
+            return from == to ? List.of(value(from)) : List.of(value(from), value(to));
+        }
+
+        private Object value(long number) {
+            if (bigint) {
+                return number;
+            }
+            return (int) number;
+        }
+
+        @Override
+        public List<KeyRange> parts() {
+            if (from >= to) {
+                return List.of();
+            }
+            long even = (to - from) / PARTS + 1;
+            long width = to == Integer.MAX_VALUE ? Math.min(even, OPEN_WIDTH) : even;
+            var parts = new ArrayList<KeyRange>();
+            long start = from;
+            while (parts.size() < PARTS - 1 && to - start >= width) {
+                parts.add(new Numbers(column, bigint, start, start + width - 1));
+                start += width;
+            }
+            parts.add(new Numbers(column, bigint, start, to));
+            return parts;
+        }
+    }
+
+    /** A few known texts, in ascending order. */
+    record Words(String column, List<String> words) implements KeyRange {
+        @Override
+        public String condition() {
+            return " AND " + column + " IN ?";
+        }
+
+        @Override
+        public List<Object> values() {
+            return List.of(words);
+        }
+
+        @Override
+        public List<KeyRange> parts() {
+            return words.size() == 1
+                    ? List.of()
+                    : words.stream()
+                            .<KeyRange>map(word -> new Words(column, List.of(word)))
+                            .toList();
+        }
+    }
+
+    /**
+     * Texts, cut by their next character where that is printable ASCII, as in all ids that Kontor makes.
+     *
+     * @param before the end, not included; null for none
+     * @param prefix whether these are the texts that begin with {@code from}
+     */
+    record Texts(String column, String from, @Nullable String before, boolean prefix) implements KeyRange {
+        @Override
+        public String condition() {
+            return " AND " + column + " >= ?" + (before == null ? "" : " AND " + column + " < ?");
+        }
+
+        @Override
+        public List<Object> values() {
+            return before == null ? List.of(from) : List.of(from, before);
+        }
+
+        @Override
+        public List<KeyRange> parts() {
+            if (!prefix) {
+                return List.of();
+            }
+            var parts = new ArrayList<KeyRange>();
+            parts.add(new Texts(column, from, from + ' ', false));
+            for (char next = ' '; next <= '~'; next++) {
+                parts.add(new Texts(column, from + next, from + (char) (next + 1), true));
+            }
+            parts.add(new Texts(column, from + (char) ('~' + 1), before, false));
+            return parts;
+        }
+    }
+}
