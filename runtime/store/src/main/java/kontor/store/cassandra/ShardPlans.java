@@ -25,8 +25,6 @@ import kontor.store.cassandra.SchedulePlans.Schedule;
  */
 final class ShardPlans {
     static final String HEAD = "head";
-    private static final String ROWS =
-            "SELECT kind, slot, name, n, m, body FROM " + ShardTables.SHARD + " WHERE shard = ?";
 
     private final int shard;
     private final Cql cql;
@@ -60,7 +58,7 @@ final class ShardPlans {
     CompletionStage<Void> prepare(List<? extends Write> writes) {
         CompletionStage<Void> known = loaded
                 ? CompletableFuture.completedStage(null)
-                : cql.all(ROWS, shard).thenAccept(this::load);
+                : ShardSlices.own(cql, shard).thenAccept(this::load);
         return known.thenCompose(_ -> {
                     runs.trim();
                     return new Lookups(shard, cql, messages, due, runs, pages).look(writes);
