@@ -3,6 +3,7 @@ package kontor.store.embedded;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class WhereSql {
     private static final int MOST_BOUND = 100;
     private static final int MOST_VALUES = 10_000;
+    // With the rest of a statement, within SQLite's 1,000,000 bytes and 250,000 values (each takes three bytes or
+    // more).
+    private static final int MOST_BYTES = 600_000;
     private static final BigDecimal LEAST = BigDecimal.valueOf(Long.MIN_VALUE);
     private static final BigDecimal MOST = BigDecimal.valueOf(Long.MAX_VALUE);
 
@@ -41,17 +45,36 @@ final class WhereSql {
         return values;
     }
 
+    /** The condition. Refused with KON-3413 when it is longer than SQLite takes. */
     String of(Filter filter) {
+        var sql = sql(filter);
+        int bytes = sql.getBytes(StandardCharsets.UTF_8).length;
+        if (bytes > MOST_BYTES) {
+            throw new KontorException(
+                    "KON-3413",
+                    "the condition comes to " + bytes + " bytes of SQL; at most " + MOST_BYTES
+                            + " are possible. Compare a field with a list of values ($in), or split it over several requests");
+        }
+        return sql;
+    }
+
+    private String sql(Filter filter) {
         return switch (filter) {
             case Filter.All(var all) -> joined(all, " AND ", "1");
             case Filter.Any(var any) -> joined(any, " OR ", "0");
-            case Filter.Not(var not) -> "NOT (" + of(not) + ")";
+            case Filter.Not(var not) -> "NOT (" + sql(not) + ")";
             case Filter.Compare compare -> compare(compare);
         };
     }
 
+    // In halves: SQLite nests a chain one level for each member, and allows 1,000 levels.
     private String joined(List<Filter> filters, String word, String none) {
-        return filters.isEmpty() ? none : filters.stream().map(this::of).collect(Collectors.joining(word, "(", ")"));
+        if (filters.size() <= 1) {
+            return filters.isEmpty() ? none : "(" + sql(filters.getFirst()) + ")";
+        }
+        int half = filters.size() / 2;
+        return "(" + joined(filters.subList(0, half), word, none) + word
+                + joined(filters.subList(half, filters.size()), word, none) + ")";
     }
 
     private String compare(Filter.Compare compare) {
