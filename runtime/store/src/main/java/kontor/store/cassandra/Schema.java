@@ -82,7 +82,7 @@ final class Schema {
         return new KontorException(
                 "KON-3016",
                 what + ", and this node may not make it. Run `./kontor schema` once, with a role that may change the"
-                        + " schema; in development set kontor.store.cassandra.create-schema = true");
+                        + " schema; only in development (KONTOR_ENV=development) a node makes it when it starts");
     }
 
     private static void prepare(CqlSession session, CassandraSettings settings, int shards) {
