@@ -212,6 +212,15 @@ final class Cql {
                 : new KontorException("KON-3501", "Cassandra refused: " + cause.getMessage(), cause);
     }
 
+    /**
+     * Whether a query by an index may have failed because the index is being built. Replicas name that reason only once gossip has
+     * spread it, so any failure of theirs counts.
+     */
+    static boolean lacksIndex(Throwable failure) {
+        var known = failure(failure);
+        return known.code().equals(UNREACHABLE) && known.getCause() instanceof ReadFailureException;
+    }
+
     private static boolean passes(Throwable cause) {
         return switch (cause) {
             case AllNodesFailedException all ->

@@ -9,15 +9,28 @@ final class Looked {
     private final NounModel noun;
     private final long most;
     private final AtomicLong rows = new AtomicLong();
+    private volatile boolean indexMissing;
 
     Looked(NounModel noun, long most) {
         this.noun = noun;
         this.most = most;
     }
 
+    /** All rows are read in place of an index that does not answer yet: too many are a KON-3081, which passes. */
+    void withoutIndex() {
+        indexMissing = true;
+    }
+
     /** Notes rows that were read. Refused with KON-3415 when there are too many. */
     void at(int more) {
         if (rows.addAndGet(more) > most) {
+            if (indexMissing) {
+                throw new KontorException(
+                        "KON-3081",
+                        "an index of " + noun.name()
+                                + " does not answer yet, and without it the query would read more than " + most
+                                + " rows. Try again when Cassandra has built it; `nodetool compactionstats` shows how far it is");
+            }
             var indexed = noun.fields().stream()
                     .filter(field -> field.indexed())
                     .map(field -> field.name())

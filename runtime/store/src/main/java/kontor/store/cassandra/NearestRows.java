@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.port.Store.Scored;
@@ -69,18 +70,22 @@ final class NearestRows {
         }
         return Question.kept(cql, table)
                 .thenCompose(rows -> rows <= limits.few() || limit > limits.most() || where.ids() != null
-                        ? scan()
-                        : ask(where, Math.min(limits.most(), Math.max(limits.first(), limit * 2))))
+                        ? scan(false)
+                        : byIndex(
+                                wanted.length,
+                                () -> ask(where, Math.min(limits.most(), Math.max(limits.first(), limit * 2))),
+                                () -> scan(true)))
                 .thenCompose(found -> found.isEmpty() ? nothing() : CompletableFuture.completedStage(found));
     }
 
     // --- all that match
 
-    private CompletionStage<List<Scored>> scan() {
+    private CompletionStage<List<Scored>> scan(boolean inPlaceOfIndex) {
         size = new SearchSize(table.noun().name(), limit);
         var some = Meanings.meant(table, table.some(Where.fields(filter)), wanted.length);
         var best = new PriorityQueue<>(Comparator.comparingDouble(Candidate::score));
-        return new Question(cql, table, filter, some, limits.scanned())
+        var question = new Question(cql, table, filter, some, limits.scanned());
+        return (inPlaceOfIndex ? question.inPlaceOfIndex() : question)
                 .each(row -> {
                     var vector = Meanings.vector(some, row, wanted.length);
                     if (vector != null) {
@@ -138,6 +143,15 @@ final class NearestRows {
 
     // --- the index
 
+    private <T> CompletionStage<T> byIndex(
+            int length, Supplier<CompletionStage<T>> indexed, Supplier<CompletionStage<T>> untilBuilt) {
+        return meanings.columns().hasIndex(table, length)
+                ? indexed.get()
+                        .exceptionallyCompose(failure ->
+                                Cql.lacksIndex(failure) ? untilBuilt.get() : CompletableFuture.failedStage(failure))
+                : untilBuilt.get();
+    }
+
     private CompletionStage<List<Scored>> ask(Where where, int count) {
         size = new SearchSize(table.noun().name(), limit);
         return Together.all(where.branches().stream()
@@ -156,7 +170,7 @@ final class NearestRows {
                         if (found.size() >= limit || all) {
                             return CompletableFuture.completedStage(ordered(found));
                         }
-                        return count < limits.most() ? ask(where, limits.most()) : scan();
+                        return count < limits.most() ? ask(where, limits.most()) : scan(false);
                     });
                 });
     }
@@ -219,6 +233,16 @@ final class NearestRows {
             return CompletableFuture.completedStage(false);
         }
         var selection = Meanings.meant(table, table.some(List.of()), length);
+        return byIndex(
+                length,
+                () -> indexHas(selection, length),
+                () -> new Question(cql, table, Filter.EVERY, selection, limits.scanned())
+                        .inPlaceOfIndex()
+                        .inOrder(null, 1, row -> Meanings.vector(selection, row, length) != null)
+                        .thenApply(rows -> !rows.isEmpty()));
+    }
+
+    private CompletionStage<Boolean> indexHas(Selection selection, int length) {
         return candidates(length, List.of(), limits.first())
                 .thenCompose(found -> Together.all(found.stream()
                         .map(one -> Question.one(cql, selection, one.id())

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kontor.kernel.port.PageItems;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the rows of a noun that match a condition: what indexes find, partition by partition, tested by the kernel. In the order
  * of ids, a little at a time; or all of them, in any order.
+ *
+ * <p>Cassandra builds an index in the background and fails its queries until then. Such a query goes on by reading all rows.
  */
 final class Question {
     /** How many rows are read at a time, where all are. */
@@ -52,6 +55,22 @@ final class Question {
         this.where = Where.of(table, filter);
         this.selection = selection;
         this.looked = new Looked(table.noun(), most);
+    }
+
+    /** The same, asked in place of an index that does not answer yet. */
+    Question inPlaceOfIndex() {
+        looked.withoutIndex();
+        return this;
+    }
+
+    private CompletionStage<Void> orWithoutIndex(CompletionStage<Void> indexed, Supplier<CompletionStage<Void>> scan) {
+        return indexed.exceptionallyCompose(failure -> {
+            if (where.reads() || !Cql.lacksIndex(failure)) {
+                return CompletableFuture.failedStage(failure);
+            }
+            looked.withoutIndex();
+            return scan.get();
+        });
     }
 
     private boolean matches(Row row) {
@@ -129,14 +148,21 @@ final class Question {
                             .takeWhile(taker)
                             .forEach(_ -> {}));
         }
+        var merge = new Merge(after == null ? "" : after, limit, test, taker);
+        return orWithoutIndex(
+                merge.go(sources(where.branches(), merge.last, limit, most)),
+                () -> merge.go(sources(List.of(List.of()), merge.last, limit, most)));
+    }
+
+    private List<Source> sources(List<List<Where.Part>> branches, String after, int limit, int most) {
         var sources = new ArrayList<Source>();
         int first = Math.min(most, limit / NounTable.SLOTS + FEWEST);
-        for (var branch : where.branches()) {
+        for (var branch : branches) {
             for (int slot = 0; slot < NounTable.SLOTS; slot++) {
-                sources.add(new Source(slot, branch, after == null ? "" : after, first, most));
+                sources.add(new Source(slot, branch, after, first, most));
             }
         }
-        return new Merge(sources, limit, test, taker).go();
+        return sources;
     }
 
     /** A partition's rows of a branch, in the order of ids. */
@@ -189,27 +215,27 @@ final class Question {
 
     /** Puts sources together. */
     private static final class Merge {
-        private final List<Source> sources;
+
         private final Predicate<Row> test;
         private final Predicate<Row> taker;
         private int left;
-        private String last = "";
+        private String last;
 
-        Merge(List<Source> sources, int limit, Predicate<Row> test, Predicate<Row> taker) {
-            this.sources = sources;
+        Merge(String after, int limit, Predicate<Row> test, Predicate<Row> taker) {
+            this.last = after;
             this.left = limit;
             this.test = test;
             this.taker = taker;
         }
 
-        CompletionStage<Void> go() {
+        CompletionStage<Void> go(List<Source> sources) {
             var hungry = sources.stream().filter(Source::hungry).toList();
             return Together.each(hungry, AT_ONCE * AT_ONCE, Source::read).thenCompose(_ -> {
                 while (left > 0) {
                     Source next = null;
                     for (var source : sources) {
                         if (source.hungry()) {
-                            return go();
+                            return go(sources);
                         }
                         if (!source.waiting.isEmpty() && (next == null || before(source, next))) {
                             next = source;
@@ -249,7 +275,12 @@ final class Question {
             return byId(where.ids())
                     .thenAccept(rows -> rows.stream().filter(this::matches).forEach(consumer));
         }
-        var seen = where.branches().size() > 1 && !where.exact() ? new HashSet<String>() : null;
+        return Together.each(SLOTS, AT_ONCE, slot -> each(slot, consumer));
+    }
+
+    private CompletionStage<Void> each(int slot, Consumer<Row> consumer) {
+        // A row is found again by another branch, or by the scan after an index has failed.
+        var seen = where.reads() ? null : new HashSet<String>();
         Consumer<Row> taken = row -> {
             if (matches(row)) {
                 synchronized (this) {
@@ -259,14 +290,15 @@ final class Question {
                 }
             }
         };
-        return Together.each(
-                where.branches(),
-                1,
-                branch -> Together.each(SLOTS, AT_ONCE, slot -> {
-                    var values = new ArrayList<Object>();
-                    var sql = selection.cql() + condition(slot, branch, values);
-                    return cql.composed(sql, PAGE, values).thenCompose(page -> pages(page, taken));
-                }));
+        return orWithoutIndex(
+                Together.each(where.branches(), 1, branch -> read(slot, branch, taken)),
+                () -> read(slot, List.of(), taken));
+    }
+
+    private CompletionStage<Void> read(int slot, List<Where.Part> branch, Consumer<Row> taken) {
+        var values = new ArrayList<Object>();
+        var sql = selection.cql() + condition(slot, branch, values);
+        return cql.composed(sql, PAGE, values).thenCompose(page -> pages(page, taken));
     }
 
     private CompletionStage<Void> pages(AsyncResultSet page, Consumer<Row> taken) {
@@ -296,13 +328,11 @@ final class Question {
         if (where.every()) {
             return kept(cql, table);
         }
-        if (where.exact() && where.ids() == null) {
-            return Together.all(where.branches().stream().map(this::counted).toList())
-                    .thenApply(
-                            counts -> counts.stream().mapToLong(Long::longValue).sum());
-        }
-        var count = new long[1];
-        return each(_ -> count[0]++).thenApply(_ -> count[0]);
+        var count = new AtomicLong();
+        var counted = where.exact() && where.ids() == null
+                ? Together.each(SLOTS, AT_ONCE, slot -> count(slot, count))
+                : each(_ -> count.incrementAndGet());
+        return counted.thenApply(_ -> count.get());
     }
 
     /** How many rows there are, as the owners of shards keep it. */
@@ -312,18 +342,16 @@ final class Question {
                         rows -> rows.stream().mapToLong(row -> row.getLong(0)).sum());
     }
 
-    // Partition by partition: no request takes long, however many there are.
-    private CompletionStage<Long> counted(List<Where.Part> branch) {
-        var count = new AtomicLong();
-        return Together.each(SLOTS, AT_ONCE, slot -> {
-                    var values = new ArrayList<Object>();
-                    var sql =
-                            "SELECT count(*) FROM " + Field.quoted(table.relation()) + condition(slot, branch, values);
-                    return cql.composed(sql, PAGE, values).thenAccept(rows -> {
-                        var row = rows.one();
-                        count.addAndGet(row == null ? 0 : row.getLong(0));
-                    });
-                })
-                .thenApply(_ -> count.get());
+    // Ids are counted here, a page a request: all pages of a count(*) would share one request's deadline.
+    private CompletionStage<Void> count(int slot, AtomicLong total) {
+        var found = new AtomicLong();
+        var indexed = Together.each(where.branches(), AT_ONCE, branch -> {
+            var values = new ArrayList<Object>();
+            var sql = "SELECT id FROM " + Field.quoted(table.relation()) + condition(slot, branch, values);
+            return cql.composed(sql, PAGE, values).thenCompose(page -> Cql.each(page, _ -> found.incrementAndGet()));
+        });
+        return orWithoutIndex(
+                indexed.thenAccept(_ -> total.addAndGet(found.get())),
+                () -> read(slot, List.of(), row -> total.addAndGet(matches(row) ? 1 : 0)));
     }
 }

@@ -1,8 +1,11 @@
 package kontor.store.cassandra;
 
+import com.datastax.oss.driver.api.core.CqlIdentifier;
 import com.datastax.oss.driver.api.core.metadata.schema.ColumnMetadata;
+import com.datastax.oss.driver.api.core.metadata.schema.TableMetadata;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,11 +36,7 @@ final class VectorColumns {
 
     /** The lengths that the noun's table has columns for. */
     List<Integer> lengths(NounTable table) {
-        return cql.session()
-                .getKeyspace()
-                .flatMap(keyspace -> cql.session().getMetadata().getKeyspace(keyspace))
-                .flatMap(keyspace -> keyspace.getTable(
-                        com.datastax.oss.driver.api.core.CqlIdentifier.fromInternal(table.relation())))
+        return metadata(table)
                 .map(found -> found.getColumns().values().stream()
                         .map(ColumnMetadata::getName)
                         .map(name -> NAME.matcher(name.asInternal()))
@@ -47,13 +46,27 @@ final class VectorColumns {
                 .orElse(List.of());
     }
 
-    /** Makes the column for a length if there is none. Refused with KON-3017 when there are too many already. */
+    /** Whether the column of a length has its index, built or not: the two are made one after the other. */
+    boolean hasIndex(NounTable table, int length) {
+        return metadata(table)
+                .flatMap(found -> found.getIndex(NounTables.indexName(table.relation(), name(length))))
+                .isPresent();
+    }
+
+    private Optional<TableMetadata> metadata(NounTable table) {
+        return cql.session()
+                .getKeyspace()
+                .flatMap(keyspace -> cql.session().getMetadata().getKeyspace(keyspace))
+                .flatMap(keyspace -> keyspace.getTable(CqlIdentifier.fromInternal(table.relation())));
+    }
+
+    /** Makes the column and index for a length where they are missing. Refused with KON-3017 when there are too many already. */
     CompletionStage<Void> ensure(NounTable table, int length) {
         var known = lengths(table);
-        if (known.contains(length)) {
+        if (hasIndex(table, length)) {
             return CompletableFuture.completedStage(null);
         }
-        if (known.size() >= MOST) {
+        if (known.size() >= MOST && !known.contains(length)) {
             return CompletableFuture.failedStage(new KontorException(
                     "KON-3017",
                     table.noun().name() + " has vectors of " + MOST + " lengths already (" + known + "); one of "

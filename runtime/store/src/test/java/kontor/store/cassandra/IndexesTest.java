@@ -1,0 +1,159 @@
+package kontor.store.cassandra;
+
+import static kontor.testkit.contract.StoreFixtures.SHARDS;
+import static kontor.testkit.contract.StoreFixtures.THING;
+import static kontor.testkit.contract.StoreFixtures.created;
+import static kontor.testkit.contract.StoreFixtures.noun;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
+import com.datastax.oss.driver.api.core.servererrors.ReadFailureException;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Meters;
+import kontor.kernel.port.Store.EntityRow;
+import kontor.kernel.where.Filter;
+import kontor.sdk.Indexed;
+import kontor.sdk.KontorException;
+import kontor.sdk.words.Condition.Operator;
+import kontor.testkit.contract.StoreFixtures;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Queries by indexes that are being built, or find more than a page. More rows: {@code -Dkontor.rows=400000}. */
+@Tag("slow")
+@Timeout(600)
+final class IndexesTest {
+    private static final int ROWS = Integer.getInteger("kontor.rows", 20_000);
+    private static final Filter SEEN = new Filter.Compare("views", Operator.GTE, Json.of(10));
+
+    private final CqlSession session = Keyspace.emptied();
+
+    /** Before a deployment. */
+    public record Plain(String id, long views) {}
+
+    /** After it. */
+    public record Keyed(String id, @Indexed long views) {}
+
+    private static <T> T got(CompletionStage<T> stage) {
+        return stage.toCompletableFuture().join();
+    }
+
+    private static CassandraStore over(CqlSession session, NounModel noun) {
+        return CassandraStore.over(session, false, Keyspace.settings(), List.of(noun), SHARDS, Meters.NONE);
+    }
+
+    // Rows alone, without their histories, which would take ten times as long.
+    private void fill(String noun, int rows) {
+        var tables = new Tables(new Cql(session));
+        var kept = EntityPlans.kept(created("t", "{'id':'t'}", 1).after(), 1);
+        for (var chunk : Together.chunks(IntStream.range(0, rows).boxed().toList(), 4_000)) {
+            var changes = chunk.stream()
+                    .map(i -> Change.insert(
+                            NounTables.relation(noun),
+                            NounTable.key("t-%04d".formatted(i)),
+                            Stream.concat(
+                                            kept.stream(),
+                                            Stream.of(
+                                                    Change.cell(NounTable.VERSION, 1L), Change.cell("views", (long) i)))
+                                    .toList()))
+                    .toList();
+            got(tables.apply(new Entry(0, 1, 1, 1, changes)));
+        }
+    }
+
+    @Test
+    void aFieldIsQueriedAsSoonAsItHasBecomeIndexedAndCountedInPages() {
+        var name = "Viewed" + System.nanoTime();
+        var asked = new ConcurrentLinkedQueue<String>();
+        try (var store = over(Watched.session(session, asked::add), noun(name, Plain.class))) {
+            fill(name, ROWS);
+            store.adopt(List.of(noun(name, Keyed.class)));
+            // Until the index is built, and answers all of it.
+            do {
+                asked.clear();
+                assertThat(got(store.ids(name, SEEN, null, 2))).containsExactly("t-0010", "t-0011");
+                assertThat(got(store.count(name, SEEN))).isEqualTo(ROWS - 10);
+            } while (!asked.stream().allMatch(IndexesTest::needsIndex));
+            assertThat(asked).as("requests whose work has no bound").noneMatch(query -> query.contains("count(*)"));
+        }
+    }
+
+    private static boolean needsIndex(String query) {
+        return query.contains("\"views\" >=") || query.contains(" ANN OF ");
+    }
+
+    /** Indexes answer so many more queries, and then fail as Cassandra's do while they are built. */
+    private CqlSession building(AtomicInteger answers) {
+        var node = session.getMetadata().getNodes().values().iterator().next();
+        return Watched.session(session, query -> {
+            if (needsIndex(query) && answers.getAndDecrement() <= 0) {
+                throw new ReadFailureException(
+                        node,
+                        DefaultConsistencyLevel.QUORUM,
+                        0,
+                        1,
+                        1,
+                        false,
+                        Map.of(InetAddress.getLoopbackAddress(), 6));
+            }
+        });
+    }
+
+    @Test
+    void anIndexThatFailsHalfwayLosesAndRepeatsNoRow() {
+        var answers = new AtomicInteger();
+        var either = new Filter.Any(List.of(SEEN, new Filter.Compare("views", Operator.GTE, Json.of(20))));
+        try (var store = over(building(answers), THING)) {
+            fill("Thing", 600);
+            for (int answered : List.of(0, 5, 16)) {
+                answers.set(answered);
+                assertThat(got(store.rows("Thing", SEEN, List.of(), 400, null)).items())
+                        .extracting(EntityRow::id)
+                        .isEqualTo(StoreFixtures.ids(410).subList(10, 410));
+                for (var filter : List.of(SEEN, either)) {
+                    answers.set(answered);
+                    assertThat(got(store.count("Thing", filter))).isEqualTo(590);
+                }
+            }
+        }
+    }
+
+    @Test
+    void tooManyRowsToReadInPlaceOfAnIndexAreNoFaultOfTheQuery() {
+        var cql = new Cql(building(new AtomicInteger()));
+        var table = got(NounTables.open(cql, List.of(THING), true)).get("Thing");
+        fill("Thing", 20);
+        assertThatThrownBy(() -> got(new Question(cql, table, SEEN, table.all(), 10).count()))
+                .cause()
+                .isInstanceOfSatisfying(
+                        KontorException.class, e -> assertThat(e.code()).isEqualTo("KON-3081"));
+    }
+
+    @Test
+    void aSearchByMeaningDoesNotWaitForItsIndex() {
+        var cql = new Cql(building(new AtomicInteger()));
+        var nouns = got(NounTables.open(cql, List.of(THING), true));
+        var meanings = new Meanings(cql, nouns, new NearestRows.Limits(-1, 4, 10, 100));
+        var vector = new float[] {1, 0};
+        fill("Thing", 3);
+        got(meanings.embed("Thing", "t-0001", 1, vector));
+        assertThat(meanings.columns().hasIndex(nouns.get("Thing"), vector.length))
+                .isTrue();
+        assertThat(got(meanings.nearest("Thing", vector, Filter.EVERY, 2)))
+                .extracting(one -> one.row().id())
+                .containsExactly("t-0001");
+        assertThat(got(meanings.nearest("Thing", vector, SEEN, 2))).isEmpty();
+    }
+}
