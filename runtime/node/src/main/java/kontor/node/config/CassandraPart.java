@@ -71,7 +71,7 @@ final class CassandraPart {
     }
 
     private static boolean isThisMachine(InetSocketAddress point) {
-        var address = point.getAddress();
+        var address = new InetSocketAddress(point.getHostString(), point.getPort()).getAddress();
         return address == null ? point.getHostString().equals("localhost") : address.isLoopbackAddress();
     }
 
@@ -100,13 +100,15 @@ final class CassandraPart {
         return points;
     }
 
+    // Unresolved: the store looks the name up again when Cassandra has moved.
     private static InetSocketAddress point(String text) {
         int colon = text.lastIndexOf(':');
         if (colon < 0) {
-            return new InetSocketAddress(text, PORT);
+            return InetSocketAddress.createUnresolved(text, PORT);
         }
         try {
-            return new InetSocketAddress(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
+            return InetSocketAddress.createUnresolved(
+                    text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
         } catch (IllegalArgumentException e) {
             throw new KontorException(
                     "KON-1001",

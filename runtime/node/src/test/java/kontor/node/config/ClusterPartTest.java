@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -129,6 +130,7 @@ class ClusterPartTest {
                         "KONTOR_HTTP_KEYS", ""))
                 .cassandra());
         assertThat(cassandra.contactPoints())
+                .allMatch(InetSocketAddress::isUnresolved)
                 .extracting(point -> point.getPort())
                 .containsExactly(9043, 9042);
         assertThat(cassandra.datacenter()).isEqualTo("north");

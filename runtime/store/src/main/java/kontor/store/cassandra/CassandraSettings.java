@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where the cluster's Cassandra is and how it is used.
  *
- * @param contactPoints some of its nodes; the others are found through them
+ * @param contactPoints some of its nodes; the others are found through them. Unresolved ones are looked up again when no node answers
  * @param datacenter the datacenter that is spoken to
  * @param keyspace the keyspace: lower-case letters, digits and {@code _}, a letter first
  * @param credentials who asks, null where Cassandra does not ask

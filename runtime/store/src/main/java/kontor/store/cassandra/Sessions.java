@@ -7,9 +7,14 @@ import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.ssl.ProgrammaticSslEngineFactory;
 import com.datastax.oss.driver.internal.core.session.throttling.ConcurrencyLimitingRequestThrottler;
 import com.datastax.oss.driver.internal.core.specex.ConstantSpeculativeExecutionPolicy;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import kontor.sdk.KontorException;
 import kontor.store.cassandra.CassandraSettings.Tls;
@@ -31,10 +36,47 @@ final class Sessions {
      * us in; a keyspace that is not there is the driver's {@code InvalidKeyspaceException}.
      */
     static CqlSession open(CassandraSettings settings, @Nullable String keyspace) {
+        return open(settings, keyspace, () -> resolved(settings.contactPoints()));
+    }
+
+    /** The same, with a way to find the contact points' present addresses. */
+    static CqlSession open(
+            CassandraSettings settings, @Nullable String keyspace, Supplier<List<InetSocketAddress>> addresses) {
+        return RenewingSession.open(addresses, found -> connect(settings, keyspace, found));
+    }
+
+    // The driver would take a name for one node, though a service's name stands for another one at each lookup.
+    private static List<InetSocketAddress> resolved(List<InetSocketAddress> points) {
+        return points.stream()
+                .flatMap(point -> point.isUnresolved() ? resolved(point) : Stream.of(point))
+                .toList();
+    }
+
+    private static Stream<InetSocketAddress> resolved(InetSocketAddress point) {
+        try {
+            var all = InetAddress.getAllByName(point.getHostString());
+            // Of the preferred IP version only: the other has the same nodes again.
+            return Stream.of(all)
+                    .filter(one -> one.getClass() == all[0].getClass())
+                    .map(one -> new InetSocketAddress(one, point.getPort()));
+        } catch (UnknownHostException e) {
+            // A pod that is down has no address; another contact point may have one.
+            return Stream.empty();
+        }
+    }
+
+    private static CqlSession connect(
+            CassandraSettings settings, @Nullable String keyspace, List<InetSocketAddress> addresses) {
+        if (addresses.isEmpty()) {
+            throw CassandraSettings.refused("Cassandra is not reached: no address is known for "
+                    + settings.contactPoints().stream()
+                            .map(InetSocketAddress::getHostString)
+                            .toList() + ". Check that it runs, and the names of the contact points");
+        }
         var builder = CqlSession.builder()
                 .withConfigLoader(config(settings))
                 .withLocalDatacenter(settings.datacenter())
-                .addContactPoints(settings.contactPoints());
+                .addContactPoints(addresses);
         if (keyspace != null) {
             builder.withKeyspace(keyspace);
         }
@@ -51,7 +93,7 @@ final class Sessions {
         } catch (AllNodesFailedException e) {
             throw new KontorException(
                     "KON-3007",
-                    "Cassandra is not reached at " + settings.contactPoints() + ", datacenter '" + settings.datacenter()
+                    "Cassandra is not reached at " + addresses + ", datacenter '" + settings.datacenter()
                             + "': " + reasons(e) + ". Check that it runs, the addresses, the datacenter's name and the"
                             + " credentials",
                     e);
