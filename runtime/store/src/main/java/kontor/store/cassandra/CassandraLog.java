@@ -2,18 +2,28 @@ package kontor.store.cassandra;
 
 import com.datastax.oss.driver.api.core.cql.Row;
 import java.nio.ByteBuffer;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import kontor.sdk.KontorException;
+import kontor.store.cassandra.LogStorage.Mark;
+import kontor.store.cassandra.LogStorage.Owner;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Shards' logs in three tables. {@code k_log} has a partition for so many entries of a shard; what is before the mark is
  * deleted partition by partition. {@code k_owner} is changed conditionally only. {@code k_mark} is written with the sequence as
  * its timestamp, so that the highest mark stays, whenever it comes.
+ *
+ * <p>A claim leaves a random owner id beside its epoch, in case Cassandra grants an epoch twice. The id is a negative key of
+ * {@code firsts} with a sequence that is never reached: versions without ids take it for an epoch that owns nothing.
  */
 final class CassandraLog implements LogStorage {
     /** Entries in a partition of the log. */
@@ -22,10 +32,22 @@ final class CassandraLog implements LogStorage {
     static final int MOST_BYTES = 6 * 1024 * 1024;
     // Entries may be a megabyte each.
     private static final int PAGE = 8;
+    private static final Logger LOG = LoggerFactory.getLogger(CassandraLog.class);
+    private static final SecureRandom IDS = new SecureRandom();
 
     private final Cql cql;
     private final Tables tables;
     private final Figures figures;
+    private final Map<Integer, Claimed> claims = new ConcurrentHashMap<>();
+
+    /** This node's last claim of a shard, and the first entries that it found. */
+    private record Claimed(long epoch, long id, Map<Long, Long> found) {
+        Map<Long, Long> withId(Map<Long, Long> firsts) {
+            var stored = new HashMap<>(firsts);
+            stored.put(id, Long.MAX_VALUE);
+            return stored;
+        }
+    }
 
     CassandraLog(Cql cql, Tables tables, Figures figures) {
         this.cql = cql;
@@ -63,10 +85,18 @@ final class CassandraLog implements LogStorage {
 
     @Override
     public CompletionStage<Owner> owner(int shard) {
-        return timed(
-                shard,
-                cql.first("SELECT epoch, firsts FROM k_owner WHERE shard = ?", shard)
-                        .thenApply(row -> row.map(CassandraLog::owner).orElse(Owner.NOBODY)));
+        return timed(shard, stored(shard).thenApply(CassandraLog::withoutId));
+    }
+
+    private CompletionStage<Owner> stored(int shard) {
+        return cql.first("SELECT epoch, firsts FROM k_owner WHERE shard = ?", shard)
+                .thenApply(row -> row.map(CassandraLog::owner).orElse(Owner.NOBODY));
+    }
+
+    private static Owner withoutId(Owner stored) {
+        var firsts = new HashMap<>(stored.firsts());
+        firsts.keySet().removeIf(epoch -> epoch < 0);
+        return new Owner(stored.epoch(), Map.copyOf(firsts));
     }
 
     private static Owner owner(Row row) {
@@ -76,33 +106,73 @@ final class CassandraLog implements LogStorage {
 
     @Override
     public CompletionStage<Boolean> claim(int shard, Owner seen) {
-        long epoch = seen.epoch() + 1;
-        return timed(
-                shard,
-                seen.epoch() == 0
-                        ? cql.runIf("INSERT INTO k_owner (shard, epoch) VALUES (?, ?) IF NOT EXISTS", shard, epoch)
-                        : cql.runIf(
-                                "UPDATE k_owner SET epoch = ? WHERE shard = ? IF epoch = ? AND firsts = ?",
-                                epoch,
-                                shard,
-                                seen.epoch(),
-                                // An epoch that was claimed and never opened has none.
-                                seen.firsts().isEmpty() ? null : seen.firsts()));
+        var claim = new Claimed(seen.epoch() + 1, IDS.nextLong() | Long.MIN_VALUE, seen.firsts());
+        var asked = stored(shard)
+                .thenCompose(stored -> withoutId(stored).equals(seen)
+                        ? replace(shard, stored, claim)
+                        : CompletableFuture.completedStage(false));
+        return timed(shard, asked).thenApply(ours -> {
+            if (ours) {
+                claims.put(shard, claim);
+            }
+            return ours;
+        });
+    }
+
+    private CompletionStage<Boolean> replace(int shard, Owner stored, Claimed claim) {
+        var firsts = claim.withId(claim.found());
+        return stored.epoch() == 0
+                ? cql.runIf(
+                        "INSERT INTO k_owner (shard, epoch, firsts) VALUES (?, ?, ?) IF NOT EXISTS",
+                        shard,
+                        claim.epoch(),
+                        firsts)
+                : cql.runIf(
+                        "UPDATE k_owner SET epoch = ?, firsts = ? WHERE shard = ? IF epoch = ? AND firsts = ?",
+                        claim.epoch(),
+                        firsts,
+                        shard,
+                        stored.epoch(),
+                        // An epoch that was claimed without an id and never opened has none.
+                        stored.firsts().isEmpty() ? null : stored.firsts());
     }
 
     @Override
     public CompletionStage<Boolean> open(int shard, long epoch, Map<Long, Long> firsts) {
+        var claim = claims.get(shard);
+        if (claim == null || claim.epoch() != epoch) {
+            return CompletableFuture.completedStage(false);
+        }
+        // As the claim left it, or as an earlier try did whose answer was lost.
+        var opened = claim.withId(firsts);
         return timed(
-                shard, cql.runIf("UPDATE k_owner SET firsts = ? WHERE shard = ? IF epoch = ?", firsts, shard, epoch));
+                shard,
+                cql.runIf(
+                        "UPDATE k_owner SET firsts = ? WHERE shard = ? IF epoch = ? AND firsts IN (?, ?)",
+                        opened,
+                        shard,
+                        epoch,
+                        claim.withId(claim.found()),
+                        opened));
     }
 
     @Override
     public CompletionStage<Long> epoch(int shard) {
-        return timed(
-                shard,
-                cql.first("SELECT epoch FROM k_owner WHERE shard = ?", shard)
-                        .thenApply(
-                                row -> row.map(found -> found.getLong("epoch")).orElse(0L)));
+        return timed(shard, stored(shard)).thenApply(stored -> {
+            var claim = claims.get(shard);
+            if (claim == null
+                    || claim.epoch() != stored.epoch()
+                    || stored.firsts().containsKey(claim.id())) {
+                return stored.epoch();
+            }
+            LOG.error(
+                    "KON-3082 Cassandra has granted epoch {} of shard {} to two nodes; this one gives it up. Set"
+                            + " paxos_variant: v2 on all of Cassandra's nodes, and run ./kontor doctor",
+                    stored.epoch(),
+                    shard);
+            // For this node the epoch is over, as if the next had begun.
+            return stored.epoch() + 1;
+        });
     }
 
     // --- entries

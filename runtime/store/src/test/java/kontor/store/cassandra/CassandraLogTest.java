@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.port.Meters;
 import kontor.store.cassandra.LogStorage.Mark;
@@ -63,6 +64,34 @@ final class CassandraLogTest {
         got(log.claim(SHARD, got(log.owner(SHARD))));
         assertThat(got(log.open(SHARD, 1, Map.of(1L, 9L)))).isFalse();
         assertThat(got(log.owner(SHARD))).isEqualTo(new Owner(2, Map.of(1L, 1L)));
+    }
+
+    @Test
+    void ofTwoNodesThatWereGrantedOneEpochOnlyOneKeepsIt() {
+        var other = new CassandraLog(cql, new Tables(cql), figures);
+        assertThat(got(log.claim(SHARD, Owner.NOBODY))).isTrue();
+        // As replicas that have taken the row over without hearing of the claim.
+        got(cql.runIf("DELETE FROM k_owner WHERE shard = ? IF EXISTS", SHARD));
+        assertThat(got(other.claim(SHARD, Owner.NOBODY))).isTrue();
+
+        assertThat(got(log.open(SHARD, 1, Map.of(1L, 1L)))).isFalse();
+        assertThat(got(other.open(SHARD, 1, Map.of(1L, 1L)))).isTrue();
+        assertThat(got(other.open(SHARD, 1, Map.of(1L, 1L)))).as("asked again").isTrue();
+        assertThat(got(log.epoch(SHARD))).isNotEqualTo(1);
+        assertThat(got(other.epoch(SHARD))).isEqualTo(1);
+    }
+
+    @Test
+    void aShardIsTakenFromAVersionWithoutOwnerIdsAndStaysReadableForIt() {
+        got(cql.runIf("INSERT INTO k_owner (shard, epoch) VALUES (?, 1) IF NOT EXISTS", SHARD));
+        assertThat(got(log.claim(SHARD, got(log.owner(SHARD))))).isTrue();
+        assertThat(got(log.open(SHARD, 2, Map.of(2L, 1L)))).isTrue();
+
+        var stored = got(cql.first("SELECT firsts FROM k_owner WHERE shard = ?", SHARD))
+                .orElseThrow()
+                .getMap(0, Long.class, Long.class);
+        assertThat(ShardLog.counting(Objects.requireNonNull(stored), 0, List.of(entry(1, 1), entry(1, 2))))
+                .containsExactly(entry(1, 2));
     }
 
     @Test
