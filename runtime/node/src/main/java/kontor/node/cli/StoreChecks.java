@@ -3,6 +3,7 @@ package kontor.node.cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,6 +15,7 @@ import kontor.node.release.StoreInventory;
 import kontor.sdk.KontorException;
 import kontor.store.cassandra.CassandraSettings;
 import kontor.store.cassandra.CassandraStore;
+import kontor.store.cassandra.ServerSettings;
 import kontor.store.embedded.EmbeddedStore;
 import kontor.store.embedded.Settings;
 import kontor.store.journal.JournalStore;
@@ -77,7 +79,11 @@ final class StoreChecks {
                         config.node().shards())) {
             var reached = "keyspace " + settings.keyspace() + ", "
                     + Text.count(config.node().shards(), "shard") + ", tables as they should be";
-            return List.of(Check.ok("cassandra", reached), integrity(store), rules(store));
+            var checks = new ArrayList<>(List.of(Check.ok("cassandra", reached)));
+            ServerSettings.check(settings)
+                    .forEach(warning -> checks.add(Check.note("cassandra", warning.found(), warning.advice())));
+            checks.addAll(List.of(integrity(store), rules(store)));
+            return checks;
         } catch (KontorException e) {
             return List.of(
                     Check.failed("cassandra", e.toString(), UNUSABLE.getOrDefault(e.code(), "")),

@@ -65,6 +65,20 @@ class ComposeTest {
     }
 
     @Test
+    void cassandraSyncsBeforeItAcknowledgesAndUsesPaxosV2() {
+        assertThat(service("cassandra")
+                        .at("/environment/JVM_EXTRA_OPTS")
+                        .asText()
+                        .split(" "))
+                .contains(
+                        "-Dcassandra.config.allow_system_properties=true",
+                        "-Dcassandra.settings.commitlog_sync=batch",
+                        // Cassandra does not start with batch and the period of the image's file.
+                        "-Dcassandra.settings.commitlog_sync_period=0ms",
+                        "-Dcassandra.settings.paxos_variant=v2");
+    }
+
+    @Test
     void everySeedIsANode() {
         var environment = service("kontor-1").path("environment");
         var port = environment.path("KONTOR_CLUSTER_PORT").asText();

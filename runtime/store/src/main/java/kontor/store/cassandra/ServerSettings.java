@@ -1,0 +1,72 @@
+package kontor.store.cassandra;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DriverException;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.metadata.Node;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Checks the settings of Cassandra's own nodes that the store's guarantees depend on. */
+public final class ServerSettings {
+    private static final String READ =
+            "SELECT name, value FROM system_views.settings WHERE name IN ('paxos_variant', 'commitlog_sync')";
+
+    private ServerSettings() {}
+
+    /**
+     * A setting that weakens a guarantee, or could not be read.
+     *
+     * @param found what was found, and on which node
+     * @param advice what to do about it
+     */
+    public record Warning(String found, String advice) {}
+
+    /** Asks each node of the datacenter; empty when all is well. Blocks. Refused with KON-3007 when none is reached. */
+    public static List<Warning> check(CassandraSettings settings) {
+        try (var session = Sessions.open(settings, null)) {
+            return check(session, settings.datacenter());
+        }
+    }
+
+    static List<Warning> check(CqlSession session, String datacenter) {
+        return session.getMetadata().getNodes().values().stream()
+                .filter(node -> datacenter.equals(node.getDatacenter()))
+                .flatMap(node -> ask(session, node).stream())
+                .toList();
+    }
+
+    private static List<Warning> ask(CqlSession session, Node node) {
+        var values = new HashMap<String, String>();
+        try {
+            for (var row : session.execute(SimpleStatement.newInstance(READ).setNode(node))) {
+                values.put(String.valueOf(row.getString("name")), String.valueOf(row.getString("value")));
+            }
+        } catch (DriverException e) {
+            return List.of(new Warning(
+                    "the settings of " + node.getEndPoint() + " could not be read: " + e.getMessage(),
+                    "check paxos_variant and commitlog_sync there; to read them, the node must be up and the role needs"
+                            + " SELECT on system_views.settings"));
+        }
+        return warnings(node.getEndPoint().toString(), values);
+    }
+
+    static List<Warning> warnings(String node, Map<String, String> values) {
+        var warnings = new ArrayList<Warning>();
+        var paxos = values.get("paxos_variant");
+        if (!"v2".equals(paxos)) {
+            warnings.add(new Warning(
+                    node + " has paxos_variant " + paxos
+                            + ", expected v2: a shard or a unique value can be granted twice",
+                    "set paxos_variant: v2 in cassandra.yaml before nodes of Cassandra join or leave"));
+        }
+        if ("periodic".equals(values.get("commitlog_sync"))) {
+            warnings.add(new Warning(
+                    node + " has commitlog_sync periodic: it acknowledges writes that a crash can lose",
+                    "set group or batch in cassandra.yaml, unless there are three copies that never fail together"));
+        }
+        return warnings;
+    }
+}
