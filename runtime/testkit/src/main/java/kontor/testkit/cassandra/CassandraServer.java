@@ -168,6 +168,7 @@ public final class CassandraServer implements AutoCloseable {
      * @param bean {@code StorageService} or {@code StorageProxy}
      * @param attribute an attribute of that MBean, such as {@code TombstoneFailureThreshold}
      */
+    @SuppressWarnings("BanJNDI") // Only the server that this process has started is asked, on loopback.
     public Object set(String bean, String attribute, Object value) {
         if (server == null) {
             throw new IllegalStateException("it does not run, or was not started by this process");
