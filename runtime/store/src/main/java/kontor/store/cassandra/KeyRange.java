@@ -84,6 +84,11 @@ sealed interface KeyRange {
             long width = to == Integer.MAX_VALUE ? Math.min(even, OPEN_WIDTH) : even;
             var parts = new ArrayList<KeyRange>();
             long start = from;
+            if (from == 0) {
+                // Timers that share an instant mostly share a whole second: they are found by one cut instead of eight.
+                parts.add(new Numbers(column, bigint, 0, 0));
+                start = 1;
+            }
             while (parts.size() < PARTS - 1 && to - start >= width) {
                 parts.add(new Numbers(column, bigint, start, start + width - 1));
                 start += width;
