@@ -37,10 +37,6 @@
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-persistence-query_${scala.binary}</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-testkit_${scala.binary}</artifactId>
       <scope>test</scope>
     </dependency>

@@ -21,6 +21,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Embedder;
 import kontor.kernel.port.Gateway;
+import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +53,8 @@ public final class Ingress implements AutoCloseable {
             IngressSettings settings,
             Deployed first,
             Gateway gateway,
-            Store store,
+            Queries store,
+            Queries forPeople,
             InstantSource clock,
             Embedder embedder,
             NodeMeters meters) {
@@ -77,7 +79,7 @@ public final class Ingress implements AutoCloseable {
         this.routers = deployed -> {
             meters.add(deployed.model());
             return new Router(routes(
-                    new Node(settings, deployed.model(), gateway, store.forPeople(), clock, waiters, ids),
+                    new Node(settings, deployed.model(), gateway, forPeople, clock, waiters, ids),
                     rates,
                     embedder,
                     deployed));
@@ -96,7 +98,7 @@ public final class Ingress implements AutoCloseable {
         problems = List.copyOf(lines);
     }
 
-    private static Map<String, Double> figures(Gateway gateway, Store store) {
+    private static Map<String, Double> figures(Gateway gateway, Queries store) {
         var all = new TreeMap<String, Double>();
         gateway.figures().forEach((name, value) -> all.put("node_" + name, value));
         store.figures().forEach((name, value) -> all.put("store_" + name, value));
@@ -138,7 +140,7 @@ public final class Ingress implements AutoCloseable {
             Embedder embedder,
             NodeMeters meters) {
         settings.check();
-        var ingress = new Ingress(settings, deployed, gateway, store, clock, embedder, meters);
+        var ingress = new Ingress(settings, deployed, gateway, store, store.forPeople(), clock, embedder, meters);
         try {
             ingress.server.start();
             // The server logs why it cannot listen, and returns.

@@ -5,7 +5,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Gateway;
-import kontor.kernel.port.Store;
+import kontor.kernel.port.Queries;
 import kontor.sdk.KontorException;
 
 /**
@@ -23,7 +23,7 @@ record Node(
         IngressSettings settings,
         Model model,
         Gateway gateway,
-        Store store,
+        Queries store,
         InstantSource clock,
         Waiters waiters,
         NewIds ids) {

@@ -12,7 +12,7 @@ import kontor.kernel.model.Nearest;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Problem;
 import kontor.kernel.port.Embedder;
-import kontor.kernel.port.Store;
+import kontor.kernel.port.Queries;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.sdk.KontorException;
@@ -25,7 +25,7 @@ final class SearchRoutes {
     private static final List<String> MEMBERS = List.of("text", "embedding", "limit", "where");
 
     private final Function<String, NounModel> nouns;
-    private final Store store;
+    private final Queries store;
     private final Embedder embedder;
 
     /**
@@ -35,7 +35,7 @@ final class SearchRoutes {
      * @param store where the rows are
      * @param embedder what makes a vector of a text, the same that made those of the rows
      */
-    SearchRoutes(Function<String, NounModel> nouns, Store store, Embedder embedder) {
+    SearchRoutes(Function<String, NounModel> nouns, Queries store, Embedder embedder) {
         this.nouns = nouns;
         this.store = store;
         this.embedder = embedder;

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import kontor.kernel.port.Store;
+import kontor.kernel.port.Queries;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
@@ -19,10 +19,10 @@ final class Tokens {
     static final String CALLED = "API.called";
 
     private static final String KEYS = "ApiKey";
-    private final Store store;
+    private final Queries store;
     private final @Nullable Jwts jwts;
 
-    Tokens(Store store, @Nullable Jwts jwts) {
+    Tokens(Queries store, @Nullable Jwts jwts) {
         this.store = store;
         this.jwts = jwts;
     }

@@ -9,14 +9,14 @@ import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.NounModel;
-import kontor.kernel.port.Store;
+import kontor.kernel.port.Queries;
 
 /** Entities as they were: their history, folded as far as is asked for. */
 final class Versions {
     private static final int PAGE = 500;
-    private final Store store;
+    private final Queries store;
 
-    Versions(Store store) {
+    Versions(Queries store) {
         this.store = store;
     }
 

@@ -98,6 +98,14 @@ final class Duplicates {
                         .toList());
     }
 
+    /** The result of a message that this node has handed over again: what the shard calls a duplicate is the node's own earlier try. */
+    CompletionStage<Result> ownTry(Result result, Duration wait) {
+        return result instanceof Result.Duplicate(var message)
+                ? again(message, wait)
+                        .thenApply(first -> new Result.Taken(message, first.done(), first.runs(), first.answer()))
+                : CompletableFuture.completedStage(result);
+    }
+
     private Result.Taken taken(LoggedMessage logged) {
         var admitted = admitted(logged);
         return new Result.Taken(logged.message(), admitted.done(), admitted.runs(), admitted.answer());

@@ -11,6 +11,9 @@ import kontor.kernel.entity.Stored;
 import kontor.kernel.entity.UniqueValues.Value;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
+import kontor.kernel.run.RunHost.EntityAnswer;
+import kontor.kernel.run.RunHost.EntityRequest;
+import kontor.kernel.shard.Incarnation;
 import kontor.kernel.shard.ShardCommand;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -21,7 +24,6 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
-import org.apache.pekko.persistence.typed.EventRejectedException;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
@@ -34,7 +36,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** An entity as an event-sourced actor, whose row is its snapshot. It carries out what its {@link EntityMachine} decides. */
-final class EntityActor extends EventSourcedBehavior<Routed, Stored, EntityState> {
+final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, EntityState> {
     private static final Logger LOG = LoggerFactory.getLogger(EntityActor.class);
 
     /** How long an entity stays in memory that was asked for one step only, as most are when a file is imported. */
@@ -43,24 +45,26 @@ final class EntityActor extends EventSourcedBehavior<Routed, Stored, EntityState
     private final ActorContext<Routed> context;
     private final ActorRef<ClusterSharding.ShardCommand> shardActor;
     private final Parts parts;
+    private final LocalFronts.Front front;
     private final NounModel noun;
     private final String id;
     private final EntityWrites writes;
-    private Incarnation current;
+    private Hosted current;
     private int steps;
     private boolean passivating;
     private boolean stopping;
 
     /** A result for the machine that asked for it, which a restart may have replaced. */
-    private record Result(Incarnation to, EntityInput input) implements Routed.Inner {}
+    private record Result(Hosted to, EntityInput input) implements Routed.Inner {}
 
-    /** A write that was decided when the one before it became durable. */
+    /** A write that was decided when the one before it got its place. */
     private record Continue() implements Routed.Inner {}
 
     private EntityActor(
             ActorContext<Routed> context,
             ActorRef<ClusterSharding.ShardCommand> shardActor,
             Parts parts,
+            LocalFronts.Front front,
             NounModel noun,
             String id,
             EntityWrites writes) {
@@ -70,27 +74,25 @@ final class EntityActor extends EventSourcedBehavior<Routed, Stored, EntityState
         this.context = context;
         this.shardActor = shardActor;
         this.parts = parts;
+        this.front = front;
         this.noun = noun;
         this.id = id;
         this.writes = writes;
-        this.current = new Incarnation(EntityState.NONE);
+        this.current = new Hosted(EntityState.NONE);
     }
 
     static Behavior<Routed> create(
             ActorRef<ClusterSharding.ShardCommand> shardActor,
             Parts parts,
+            LocalFronts.Front front,
             NounModel noun,
             String id,
             EntityWrites writes) {
-        Behavior<Routed> entity = Behaviors.setup(context -> {
+        return Behaviors.setup(context -> {
             var idle = parts.settings().idle();
             context.setReceiveTimeout(idle.compareTo(ONCE) < 0 ? idle : ONCE, new Routed.Idle(noun.name(), id));
-            return new EntityActor(context, shardActor, parts, noun, id, writes);
+            return new EntityActor(context, shardActor, parts, front, noun, id, writes);
         });
-        // The journal has told why: another node has the shard now.
-        return Behaviors.supervise(entity)
-                .onFailure(
-                        EventRejectedException.class, SupervisorStrategy.stop().withLoggingEnabled(false));
     }
 
     @Override
@@ -109,24 +111,23 @@ final class EntityActor extends EventSourcedBehavior<Routed, Stored, EntityState
     }
 
     @Override
-    public EventHandler<EntityState, Stored> eventHandler() {
-        return (state, stored) -> stored.after();
+    public EventHandler<EntityState, Incarnation.Entry> eventHandler() {
+        return (state, entry) -> entry.stored().after();
     }
 
     @Override
-    public CommandHandler<Routed, Stored, EntityState> commandHandler() {
+    public CommandHandler<Routed, Incarnation.Entry, EntityState> commandHandler() {
         return this::handle;
     }
 
-    private Effect<Stored, EntityState> handle(EntityState state, Routed message) {
+    private Effect<Incarnation.Entry, EntityState> handle(EntityState state, Routed message) {
         switch (message) {
             case Routed.ForEntity asked when isOutdated() -> handOver(asked);
-            case Routed.Step(var request, var replyTo) -> {
-                stayIfAskedAgain();
-                current.handle(new EntityInput.Step(request, replyTo));
-            }
+            case Routed.Step(var request, var replyTo) -> step(request, replyTo);
+            case Routed.InsideStep(var request, var caller) -> step(request, caller);
             case Routed.Holds asked -> current.handle(new EntityInput.Holds(asked.value(), asked.replyTo()));
-            case Routed.Look look -> look.replyTo().tell(state);
+            case Routed.Look look ->
+                front.incarnation().durable().thenRun(() -> look.replyTo().tell(state));
             case Routed.Idle _ -> {
                 if (current.machine.isIdle()) {
                     passivate();
@@ -149,29 +150,33 @@ final class EntityActor extends EventSourcedBehavior<Routed, Stored, EntityState
         return newSignalHandlerBuilder()
                 .onSignal(RecoveryCompleted.instance(), this::recovered)
                 .onSignal(PreRestart.instance(), _ -> current.machine.abort("its write has failed"))
-                .onSignal(PostStop.instance(), _ -> current.machine.abort("its shard has stopped"))
+                .onSignal(PostStop.instance(), _ -> {
+                    front.entities().remove(noun, id);
+                    current.machine.abort("its shard has stopped");
+                })
                 .build();
     }
 
     private void recovered(EntityState state) {
-        current = new Incarnation(state);
+        current = new Hosted(state);
         // The shard says it once, and the machine that heard it is gone.
         if (stopping) {
             context.getSelf().tell(new Routed.Stop());
         }
     }
 
-    /** Whether another node has claimed the shard, or another release was deployed. */
+    /** Whether its front has ended, or another release was deployed. */
     private boolean isOutdated() {
-        return !parts.store().owns(writes.shard(), writes.epoch())
-                || !parts.models().isCurrent(writes.model());
+        return front.incarnation().isOver() || !parts.models().isCurrent(writes.model());
     }
 
-    // The next actor begins with a claim and a model of its own.
+    // The next actor begins from the store, with the next front and model.
     private void handOver(Routed.ForEntity asked) {
         passivate();
-        if (!(asked instanceof Routed.Idle)) {
-            // It waits at the shard until this actor has stopped.
+        // It waits at the shard until this actor has stopped.
+        if (asked instanceof Routed.InsideStep step) {
+            front.entities().tell(step);
+        } else if (!(asked instanceof Routed.Idle)) {
             parts.region().tell(asked);
         }
     }
@@ -179,19 +184,28 @@ final class EntityActor extends EventSourcedBehavior<Routed, Stored, EntityState
     private void passivate() {
         if (!passivating) {
             passivating = true;
+            front.entities().remove(noun, id);
             shardActor.tell(new ClusterSharding.Passivate<>(context.getSelf()));
+        }
+    }
+
+    private void step(EntityRequest request, Object caller) {
+        if (front.incarnation().admits(caller)) {
+            stayIfAskedAgain();
+            current.handle(new EntityInput.Step(request, caller));
         }
     }
 
     private void stayIfAskedAgain() {
         steps++;
-        if (steps == 2) {
+        if (steps == 2 && !passivating) {
+            front.entities().add(noun, id, context.getSelf());
             context.setReceiveTimeout(parts.settings().idle(), new Routed.Idle(noun.name(), id));
         }
     }
 
-    /** Tells the shard about caused messages that rules listen to: it announces them. The others are announced here. */
-    static void publish(Parts parts, Stored stored) {
+    /** A write is durable: announces the caused messages that no rule listens to. The shard announces the others with their runs. */
+    static void announce(Parts parts, Stored stored) {
         parts.status().meters().written(stored.noun());
         for (var one : stored.caused()) {
             if (!one.pending()) {
@@ -199,19 +213,15 @@ final class EntityActor extends EventSourcedBehavior<Routed, Stored, EntityState
                 MessageMatcher.announce(parts, one.message());
             }
         }
-        var pending = stored.pending();
-        if (!pending.isEmpty()) {
-            parts.region().tell(new Routed.Command(stored.shard(), new ShardCommand.Caused(pending)));
-        }
     }
 
     /** The machine of one recovery, and its way to the world. */
-    private final class Incarnation implements EntityMachine.Host {
+    private final class Hosted implements EntityMachine.Host {
         final EntityMachine machine;
         private @Nullable Stored write;
         private boolean stopped;
 
-        Incarnation(EntityState state) {
+        Hosted(EntityState state) {
             machine = new EntityMachine(noun, id, state, writes, this);
         }
 
@@ -222,23 +232,34 @@ final class EntityActor extends EventSourcedBehavior<Routed, Stored, EntityState
             machine.handle(input, parts.clock().instant());
         }
 
-        Effect<Stored, EntityState> effect() {
+        Effect<Incarnation.Entry, EntityState> effect() {
             var stored = write;
             write = null;
             if (stored == null) {
                 return stopped ? Effect().stop() : Effect().none();
             }
-            return Effect().persist(stored).thenRun(() -> {
-                handle(new EntityInput.Written());
-                if (write != null || stopped) {
-                    context.getSelf().tell(new Continue());
-                }
-            });
+            return Effect()
+                    .persist(new Incarnation.Entry(front.incarnation(), stored))
+                    .thenRun(() -> {
+                        handle(new EntityInput.Written());
+                        if (write != null || stopped) {
+                            context.getSelf().tell(new Continue());
+                        }
+                    });
+        }
+
+        @Override
+        public CompletionStage<Void> durable() {
+            return front.incarnation().durableSoon();
         }
 
         @Override
         public void answer(Object caller, Object answer) {
-            ShardActor.tell(caller, answer);
+            if (caller instanceof LocalEntities.Caller(var waiting)) {
+                waiting.complete((EntityAnswer) answer);
+            } else {
+                ShardActor.tell(caller, answer);
+            }
         }
 
         @Override
@@ -270,7 +291,10 @@ final class EntityActor extends EventSourcedBehavior<Routed, Stored, EntityState
 
         @Override
         public void publish(Stored stored) {
-            EntityActor.publish(parts, stored);
+            var pending = stored.pending();
+            if (!pending.isEmpty()) {
+                front.tell(new ShardCommand.Caused(pending));
+            }
         }
 
         @Override

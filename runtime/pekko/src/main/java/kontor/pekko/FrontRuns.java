@@ -6,12 +6,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.run.RunTrace;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.shard.EachPage;
-import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import org.apache.pekko.actor.Cancellable;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FrontRuns {
     private final Parts parts;
-    private final Consumer<ShardCommand> front;
+    private final LocalFronts.Front front;
     private final Map<String, AtWork> atWork = new ConcurrentHashMap<>();
     // The connector's call that a run has under way; it may outlast the attempt that made it.
     private final Map<String, CompletableFuture<Void>> calls = new ConcurrentHashMap<>();
@@ -30,7 +28,7 @@ final class FrontRuns {
     private final Map<String, CompletableFuture<Optional<ActiveRun>>> parents = new ConcurrentHashMap<>();
     private volatile boolean open = true;
 
-    FrontRuns(Parts parts, Consumer<ShardCommand> front) {
+    FrontRuns(Parts parts, LocalFronts.Front front) {
         this.parts = parts;
         this.front = front;
     }

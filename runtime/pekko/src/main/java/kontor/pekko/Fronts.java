@@ -2,14 +2,18 @@ package kontor.pekko;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import kontor.kernel.message.Message;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Effect.Result;
@@ -28,48 +32,63 @@ final class Fronts {
     /** How long one try takes where there are several. */
     private static final Duration CLUSTERED = Duration.ofSeconds(3);
 
-    private static final int TRIES = 5;
-    private static final Duration AGAIN = Duration.ofMillis(200);
+    /** How often a shard that is on its way is asked whether it has arrived. */
+    private static final Duration PROBE = Duration.ofMillis(500);
+
+    private static final int PROBES = 6;
+    private static final Duration AGAIN = Duration.ofMillis(50);
 
     private final Parts parts;
     private final Duplicates duplicates;
-    private final Set<CompletableFuture<?>> unanswered = ConcurrentHashMap.newKeySet();
+
+    /** For each try that has no answer yet, what starts the next one. */
+    private final Set<CompletableFuture<Void>> doubts = ConcurrentHashMap.newKeySet();
+
+    /** The shards that are being asked whether they are up; all tries for a shard share that. */
+    private final Map<Integer, CompletableFuture<Void>> arrivals = new ConcurrentHashMap<>();
+
+    /** Messages for a shard, whose sender waits for their runs until a time of {@link System#nanoTime}. */
+    private record Submission(
+            int shard, List<Message> messages, @Nullable Instant stamp, long until) {
+        Duration waitLeft() {
+            return Duration.ofNanos(Math.max(0, until - System.nanoTime()));
+        }
+
+        boolean isOverdue() {
+            return System.nanoTime() - until > PATIENCE.toNanos();
+        }
+    }
 
     Fronts(Parts parts, Membership membership, Duplicates duplicates) {
         this.parts = parts;
         this.duplicates = duplicates;
         if (parts.settings().clustered()) {
-            membership.onRemoved(this::giveUp);
+            // Which node each try went to is not known here.
+            membership.onRemoved(() -> List.copyOf(doubts).forEach(doubt -> doubt.complete(null)));
         }
-    }
-
-    // Whom each was asked of is not known here: what the nodes that are left have done, they say once more.
-    private void giveUp() {
-        unanswered.forEach(one -> one.completeExceptionally(new Lost()));
     }
 
     /** Hands messages of a shard to its front; fails with KON-1507 where nobody can say what became of them. */
     CompletionStage<List<Result>> submit(int shard, List<Message> messages, @Nullable Instant stamp, Duration wait) {
-        return submit(shard, messages, stamp, wait, parts.settings().clustered() ? TRIES : 0);
+        var submission = new Submission(shard, messages, stamp, System.nanoTime() + wait.toNanos());
+        return (parts.settings().clustered() ? insist(submission) : tryOnce(submission, PATIENCE))
+                .exceptionallyCompose(failure -> cause(failure) instanceof Lost lost
+                        ? duplicates.accepted(messages, lost)
+                        : CompletableFuture.failedStage(failure));
     }
 
-    private CompletionStage<List<Result>> submit(
-            int shard, List<Message> messages, @Nullable Instant stamp, Duration wait, int tries) {
-        var patience = parts.settings().clustered() ? CLUSTERED : PATIENCE;
-        var answer = this.<Effect>ask(
-                        replyTo -> new Routed.Submit(shard, messages, wait, stamp, replyTo), wait.plus(patience))
-                .toCompletableFuture();
-        // Who waits for runs most often does so at a front that is well: it would be answered too early.
-        if (wait.isZero()) {
-            unanswered.add(answer);
-            answer.whenComplete((_, _) -> unanswered.remove(answer));
-        }
-        return answer.thenCompose(effect -> results(effect, messages))
-                .exceptionallyCompose(failure -> switch (cause(failure)) {
-                    case Lost lost -> again(shard, messages, stamp, wait, tries, lost);
-
-                    default -> CompletableFuture.failedStage(failure);
-                });
+    private CompletionStage<List<Result>> tryOnce(Submission submission, Duration patience) {
+        var wait = submission.waitLeft();
+        // The parts of a batch all take the same way, so that they stay in order.
+        var local = parts.fronts().of(submission.shard());
+        var way =
+                submission.stamp() == null && local.isDone() ? local.resultNow().actor() : parts.region();
+        return this.<Effect>ask(
+                        way,
+                        replyTo -> new Routed.Submit(
+                                submission.shard(), submission.messages(), wait, submission.stamp(), replyTo),
+                        wait.plus(patience))
+                .thenCompose(effect -> results(effect, submission.messages()));
     }
 
     // A full disk also ends the wait for runs whose messages are stored.
@@ -79,16 +98,81 @@ final class Fronts {
                 : CompletableFuture.completedStage(((Effect.Submitted) answer).results());
     }
 
-    private CompletionStage<List<Result>> again(
-            int shard, List<Message> messages, @Nullable Instant stamp, Duration wait, int tries, Lost lost) {
-        return duplicates
-                .accepted(messages, lost)
-                .exceptionallyCompose(still -> tries > 0 && cause(still) == lost
-                        ? Duplicates.later(AGAIN, () -> submit(shard, messages, stamp, wait, tries - 1))
-                        : CompletableFuture.failedStage(still));
+    // A try that is in doubt stays open beside the next one: its front may be well, and only that knows the secrets in
+    // an answer.
+    private CompletionStage<List<Result>> insist(Submission submission) {
+        var doubt = new CompletableFuture<Void>();
+        doubts.add(doubt);
+        var next = doubt.thenCompose(_ -> whenUp(submission));
+        return tryOnce(submission, CLUSTERED)
+                .exceptionallyCompose(failure -> {
+                    if (!(cause(failure) instanceof Lost)) {
+                        return CompletableFuture.failedStage(failure);
+                    }
+                    doubt.complete(null);
+                    return next;
+                })
+                .applyToEither(next, results -> results)
+                .whenComplete((_, _) -> doubts.remove(doubt));
     }
 
-    private static Throwable cause(Throwable failure) {
+    // Only when the next owner is up do the tables show all that the last one has accepted.
+    private CompletionStage<List<Result>> whenUp(Submission submission) {
+        if (submission.isOverdue()) {
+            return CompletableFuture.failedStage(new Lost());
+        }
+        var up = new CompletableFuture<Void>();
+        var shared = arrivals.putIfAbsent(submission.shard(), up);
+        if (shared == null) {
+            probe(submission.shard(), up, PROBES);
+        }
+        return (shared == null ? up : shared)
+                .handle((_, silent) -> silent == null ? again(submission) : whenUp(submission))
+                .thenCompose(results -> results);
+    }
+
+    // Probes overlap: one that went to a dead node is never answered, and a slow answer counts, too.
+    private void probe(int shard, CompletableFuture<Void> up, int left) {
+        if (left == 0) {
+            arrivals.remove(shard, up);
+            up.completeExceptionally(new Lost());
+        } else if (!up.isDone()) {
+            ask(replyTo -> new Routed.Ping(shard, replyTo.narrow()), CLUSTERED).thenRun(() -> {
+                arrivals.remove(shard, up);
+                up.complete(null);
+            });
+            CompletableFuture.delayedExecutor(PROBE.toMillis(), TimeUnit.MILLISECONDS)
+                    .execute(() -> probe(shard, up, left - 1));
+        }
+    }
+
+    private CompletionStage<List<Result>> again(Submission submission) {
+        return LocalGateway.each(
+                        submission.messages(), message -> parts.store().message(message.source(), message.id()))
+                .thenCompose(found -> {
+                    var missing = new ArrayList<Message>();
+                    var stored = new ArrayList<Result>();
+                    for (int i = 0; i < found.size(); i++) {
+                        var message = submission.messages().get(i);
+                        if (found.get(i).isEmpty()) {
+                            missing.add(message);
+                        } else {
+                            stored.add(new Result.Duplicate(message));
+                        }
+                    }
+                    CompletionStage<List<Result>> rest = missing.isEmpty()
+                            ? CompletableFuture.completedStage(List.of())
+                            : Duplicates.later(
+                                    AGAIN,
+                                    () -> insist(new Submission(
+                                            submission.shard(), missing, submission.stamp(), submission.until())));
+                    return rest.thenCompose(results -> LocalGateway.each(
+                            Stream.concat(stored.stream(), results.stream()).toList(),
+                            result -> duplicates.ownTry(result, submission.waitLeft())));
+                });
+    }
+
+    static Throwable cause(Throwable failure) {
         return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 
@@ -105,10 +189,15 @@ final class Fronts {
     }
 
     /** Asks once; fails with KON-1507 where the front is gone or does not answer. */
-    @SuppressWarnings("unchecked")
     <T> CompletionStage<T> ask(Function<ActorRef<Object>, Routed> message, Duration limit) {
+        return ask(parts.region(), message, limit);
+    }
+
+    @SuppressWarnings("unchecked")
+    private <T> CompletionStage<T> ask(
+            ActorRef<Routed> way, Function<ActorRef<Object>, Routed> message, Duration limit) {
         return AskPattern.<Routed, Object>ask(
-                        parts.region(), message::apply, limit, parts.system().scheduler())
+                        way, message::apply, limit, parts.system().scheduler())
                 .exceptionallyCompose(failure -> CompletableFuture.failedStage(
                         cause(failure) instanceof TimeoutException ? new Lost() : failure))
                 .thenCompose(answer -> answer instanceof ShardActor.ShardStopped

@@ -287,7 +287,9 @@ final class LocalGateway implements Gateway {
 
     @Override
     public Map<String, Double> figures() {
-        return parts.status().figures();
+        var figures = parts.status().figures();
+        figures.put("messages_dropped_total", (double) parts.traffic().dropped());
+        return figures;
     }
 
     @Override

@@ -24,6 +24,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * @param awaited which types of messages runs wait for
  * @param status what the node tells about itself
  * @param ownership the epochs of its shards
+ * @param fronts its fronts that are up
+ * @param traffic its messages to other nodes
  */
 record Parts(
         ActorSystem<?> system,
@@ -37,7 +39,9 @@ record Parts(
         Live live,
         Awaited awaited,
         Status status,
-        Ownership ownership) {
+        Ownership ownership,
+        LocalFronts fronts,
+        Traffic traffic) {
     Model model() {
         return models.get();
     }

@@ -186,7 +186,9 @@ public final class PekkoNode implements AutoCloseable {
                 new Live(store),
                 new Awaited(),
                 new Status(settings.shards(), meters),
-                new Ownership(store, model.releases())));
+                new Ownership(store, model.releases()),
+                new LocalFronts(),
+                new Traffic(system)));
         return parts.join();
     }
 

@@ -5,16 +5,19 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import kontor.kernel.entity.DirectCreate;
+import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.EntityWrites;
+import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Connector;
 import kontor.kernel.port.Meters.Called;
 import kontor.kernel.port.Store;
@@ -25,6 +28,7 @@ import kontor.kernel.run.RunTrace;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.shard.EachPage;
+import kontor.kernel.shard.Incarnation;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.sdk.KontorException;
@@ -40,18 +44,13 @@ final class PekkoRunHost implements RunHost {
     private final Parts parts;
     private final FrontRuns runs;
     private final FrontRuns.AtWork one;
-    private final Consumer<ShardCommand> front;
+    private final LocalFronts.Front front;
     private final RunTraces traces;
     private Ticket ticket;
     private Model model;
 
     PekkoRunHost(
-            Parts parts,
-            FrontRuns runs,
-            FrontRuns.AtWork one,
-            Ticket ticket,
-            RunTrace trace,
-            Consumer<ShardCommand> front) {
+            Parts parts, FrontRuns runs, FrontRuns.AtWork one, Ticket ticket, RunTrace trace, LocalFronts.Front front) {
         this.traces = new RunTraces(
                 parts.status().meters().spans(), trace, parts.clock().instant());
         this.parts = parts;
@@ -90,7 +89,7 @@ final class PekkoRunHost implements RunHost {
                                 one.over = true;
                                 var end = new End.Threw("KON-5201", "at work for longer than its timeout of " + limit);
                                 traces.ended(end);
-                                front.accept(new ShardCommand.Finish(one.run, one.token, NOTHING, end));
+                                front.tell(new ShardCommand.Finish(one.run, one.token, NOTHING, end));
                                 runs.forget(one.run, one.token);
                             }
                         },
@@ -109,7 +108,20 @@ final class PekkoRunHost implements RunHost {
 
     @Override
     public Store store() {
-        return parts.store();
+        return await(front.incarnation().store());
+    }
+
+    @Override
+    public CompletionStage<Optional<EntityState>> read(NounModel noun, String id) {
+        return front.incarnation().entity(noun, id);
+    }
+
+    /** Before anything leaves the shard. An attempt that has ended meanwhile never gets past here. */
+    private void awaitDurable() {
+        await(front.incarnation().durable());
+        if (one.over) {
+            abandoned();
+        }
     }
 
     @Override
@@ -142,7 +154,7 @@ final class PekkoRunHost implements RunHost {
         }
         if (one.cancelled) {
             traces.cancelled();
-            front.accept(new ShardCommand.Cancelled(one.run, one.token, progress));
+            front.tell(new ShardCommand.Cancelled(one.run, one.token, progress));
             runs.forget(one.run, one.token);
             abandoned();
         }
@@ -151,9 +163,9 @@ final class PekkoRunHost implements RunHost {
 
     @Override
     public void record(Progress progress) {
-        var durable = one.record();
-        front.accept(new ShardCommand.Record(one.run, one.token, progress));
-        durable.join();
+        var placed = one.record();
+        front.tell(new ShardCommand.Record(one.run, one.token, progress));
+        placed.join();
         if (progress.choice() != null) {
             RunTraces.chose(ticket.run(), progress.choice().release());
         }
@@ -162,7 +174,7 @@ final class PekkoRunHost implements RunHost {
     @Override
     public void suspend(Progress progress, Suspension reason) {
         traces.suspended(reason);
-        front.accept(new ShardCommand.Suspend(one.run, one.token, progress, reason));
+        front.tell(new ShardCommand.Suspend(one.run, one.token, progress, reason));
         runs.forget(one.run, one.token);
         abandoned();
     }
@@ -175,7 +187,7 @@ final class PekkoRunHost implements RunHost {
                 followDeployment(progress);
             }
             traces.ended(end);
-            front.accept(new ShardCommand.Finish(one.run, one.token, progress, end));
+            front.tell(new ShardCommand.Finish(one.run, one.token, progress, end));
             runs.forget(one.run, one.token);
         }
         abandoned();
@@ -210,13 +222,43 @@ final class PekkoRunHost implements RunHost {
 
     @Override
     public EntityAnswer entity(EntityRequest request) {
-        // In a cluster the shard's owner writes, which may be another node.
-        var answer =
-                await(DirectCreate.suits(request) && !parts.settings().clustered() ? create(request) : ask(request));
+        var answer = await(front.incarnation().contains(request.id()) ? inside(request) : elsewhere(request));
         if (answer instanceof EntityAnswer.Unavailable(var detail)) {
             finish(NOTHING, new End.Unreachable(detail));
         }
         return answer;
+    }
+
+    private CompletionStage<EntityAnswer> inside(EntityRequest request) {
+        var answer = new CompletableFuture<EntityAnswer>();
+        var patience = parts.settings().patience();
+        var timer = parts.system()
+                .scheduler()
+                .scheduleOnce(
+                        patience,
+                        () -> answer.complete(new EntityAnswer.Unavailable(
+                                request.noun().name() + " '" + request.id() + "' did not answer within " + patience)),
+                        parts.system().executionContext());
+        front.entities()
+                .tell(new Routed.InsideStep(
+                        request, new Incarnation.Insider(front.incarnation(), new LocalEntities.Caller(answer))));
+        return answer.whenComplete((_, _) -> timer.cancel());
+    }
+
+    private CompletionStage<EntityAnswer> elsewhere(EntityRequest request) {
+        awaitDurable();
+        if (parts.settings().clustered()) {
+            // The shard's owner writes, which may be another node.
+            return parts.traffic().bounded(() -> ask(request));
+        }
+        return DirectCreate.suits(request) ? create(request) : ask(request);
+    }
+
+    private void created(Stored stored) {
+        EntityActor.announce(parts, stored);
+        if (!stored.pending().isEmpty()) {
+            parts.region().tell(new Routed.Command(stored.shard(), new ShardCommand.Caused(stored.pending())));
+        }
     }
 
     private CompletionStage<EntityAnswer> create(EntityRequest request) {
@@ -226,7 +268,7 @@ final class PekkoRunHost implements RunHost {
                 writes,
                 request,
                 clock(),
-                stored -> parts.store().write(stored).thenRun(() -> EntityActor.publish(parts, stored)),
+                stored -> parts.store().write(stored).thenRun(() -> created(stored)),
                 this::ask);
     }
 
@@ -264,6 +306,7 @@ final class PekkoRunHost implements RunHost {
                     "there is no connector '" + name + "'; known are "
                             + String.join(", ", parts.connectors().keySet()));
         }
+        awaitDurable();
         var call = runs.calling(one.run);
         try {
             return measured(connector, operation, request, key);

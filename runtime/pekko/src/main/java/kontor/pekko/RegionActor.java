@@ -1,12 +1,11 @@
 package kontor.pekko;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongFunction;
+import java.util.concurrent.CompletionStage;
 import kontor.kernel.entity.EntityWrites;
 import kontor.kernel.message.Ids;
-import kontor.kernel.rate.Buckets;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.StashBuffer;
@@ -16,71 +15,78 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the actor that stands behind an entity id of the region: a front, or an entity. It begins once its shard is this node's
- * in the store, too; what comes before that waits.
+ * Makes the actor that stands behind an entity id of the region. A front begins once its shard is claimed and read, an entity once its
+ * front is up; messages that come earlier wait.
  */
 final class RegionActor {
     private static final Logger LOG = LoggerFactory.getLogger(RegionActor.class);
-    private static final int WAITING = 10_000;
+
+    /** As many as the region itself keeps for a shard without a home. */
+    private static final int WAITING = 1_000_000;
 
     private RegionActor() {}
 
-    /** The shard is this node's under an epoch, or could not be claimed. */
-    private record Claimed(@Nullable Long epoch, @Nullable Throwable failure) implements Routed.Inner {}
+    private record Prepared(
+            @Nullable Behavior<Routed> behavior, @Nullable Throwable failure) implements Routed.Inner {}
 
     static Behavior<Routed> create(EntityContext<Routed> context, Parts parts) {
         var id = context.getEntityId();
-        if (Routed.Extractor.isFront(id)) {
-            int shard = Routed.Extractor.shardOfFront(id);
-            return claimed(parts, shard, epoch -> front(shard, epoch, parts));
-        }
-        int shard = Ids.shard(Routed.Extractor.idOf(id), parts.settings().shards());
-        return claimed(
-                parts,
-                shard,
-                epoch -> entity(context, parts, new EntityWrites(parts.model(), parts.stamps(), shard, epoch)));
-    }
-
-    private static Behavior<Routed> entity(EntityContext<Routed> context, Parts parts, EntityWrites writes) {
-        var id = context.getEntityId();
-        var noun = writes.model().noun(Routed.Extractor.nounOf(id));
-        if (noun == null) {
-            LOG.error("a message came for {}, whose noun no loaded vocabulary has", id);
-            return Behaviors.stopped();
-        }
-        return EntityActor.create(context.getShard(), parts, noun, Routed.Extractor.idOf(id), writes);
-    }
-
-    // An incarnation is told by the shard's own actor, the parent of this one: what the context calls the shard is the
-    // same for all shards of a node.
-    private static Behavior<Routed> claimed(Parts parts, int shard, LongFunction<Behavior<Routed>> behavior) {
         return Behaviors.setup(self -> {
-            var incarnation = Adapter.toClassic(self).parent();
-            var epoch = parts.ownership()
-                    .epoch(shard, incarnation)
-                    .thenCombine(parts.models().ready(), (owned, _) -> owned)
+            // What the context calls the shard is the same actor for all shards of a node.
+            ActorRef<Routed> parent = Adapter.toTyped(Adapter.toClassic(self).parent());
+            var prepared = (Routed.Extractor.isFront(id)
+                            ? front(Routed.Extractor.shardOfFront(id), parent, parts)
+                            : entity(context, parent, parts))
                     .toCompletableFuture();
-            if (epoch.state() == CompletableFuture.State.SUCCESS) {
-                return behavior.apply(epoch.resultNow());
+            if (prepared.state() == CompletableFuture.State.SUCCESS) {
+                return prepared.resultNow();
             }
-            return Behaviors.withStash(WAITING, stash -> {
-                self.pipeToSelf(epoch, Claimed::new);
-                return waiting(shard, behavior, stash);
-            });
+            self.pipeToSelf(prepared, Prepared::new);
+            return Behaviors.withStash(WAITING, stash -> waiting(id, stash));
         });
     }
 
-    private static Behavior<Routed> waiting(
-            int shard, LongFunction<Behavior<Routed>> behavior, StashBuffer<Routed> stash) {
+    // No time limit: a shard with very many due runs takes as long as it takes. Each read of the store has its own.
+    private static CompletionStage<Behavior<Routed>> front(int shard, ActorRef<Routed> parent, Parts parts) {
+        return parts.fronts()
+                .settled(shard)
+                .thenCompose(_ -> parts.ownership().epoch(shard, parent))
+                .thenCompose(epoch -> parts.models().ready().thenCompose(_ -> {
+                    var horizon = parts.clock().instant().plus(parts.settings().horizon());
+                    return parts.store()
+                            .shard(shard, horizon)
+                            .thenApply(snapshot -> ShardActor.create(parts, parent, epoch, snapshot, horizon));
+                }));
+    }
+
+    private static CompletionStage<Behavior<Routed>> entity(
+            EntityContext<Routed> context, ActorRef<Routed> parent, Parts parts) {
+        var id = Routed.Extractor.idOf(context.getEntityId());
+        int shard = Ids.shard(id, parts.settings().shards());
+        var up = parts.fronts().of(shard);
+        if (!up.isDone()) {
+            parent.tell(new Routed.Ping(shard, null));
+        }
+        return up.thenCompose(front -> parts.models().ready().thenCompose(model -> {
+            var noun = model.noun(Routed.Extractor.nounOf(context.getEntityId()));
+            if (noun == null) {
+                throw new IllegalStateException("no loaded vocabulary has its noun");
+            }
+            var writes = new EntityWrites(model, parts.stamps(), shard, front.epoch());
+            // Also when the incarnation has ended: then the entity hands its messages to its successor.
+            return front.incarnation()
+                    .loadable(noun, id)
+                    .handle((_, _) -> EntityActor.create(context.getShard(), parts, front, noun, id, writes));
+        }));
+    }
+
+    private static Behavior<Routed> waiting(String id, StashBuffer<Routed> stash) {
         return Behaviors.receive(Routed.class)
-                .onMessage(Claimed.class, claimed -> {
-                    if (claimed.epoch() != null) {
-                        return stash.unstashAll(behavior.apply(claimed.epoch()));
+                .onMessage(Prepared.class, prepared -> {
+                    if (prepared.behavior() != null) {
+                        return stash.unstashAll(prepared.behavior());
                     }
-                    LOG.warn(
-                            "shard {} could not be claimed; tried again with the next message",
-                            shard,
-                            claimed.failure());
+                    LOG.warn("{} could not start; tried again with the next message", id, prepared.failure());
                     return Behaviors.stopped();
                 })
                 .onMessage(Routed.Stop.class, _ -> Behaviors.stopped())
@@ -92,26 +98,5 @@ final class RegionActor {
                     return Behaviors.same();
                 })
                 .build();
-    }
-
-    // A front that stops (the store refused, the shard moves) takes this actor with it; the next message makes both
-    // anew. Rates are counted here already: nothing of them is to be made durable.
-    private static Behavior<Routed> front(int shard, long epoch, Parts parts) {
-        return Behaviors.setup(context -> {
-            var buckets = new Buckets();
-            var front = Adapter.actorOf(context, ShardActor.props(shard, epoch, parts), "front");
-            Adapter.watch(context, front);
-            return Behaviors.receive(Routed.class)
-                    .onMessage(Routed.Take.class, take -> {
-                        take.replyTo().tell(buckets.take(take.key(), take.rate(), System.nanoTime()));
-                        return Behaviors.same();
-                    })
-                    .onMessage(Routed.class, message -> {
-                        front.tell(message, org.apache.pekko.actor.ActorRef.noSender());
-                        return Behaviors.same();
-                    })
-                    .onSignal(Terminated.class, _ -> Behaviors.stopped())
-                    .build();
-        });
     }
 }

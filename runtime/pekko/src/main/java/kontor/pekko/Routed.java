@@ -10,6 +10,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
+import kontor.kernel.shard.Incarnation;
 import kontor.kernel.shard.ShardCommand;
 import kontor.sdk.Allowance;
 import kontor.sdk.Rate;
@@ -66,6 +67,19 @@ public sealed interface Routed {
 
     /** A step on an entity. */
     record Step(EntityRequest request, ActorRef<EntityAnswer> replyTo) implements ForEntity {
+        @Override
+        public String noun() {
+            return request.noun().firstName();
+        }
+
+        @Override
+        public String id() {
+            return request.id();
+        }
+    }
+
+    /** A step of a run of the entity's own shard. */
+    record InsideStep(EntityRequest request, Incarnation.Insider caller) implements ForEntity {
         @Override
         public String noun() {
             return request.noun().firstName();

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.Consumer;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.ShardCommand;
@@ -31,6 +32,7 @@ final class Scheduler extends AbstractActorWithTimers {
 
     private final int shard;
     private final Parts parts;
+    private final Consumer<ShardCommand> front;
     private final PriorityQueue<Due> heap = new PriorityQueue<>(Comparator.comparing(Due::at));
     // What is in the heap: the same may come from the store and from the front.
     private final Set<String> known = new HashSet<>();
@@ -46,15 +48,16 @@ final class Scheduler extends AbstractActorWithTimers {
 
     private record NotRefilled() {}
 
-    private Scheduler(int shard, Parts parts, Instant horizon) {
+    private Scheduler(int shard, Parts parts, Instant horizon, Consumer<ShardCommand> front) {
         this.shard = shard;
         this.parts = parts;
+        this.front = front;
         this.horizon = horizon;
     }
 
     /** A scheduler that is told of everything due before {@code horizon}, and reads the rest itself. */
-    static Props props(int shard, Parts parts, Instant horizon) {
-        return Props.create(Scheduler.class, () -> new Scheduler(shard, parts, horizon));
+    static Props props(int shard, Parts parts, Instant horizon, Consumer<ShardCommand> front) {
+        return Props.create(Scheduler.class, () -> new Scheduler(shard, parts, horizon, front));
     }
 
     private Instant now() {
@@ -117,16 +120,15 @@ final class Scheduler extends AbstractActorWithTimers {
 
     private void ring() {
         var now = now();
-        var front = getContext().getParent();
         while (!heap.isEmpty() && !heap.peek().at().isAfter(now)) {
             var due = heap.remove();
             known.remove(name(due));
-            front.tell(new ShardCommand.Woken(due), ActorRef.noSender());
+            front.accept(new ShardCommand.Woken(due));
         }
         ticks.entrySet().removeIf(tick -> {
             var due = !tick.getValue().isAfter(now);
             if (due) {
-                front.tell(new ShardCommand.TickDue(tick.getKey()), ActorRef.noSender());
+                front.accept(new ShardCommand.TickDue(tick.getKey()));
             }
             return due;
         });

@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
+import kontor.kernel.rate.Buckets;
 import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.Incarnation;
 import kontor.kernel.shard.Out;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardDriver;
@@ -16,92 +18,63 @@ import kontor.kernel.shard.ShardQueries;
 import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.shard.ShardSnapshot;
 import kontor.sdk.KontorException;
-import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.Cancellable;
-import org.apache.pekko.actor.PoisonPill;
-import org.apache.pekko.actor.Props;
-import org.apache.pekko.persistence.AbstractPersistentActor;
-import org.apache.pekko.persistence.RecoveryCompleted;
-import org.apache.pekko.persistence.SnapshotOffer;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
-/**
- * A shard's front as a persistent actor: it routes commands to its {@link ShardDriver}, and carries out what that decides. (A
- * classic actor, because the typed one does one write a command and drops past its stash.)
- */
-final class ShardActor extends AbstractPersistentActor {
+/** A shard's front: it routes commands to its {@link ShardDriver}, and carries out what that decides. */
+final class ShardActor {
     private static final Logger LOG = LoggerFactory.getLogger(ShardActor.class);
     private static final Duration PAUSE = Duration.ofMillis(200);
     /** Nudges, which come every second, after which a front looks whether it still has its shard. */
     private static final int QUIET = 10;
 
+    /** How long decisions wait for more; the scheduler rounds it up to its next tick. */
+    private static final Duration LINGER = Duration.ofMillis(5);
+
     private final int shard;
     private final long epoch;
     private final Parts parts;
-    private final Instant born;
-    private final ActorRef self = getSelf();
+    private final ActorRef<Routed> self;
+    private final Incarnation incarnation;
     private final FrontRuns runs;
+    private final ShardDriver driver;
+    private final ActorRef<Object> scheduler;
     private final Map<Object, Cancellable> patience = new IdentityHashMap<>();
-    private ShardSnapshot snapshot;
-    private ShardDriver driver;
-    private ActorRef scheduler;
-
+    // Nothing of a rate is made durable.
+    private final Buckets buckets = new Buckets();
+    private CompletionStage<Void> lastWrite = CompletableFuture.completedStage(null);
+    private @Nullable Cancellable linger;
     // Nudges since the last write.
     private int quiet;
     private CompletableFuture<Boolean> asked = CompletableFuture.completedFuture(true);
 
-    /** Try to write again. */
-    private record WriteAgain() {}
+    /** Something that another thread has this actor do. */
+    private record Task(Runnable action) implements Routed.Inner {}
+
+    private record Ended() implements Routed.Inner {}
 
     /** The front is gone; whether what was asked of it happened, only the store knows. */
     record ShardStopped() {}
 
-    @SuppressWarnings("NullAway") // driver and scheduler are there once recovery has completed, before any command.
-    private ShardActor(int shard, long epoch, Parts parts) {
-        this.shard = shard;
+    private ShardActor(
+            ActorContext<Routed> context,
+            Parts parts,
+            ActorRef<Routed> entities,
+            long epoch,
+            ShardSnapshot snapshot,
+            Instant horizon) {
+        this.shard = snapshot.shard();
         this.epoch = epoch;
         this.parts = parts;
-        this.born = parts.clock().instant();
-        this.snapshot = ShardSnapshot.empty(shard);
-        this.runs = new FrontRuns(parts, command -> self.tell(command, ActorRef.noSender()));
-    }
-
-    /** A front that writes under an epoch. */
-    static Props props(int shard, long epoch, Parts parts) {
-        return Props.create(ShardActor.class, () -> new ShardActor(shard, epoch, parts));
-    }
-
-    @Override
-    public String persistenceId() {
-        return "front|" + shard;
-    }
-
-    @Override
-    public String journalPluginId() {
-        return "kontor.journal";
-    }
-
-    @Override
-    public String snapshotPluginId() {
-        return "kontor.snapshots";
-    }
-
-    // --- recovery
-
-    @Override
-    public Receive createReceiveRecover() {
-        return receiveBuilder()
-                .match(SnapshotOffer.class, offer -> snapshot = (ShardSnapshot) offer.snapshot())
-                .match(RecoveryCompleted.class, _ -> recovered())
-                .matchAny(_ -> {
-                    // Records older than the rows tell nothing that the rows do not.
-                })
-                .build();
-    }
-
-    private void recovered() {
+        this.self = context.getSelf();
         var settings = parts.settings();
         var limits = new ShardMachine.Settings(
                 shard, settings.shards(), settings.maxRuns(), settings.pageSize(), settings.pagesInFlight());
@@ -111,12 +84,27 @@ final class ShardActor extends AbstractPersistentActor {
                 snapshot,
                 () -> ThreadLocalRandom.current().nextDouble(),
                 parts.stamps());
-        // The snapshot was read after this, as far as the horizon then: no timer lies between it and later reads.
-        scheduler = getContext().actorOf(Scheduler.props(shard, parts, born.plus(settings.horizon())), "scheduler");
-        driver = new ShardDriver(machine, snapshot, epoch, now(), new DriverHost());
-        snapshot = ShardSnapshot.empty(shard);
+        this.incarnation = new Incarnation(shard, settings.shards(), parts.store(), this::enqueue);
+        var front = new LocalFronts.Front(incarnation, shard, epoch, self, new LocalEntities(entities));
+        this.runs = new FrontRuns(parts, front);
+        this.scheduler = Adapter.toTyped(
+                Adapter.actorOf(context, Scheduler.props(shard, parts, horizon, this::enqueue), "scheduler"));
+        this.driver = new ShardDriver(machine, snapshot, epoch, now(), new DriverHost());
         driver.flush();
+        parts.fronts().up(front);
         MessageMatcher.frontUp(parts, parts.status().up(shard));
+    }
+
+    /** A front that writes under an epoch; the snapshot has everything that is due before the horizon. */
+    static Behavior<Routed> create(
+            Parts parts, ActorRef<Routed> entities, long epoch, ShardSnapshot snapshot, Instant horizon) {
+        return Behaviors.setup(context -> {
+            var actor = new ShardActor(context, parts, entities, epoch, snapshot, horizon);
+            return Behaviors.receive((_, message) -> actor.receive(message), (_, _) -> {
+                actor.driver.abort();
+                return Behaviors.same();
+            });
+        });
     }
 
     private Instant now() {
@@ -125,29 +113,37 @@ final class ShardActor extends AbstractPersistentActor {
 
     // --- commands
 
-    @Override
-    public Receive createReceive() {
-        return receiveBuilder()
-                .match(ShardCommand.class, this::handle)
-                .match(Routed.Command.class, routed -> handle(routed.command()))
-                .match(Routed.Submit.class, this::submit)
-                .match(Routed.Watch.class, this::watch)
-                .match(
-                        Routed.Operate.class,
-                        asked -> handle(new ShardCommand.OperateRun(
-                                asked.run(), asked.operation(), asked.by(), asked.replyTo())))
-                .match(Routed.Ping.class, ShardActor::answer)
-                .match(Effect.class, this::carryOut)
-                .match(WriteAgain.class, _ -> driver.retry())
-                .match(Routed.Stop.class, _ -> {
-                    runs.close();
-                    driver.stop();
-                })
-                .build();
+    private void enqueue(ShardCommand command) {
+        self.tell(new Routed.Command(shard, command));
     }
 
-    private static void answer(Routed.Ping ping) {
-        if (ping.replyTo() != null) {
+    private Behavior<Routed> receive(Routed message) {
+        switch (message) {
+            case Routed.Command routed -> handle(routed.command());
+            case Task(var action) -> action.run();
+            case Routed.Submit submit -> submit(submit);
+            case Routed.Watch watch -> watch(watch);
+            case Routed.Operate operate ->
+                handle(new ShardCommand.OperateRun(
+                        operate.run(), operate.operation(), operate.by(), operate.replyTo()));
+            case Routed.Take take -> take.replyTo().tell(buckets.take(take.key(), take.rate(), System.nanoTime()));
+            case Routed.Ping ping -> answer(ping);
+            case Routed.Stop _ -> {
+                runs.close();
+                driver.stop();
+            }
+            case Ended _ -> {
+                return Behaviors.stopped();
+            }
+            case Routed.ForEntity _, Routed.Inner _ -> {
+                return Behaviors.unhandled();
+            }
+        }
+        return Behaviors.same();
+    }
+
+    private void answer(Routed.Ping ping) {
+        if (ping.replyTo() != null && runs.isOpen()) {
             ping.replyTo().tell(true);
         }
     }
@@ -166,17 +162,15 @@ final class ShardActor extends AbstractPersistentActor {
     }
 
     private void limit(Object waiter, Duration wait) {
-        patience.put(waiter, later(wait, new ShardCommand.StopWaiting(waiter)));
+        patience.put(waiter, later(wait, () -> handle(new ShardCommand.StopWaiting(waiter))));
     }
 
-    /** Tells this actor something after a pause; from any thread. */
-    private Cancellable later(Duration pause, Object message) {
+    /** Has this actor do something after a pause; from any thread. */
+    private Cancellable later(Duration pause, Runnable action) {
         return parts.system()
                 .scheduler()
                 .scheduleOnce(
-                        pause,
-                        () -> self.tell(message, ActorRef.noSender()),
-                        parts.system().executionContext());
+                        pause, () -> self.tell(new Task(action)), parts.system().executionContext());
     }
 
     private void handle(ShardCommand command) {
@@ -186,8 +180,8 @@ final class ShardActor extends AbstractPersistentActor {
             MessageMatcher.frontUp(parts, false);
         }
         driver.handle(command, now);
-        driver.flush();
-        if (command instanceof ShardCommand.Nudge) {
+        proceed();
+        if (command instanceof ShardCommand.Nudge && !incarnation.isOver()) {
             var machine = driver.machine();
             parts.status().stands(shard, machine.liveRuns(), machine.outgoing(), machine.backlog());
             if (parts.settings().clustered()) {
@@ -209,14 +203,42 @@ final class ShardActor extends AbstractPersistentActor {
 
     // --- writing
 
+    private void proceed() {
+        var keptBack = driver.proceed();
+        if (keptBack && linger == null) {
+            linger = later(LINGER, () -> {
+                linger = null;
+                driver.flush();
+            });
+        } else if (!keptBack && linger != null) {
+            linger.cancel();
+            linger = null;
+        }
+    }
+
+    private void written(ShardRecord record) {
+        incarnation.written(record);
+        parts.status().record(record.events());
+        record.entities().forEach(stored -> EntityActor.announce(parts, stored));
+        driver.written();
+    }
+
+    private void refused(ShardRecord record, Throwable failure) {
+        var cause = Fronts.cause(failure);
+        if (!driver.isFull()) {
+            LOG.warn("{}; record {} of shard {} is refused", cause.getMessage(), record.sequence(), shard);
+        }
+        incarnation.refused(cause);
+        driver.refused(cause);
+    }
+
     private final class DriverHost implements ShardDriver.Host {
         @Override
         public void write(ShardRecord record) {
             quiet = 0;
-            persistAsync(record, _ -> {
-                parts.status().record(record.events());
-                driver.written();
-            });
+            lastWrite = parts.store().write(record);
+            lastWrite.whenComplete((_, failure) ->
+                    self.tell(new Task(failure == null ? () -> written(record) : () -> refused(record, failure))));
         }
 
         @Override
@@ -227,7 +249,7 @@ final class ShardActor extends AbstractPersistentActor {
 
         @Override
         public void retryLater() {
-            later(PAUSE, new WriteAgain());
+            later(PAUSE, driver::retry);
         }
 
         @Override
@@ -238,26 +260,12 @@ final class ShardActor extends AbstractPersistentActor {
         @Override
         public void stop() {
             runs.close();
+            parts.fronts().down(shard, lastWrite);
+            parts.status().down(shard);
+            incarnation.end();
             // Behind the commands in the mailbox, so that their callers are told.
-            self.tell(PoisonPill.getInstance(), ActorRef.noSender());
+            self.tell(new Ended());
         }
-    }
-
-    @Override
-    public void onPersistRejected(Throwable cause, Object event, long seqNr) {
-        if (!driver.isFull()) {
-            LOG.warn("{}; record {} of shard {} is refused", cause.getMessage(), seqNr, shard);
-        }
-        driver.refused(cause);
-    }
-
-    @Override
-    public void postStop() {
-        if (driver != null) {
-            driver.abort();
-        }
-        parts.status().down(shard);
-        runs.close();
     }
 
     // --- effects
@@ -269,13 +277,14 @@ final class ShardActor extends AbstractPersistentActor {
             case Effect.Replied(var run, var step, var outcome) -> runs.replied(run, step, outcome);
             case Effect.RequestCancel(var run) -> runs.cancel(run);
             case Effect.Abandon(var run, var token) -> runs.forget(run, token);
+            case Effect.Synced synced -> incarnation.synced(synced);
             case Effect.Submitted submitted -> reply(submitted.waiter(), submitted);
             case Effect.Operated operated -> reply(operated.waiter(), operated);
             case Effect.Post(var to, var envelopes) ->
                 FrameBatches.ofEnvelopes(envelopes).forEach(some -> route(to, new ShardCommand.Deliver(shard, some)));
             case Effect.Acknowledge(var to, var taken) -> route(to, new ShardCommand.Acknowledged(shard, taken));
-            case Effect.Timer(var due) -> scheduler.tell(due, getSelf());
-            case Effect.TickTimer tick -> scheduler.tell(tick, getSelf());
+            case Effect.Timer(var due) -> scheduler.tell(due);
+            case Effect.TickTimer tick -> scheduler.tell(tick);
             case Effect.Load(var run) -> load(run);
             case Effect.ReadPage page -> read(page);
             case Effect.FindTick find -> query(find, queries().tick(find));
@@ -299,7 +308,7 @@ final class ShardActor extends AbstractPersistentActor {
 
     @SuppressWarnings("unchecked")
     static void tell(Object waiter, Object answer) {
-        ((org.apache.pekko.actor.typed.ActorRef<Object>) waiter).tell(answer);
+        ((ActorRef<Object>) waiter).tell(answer);
     }
 
     private void route(int to, ShardCommand command) {
@@ -317,35 +326,35 @@ final class ShardActor extends AbstractPersistentActor {
                     LOG.warn("run {} could not be read; it is looked for again", run, failure);
                 }
             }
-            self.tell(failure == null ? loaded : new ShardCommand.NotLoaded(run, false), ActorRef.noSender());
+            enqueue(failure == null ? loaded : new ShardCommand.NotLoaded(run, false));
         });
     }
 
     private void read(Effect.ReadPage page) {
         // During a deployment a column may be half filled.
         if (!parts.models().ready().isDone()) {
-            later(PAUSE, page);
+            later(PAUSE, () -> carryOut(page));
             return;
         }
         try {
             query(page, queries().page(page));
         } catch (KontorException e) {
             LOG.error("{}: {}", e.code(), e.getMessage());
-            later(Duration.ofMinutes(1), page);
+            later(Duration.ofMinutes(1), () -> carryOut(page));
         }
     }
 
     private void query(Effect effect, CompletionStage<ShardCommand> answer) {
         answer.whenComplete((command, failure) -> {
             if (failure == null) {
-                self.tell(command, ActorRef.noSender());
+                enqueue(command);
             } else {
                 LOG.warn(
                         "shard {}: the store did not answer {}; it is asked again",
                         shard,
                         effect.getClass().getSimpleName(),
                         failure);
-                later(Duration.ofSeconds(1), effect);
+                later(Duration.ofSeconds(1), () -> carryOut(effect));
             }
         });
     }

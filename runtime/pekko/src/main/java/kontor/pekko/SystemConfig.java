@@ -11,8 +11,7 @@ final class SystemConfig {
     private SystemConfig() {}
 
     static Config of(NodeSettings settings, @Nullable ClusterSettings cluster) {
-        // A front is given what is due within the horizon when it starts; its scheduler goes on from there.
-        var own = new HashMap<String, Object>(Map.of("kontor.snapshots.horizon", settings.horizon()));
+        var own = new HashMap<String, Object>();
         if (cluster == null) {
             own.put("pekko.remote.artery.transport", "tls-tcp");
             own.put("pekko.remote.artery.ssl.ssl-engine-provider", NoPeers.class.getName());

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Message;
+import kontor.kernel.port.Write;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardRecord;
 import kontor.pekko.words.Cup;
@@ -64,13 +64,16 @@ class CrashTest {
     }
 
     @Test
-    void anEntityWhoseWriteIsRefusedStartsAnewAndEveryChangeIsMadeOnce() {
+    void aRefusedWriteOfAnEntityRestartsItsShardAndEveryChangeIsMadeOnce() {
         try (var range = Range.open(folder, Duration.ofHours(1), Duration.ofMinutes(2), Duration.ofMillis(500))) {
             var writes = new AtomicInteger();
-            range.store().refuse(write -> write instanceof Stored && writes.incrementAndGet() % 10 == 0);
+            range.store()
+                    .refuse(write -> !Write.entitiesOf(write).isEmpty()
+                            && writes.incrementAndGet() % 3 == 0
+                            && writes.get() < 30);
             range.insist(messages("filled", MESSAGES));
             everythingHappenedOnce(range);
-            assertThat(writes).hasValueGreaterThan(2 * MESSAGES);
+            assertThat(writes).hasValueGreaterThan(8);
             assertThat(range.mostAttempts()).isEqualTo(1);
         }
     }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Message;
+import kontor.kernel.port.Write;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardRecord;
 import kontor.pekko.words.Cup;
@@ -61,7 +61,7 @@ class FullStoreTest {
     void anEntityWhoseStoreIsFullForAWhileIsWritten() {
         try (var range = Range.open(folder)) {
             var refused = new AtomicInteger();
-            range.store().fill(write -> write instanceof Stored && refused.incrementAndGet() % 3 == 0);
+            range.store().fill(write -> !Write.entitiesOf(write).isEmpty() && refused.incrementAndGet() % 3 == 0);
             range.insist(IntStream.range(0, 30)
                     .mapToObj(i -> touch("filled", "f-" + i, CUPS.get(i % CUPS.size())))
                     .toList());

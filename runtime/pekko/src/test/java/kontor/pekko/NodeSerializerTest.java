@@ -50,6 +50,9 @@ class NodeSerializerTest {
     /** What a node only tells itself. Whoever adds a type says here that it stays at home, or makes it cross. */
     private static final Set<Class<?>> HOME = Set.of(
             Routed.Idle.class,
+            Routed.InsideStep.class,
+            ShardCommand.Append.class,
+            ShardCommand.Sync.class,
             Routed.Stop.class,
             ShardCommand.Submit.class,
             ShardCommand.StopWaiting.class,

@@ -29,6 +29,11 @@ public final class Pantry implements Business {
     final Rule counted = on($.Jar.counted, use -> db.upsert($.Jar, use.jar(), $.Jar.count.plus(use.amount())))
             .timeout(hours(1));
 
+    final Rule inspected = on($.Jar.inspected, use -> {
+        db.upsert($.Jar, use.jar(), $.Jar.count.plus(use.amount()));
+        db.count($.Jar);
+    });
+
     final Rule report = on($.Jar.report, asked -> {
         sleep(Duration.ofMillis(asked.millis()));
         return new Jar.Text("x".repeat(asked.bytes()));

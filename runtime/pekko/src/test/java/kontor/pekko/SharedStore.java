@@ -21,10 +21,16 @@ import org.jspecify.annotations.Nullable;
 /** One store in memory for several nodes, which fences as theirs does. */
 final class SharedStore {
     private final MemoryStore memory;
+    private volatile CompletableFuture<Void> hold = CompletableFuture.completedFuture(null);
     private final AtomicLong fenced = new AtomicLong();
 
     SharedStore(Model model, int shards) {
         memory = new MemoryStore(model, shards);
+    }
+
+    /** Every write from now on takes effect only when this completes. */
+    void holdUntil(CompletableFuture<Void> released) {
+        hold = released;
     }
 
     MemoryStore memory() {
@@ -76,7 +82,7 @@ final class SharedStore {
     }
 
     private Object written(Map<Integer, Long> owned, Write write) {
-        return memory.write(write).whenComplete((_, failure) -> {
+        return hold.thenCompose(_ -> memory.write(write)).whenComplete((_, failure) -> {
             var cause = failure instanceof CompletionException wrapped ? wrapped.getCause() : failure;
             if (cause instanceof KontorException refused && refused.code().equals("KON-3020")) {
                 fenced.incrementAndGet();

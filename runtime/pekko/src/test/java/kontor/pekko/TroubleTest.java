@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import kontor.kernel.entity.Stored;
+import java.util.stream.IntStream;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.RunState;
+import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.pekko.words.Cup;
 import org.junit.jupiter.api.Tag;
@@ -48,16 +50,42 @@ class TroubleTest {
     }
 
     @Test
-    void anEntityWhoseWriteOrLookUpFailsSaysSoAtOnce() {
+    void anEntityWhoseLookUpFailsSaysSoAtOnce() {
         try (var range = Range.open(folder, HOUR, HOUR, HOUR)) {
-            var writes = new AtomicInteger();
-            range.store().refuse(write -> write instanceof Stored && writes.incrementAndGet() == 1);
+            // The entity's write becomes durable, and the step's record does not: the next attempt must look it up.
+            var asked = new AtomicInteger();
+            range.store()
+                    .refuse(write -> write instanceof ShardRecord record
+                            && record.events().stream().anyMatch(ShardEvent.Stepped.class::isInstance)
+                            && asked.incrementAndGet() == 1);
             range.store().fail("applied");
-            range.submit(List.of(Pantry.message("counted", "jar", 1), Pantry.message("counted", "jar", 1)));
+            range.submit(List.of(Pantry.message("inspected", "jar", 1)));
             Range.await("a second look-up", () -> range.store().calls("applied") > 1);
             range.store().heal();
+
             range.awaitRunsEnded();
-            assertThat(range.jar("jar").version()).isEqualTo(2);
+            assertThat(range.jar("jar").version()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void runsGoOnAheadOfTheStoreAndNothingLeavesTheirShard() {
+        try (var range = Range.open(folder)) {
+            range.store().hold(_ -> true);
+            double before = range.figure("run_starts_total");
+            var answers = IntStream.range(0, 20)
+                    .mapToObj(_ -> range.answer(Pantry.message("counted", "jar", 1), HOUR))
+                    .toList();
+            range.submit(List.of(Pantry.message("hurried", "jar", 0)));
+            Range.await(
+                    "all runs",
+                    () -> range.figure("run_starts_total") >= before + 21 && range.figure("runs_at_work") == 0);
+
+            assertThat(answers).noneMatch(CompletableFuture::isDone);
+            assertThat(range.slow.together).as("calls of a connector").isEmpty();
+            range.store().heal();
+            assertThat(answers).allMatch(answer -> answer.join().done());
+            assertThat(range.jar("jar").version()).isEqualTo(20);
         }
     }
 

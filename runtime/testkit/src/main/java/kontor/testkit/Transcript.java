@@ -119,6 +119,7 @@ public final class Transcript implements Witness {
                 message(message, at);
                 begin(runs, at);
             }
+            case ShardEvent.EntityWritten(var stored) -> stored(stored, at);
             case ShardEvent.Dispatched(var _, var _, var runs) -> begin(runs, at);
             case ShardEvent.Stepped(var run, var steps) -> steps.forEach(step -> step(run, step, at));
             case ShardEvent.Answered(var run, var step, var outcome, var _) ->

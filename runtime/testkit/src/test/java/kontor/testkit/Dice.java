@@ -122,4 +122,9 @@ final class Dice implements Chance {
     public int wakeWindow() {
         return window;
     }
+
+    @Override
+    public boolean lingers() {
+        return random.nextInt(10) > 0;
+    }
 }

@@ -34,7 +34,7 @@ class PlantedBugsTest {
         ANSWER_BEFORE_ITS_WRITE(
                 "entity/EntityMachine",
                 "host.write(next);",
-                "host.answer(steps.element().caller(), EntityWrites.done(next.after())); host.write(next);"),
+                "host.answer(replyTo(steps.element().caller()), EntityWrites.done(next.after())); host.write(next);"),
         FORGOTTEN_STEP_KEY(
                 "entity/EntityMachine",
                 "tries.applied(event.key(), steps.element().request().first(), event.time());",
@@ -45,9 +45,17 @@ class PlantedBugsTest {
         EFFECT_BEFORE_ITS_RECORD(
                 "shard/ShardDriver",
                 "host.write(record);",
-                "release(decisions); decisions.effects().clear(); host.write(record);"),
+                "release(decisions); phase = new Phase.Writing(record, new Out(), null); host.write(record);"),
         EVENT_DATED_BEFORE_ITS_RUN(
                 "entity/EntityWrites", "now.isBefore(request.since()) ? request.since() : now", "now"),
+        ANSWER_THAT_LEAVES_TOO_EARLY("entity/EntityMachine", "caller instanceof Incarnation.Insider ||", "true ||"),
+        READ_THAT_DOES_NOT_WAIT(
+                "shard/Incarnation", "durable().thenApply(_ -> store)", "CompletableFuture.completedStage(store)"),
+        REFUSAL_THAT_DOES_NOT_END_THE_INCARNATION(
+                "shard/ShardDriver", "abort();\n            return;", "sequence--; written(); return;"),
+        ENTITY_THAT_SURVIVES_ITS_FRONT("shard/Incarnation", "return over;", "return false;"),
+        PLACE_GIVEN_TWICE("shard/ShardDriver", "host.retryLater();", "sequence--; host.retryLater();"),
+        STEP_OF_A_LOST_RUN("shard/Incarnation", "insider.incarnation() == this", "true"),
         STAMP_OF_THE_WALL_CLOCK("message/LogicalClock", "last.plusNanos(1)", "wall");
 
         final String file;

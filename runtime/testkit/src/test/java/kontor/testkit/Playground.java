@@ -22,7 +22,13 @@ final class Playground implements Business {
         send($.Tally.echoed, new Tally.Hit(hit.other(), hit.tally(), hit.number()));
     });
 
-    final Rule echoed = on($.Tally.echoed, hit -> db.upsert($.Tally, hit.tally(), $.Tally.echoes.plus(1)));
+    final Rule echoed = on($.Tally.echoed, hit -> {
+        long echoes = db.upsert($.Tally, hit.tally(), $.Tally.echoes.plus(1)).echoes();
+        if (db.get($.Tally, hit.tally()).echoes() < echoes
+                || (hit.number() % 2 == 0 && db.count($.Tally, where($.Tally.echoes.atLeast(echoes))) == 0)) {
+            throw refuse("a run does not see what it wrote");
+        }
+    });
 
     final Rule echoedLate = on($.Tally.echoedLate, hit -> db.upsert($.Tally, hit.tally(), $.Tally.late.plus(1)));
 

@@ -13,9 +13,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import kontor.kernel.entity.StepKey;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Admission;
+import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Gateway.Operation;
@@ -23,6 +26,7 @@ import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.Effect.Result;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
@@ -82,6 +86,12 @@ final class Simulation implements Witness {
     final Map<String, Instant> trueTimes = new HashMap<>();
 
     private long order;
+
+    /** The keys of the calls whose attempt the store has. */
+    private final Set<String> attempts = new HashSet<>();
+
+    /** The steps whose event the store has. */
+    private final Set<StepKey> effects = new HashSet<>();
 
     final Transcript transcript = new Transcript();
 
@@ -208,6 +218,7 @@ final class Simulation implements Witness {
 
     @Override
     public void called(Call call, com.fasterxml.jackson.databind.@Nullable JsonNode answer, Instant at) {
+        assertThat(attempts).as("calls whose attempt is durable").contains(call.key());
         transcript.called(call, answer, at);
     }
 
@@ -219,6 +230,7 @@ final class Simulation implements Witness {
     @Override
     public void wrote(Write write, Instant at) {
         transcript.wrote(write, at);
+        Write.entitiesOf(write).forEach(stored -> effects.add(stored.event().key()));
         if (write instanceof ShardRecord record) {
             for (var event : record.events()) {
                 if (event instanceof ShardEvent.Moved(var run)) {
@@ -226,10 +238,24 @@ final class Simulation implements Witness {
                 } else if (event instanceof ShardEvent.Accepted(var message, var _)) {
                     written.put(message.id(), order++);
                     trueTimes.put(message.id(), at);
+                } else if (event instanceof ShardEvent.Stepped(var run, var steps)) {
+                    steps.forEach(step -> stepped(run, step));
                 } else if (event instanceof ShardEvent.AwaitingOver over) {
                     trueTimes.put(over.run(), at);
                 }
             }
+        }
+    }
+
+    private void stepped(String run, StepRecord step) {
+        if (step.kind().equals("call")) {
+            attempts.add(Ids.ofStep(run, step.index(), step.target()));
+        } else if (step.kind().equals("upsert")
+                && step.target().startsWith("Tally/")
+                && step.outcome() instanceof Outcome.Done) {
+            assertThat(effects.contains(new StepKey(run, step.index(), step.hash())))
+                    .as("step %s of %s is durable no sooner than its event", step.index(), run)
+                    .isTrue();
         }
     }
 

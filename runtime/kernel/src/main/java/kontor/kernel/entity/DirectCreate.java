@@ -9,7 +9,7 @@ import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.sdk.KontorException;
 
 /**
- * Creates an entity with one write, without loading it: a fact, or an entity under an id that its run has made. Where the store
+ * Creates an entity of another shard with one write, without loading it: a fact, or an entity under an id that its run has made. Where the store
  * has the id already, the entity decides: it may be this very step, retried.
  */
 public final class DirectCreate {

@@ -27,7 +27,7 @@ public sealed interface EntityInput {
     /** Claims were released, or could not be; the caller that waited for this gets its answer. */
     record Released(Object caller, Object answer) implements EntityInput {}
 
-    /** The write is durable. */
+    /** The write has its place in the shard's log. */
     record Written() implements EntityInput {}
 
     /** The search, the claim or the question to its owner has failed. */

@@ -15,12 +15,14 @@ import kontor.kernel.model.Translation;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
+import kontor.kernel.shard.Incarnation;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An entity in memory. It takes one step at a time through up to three phases: looking for an earlier effect of the step, claiming
  * {@linkplain UniqueValues unique values}, writing. Single-threaded, without clock or I/O: the actor and the simulator are its two
- * hosts. After a failed write the host {@linkplain #abort aborts} it, and makes another from the store.
+ * hosts. Its state moves on when a write has its place in the shard's log; answers to other shards and calls of the store wait until
+ * the log is durable.
  */
 public final class EntityMachine {
     /** How often a value that was released may be taken again before the claim is given up. */
@@ -42,7 +44,12 @@ public final class EntityMachine {
 
     /** Carries out what the machine decides. Results come back through {@link #handle}, never from within these calls. */
     public interface Host {
-        /** Answers a caller. */
+        /** Completes when the shard's log is durable as far as it goes now. A host whose writes are durable when it reports them need not wait. */
+        default CompletionStage<Void> durable() {
+            return CompletableFuture.completedStage(null);
+        }
+
+        /** Answers a caller; from any thread. */
         void answer(Object caller, Object answer);
 
         /** Calls the store, and reports the input that the call completes with. */
@@ -51,13 +58,13 @@ public final class EntityMachine {
         /** Asks another entity {@link Holds}, and reports {@link EntityInput.OwnerAnswered} or {@link EntityInput.Failed}. */
         void askOwner(String owner, Value value);
 
-        /** Writes, and reports {@link EntityInput.Written}. */
+        /** Appends a write to the log, and reports {@link EntityInput.Written}. */
         void write(Stored stored);
 
-        /** Passes on the messages that a durable write caused. */
+        /** Passes on the messages that a write caused. */
         void publish(Stored stored);
 
-        /** Releases a claim that nobody waits for. If that fails, it is released when somebody wants the value. */
+        /** Releases a claim that nobody waits for; from any thread. If that fails, it is released when somebody wants the value. */
         void giveUp(Store.Claim claim);
 
         /** Takes the entity out of memory. */
@@ -93,7 +100,11 @@ public final class EntityMachine {
     /** Decides about an input. */
     public void handle(EntityInput input, Instant now) {
         switch (input) {
-            case Step step -> steps.add(new Step(step.request().to(noun), step.caller()));
+            case Step step ->
+                steps.add(
+                        step.request().noun().equals(noun)
+                                ? step
+                                : new Step(step.request().to(noun), step.caller()));
             case Holds question -> questions.add(question);
             case EntityInput.Stop _ -> stopping = true;
             case EntityInput.Released(var caller, var answer) -> released(caller, answer);
@@ -144,10 +155,25 @@ public final class EntityMachine {
     /** Ends the machine: all its callers are told to try again. */
     public void abort(String reason) {
         phase = new Phase.Leaving();
-        steps.forEach(step -> host.answer(step.caller(), unavailable(reason)));
+        steps.forEach(step -> host.answer(replyTo(step.caller()), unavailable(reason)));
         questions.forEach(question -> host.answer(question.caller(), unavailable(reason)));
         steps.clear();
         questions.clear();
+    }
+
+    private static Object replyTo(Object caller) {
+        return caller instanceof Incarnation.Insider insider ? insider.replyTo() : caller;
+    }
+
+    // A refusal waits, too: it may rest on a write that is not durable.
+    private void reply(Object caller, Object answer) {
+        if (caller instanceof Incarnation.Insider || answer instanceof EntityAnswer.Unavailable) {
+            host.answer(replyTo(caller), answer);
+        } else {
+            host.durable()
+                    .whenComplete((_, failure) -> host.answer(
+                            caller, failure == null ? answer : unavailable(String.valueOf(failure.getMessage()))));
+        }
     }
 
     private EntityAnswer unavailable(String reason) {
@@ -168,8 +194,9 @@ public final class EntityMachine {
     }
 
     private void call(Function<Store, CompletionStage<EntityInput>> call) {
-        host.call(store ->
-                call.apply(store).exceptionally(failure -> new EntityInput.Failed(String.valueOf(failure.getCause()))));
+        host.call(store -> host.durable()
+                .thenCompose(_ -> call.apply(store))
+                .exceptionally(failure -> new EntityInput.Failed(String.valueOf(failure.getCause()))));
     }
 
     private void decide(Instant now) {
@@ -198,12 +225,12 @@ public final class EntityMachine {
         tries.applied(event.key(), steps.element().request().first(), event.time());
         host.publish(stored);
         UniqueValues.givenUp(noun, stored.before(), state)
-                .forEach(value -> host.giveUp(claimOf(value, event.version())));
+                .forEach(value -> host.durable().thenRun(() -> host.giveUp(claimOf(value, event.version()))));
         finish(EntityWrites.done(state));
     }
 
     private void finish(EntityAnswer answer) {
-        host.answer(steps.remove().caller(), answer);
+        reply(steps.remove().caller(), answer);
         afterReleases(null);
     }
 
@@ -248,7 +275,7 @@ public final class EntityMachine {
             default -> null;
         };
         if (holds(state, question) || (next != null && holds(next.after(), question))) {
-            host.answer(question.caller(), true);
+            reply(question.caller(), true);
             return;
         }
         // The claim was left over by a crash.
@@ -269,16 +296,17 @@ public final class EntityMachine {
         var claims = values.stream()
                 .map(value -> claimOf(value, state.version() + 1))
                 .toList();
-        host.call(store -> CompletableFuture.allOf(claims.stream()
+        host.call(store -> host.durable()
+                .thenCompose(_ -> CompletableFuture.allOf(claims.stream()
                         .map(claim -> store.release(claim).toCompletableFuture())
-                        .toArray(CompletableFuture[]::new))
+                        .toArray(CompletableFuture[]::new)))
                 .handle((_, failure) -> new EntityInput.Released(
                         caller, failure == null ? answer : unavailable(String.valueOf(failure.getCause())))));
     }
 
     private void released(Object caller, Object answer) {
         releases--;
-        host.answer(caller, answer);
+        reply(caller, answer);
         if (phase instanceof Phase.Releasing(var next)) {
             afterReleases(next);
         }

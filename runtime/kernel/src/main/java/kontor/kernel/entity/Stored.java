@@ -35,6 +35,12 @@ public record Stored(
         return after.state() == null ? null : Translation.record(newest.shape(), after.state());
     }
 
+    /** The entity as a store with this noun returns it after the write. */
+    public EntityState afterIn(NounModel newest) {
+        return new EntityState(
+                after.version(), after.createdAt(), after.updatedAt(), after.deleted(), stateIn(newest), after.hash());
+    }
+
     /** The caused messages that rules listen to: the shard starts their runs. */
     public List<Message> pending() {
         return caused.stream().filter(Caused::pending).map(Caused::message).toList();

@@ -3,9 +3,12 @@ package kontor.kernel.message;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import kontor.kernel.model.Json;
 
 /**
@@ -17,6 +20,8 @@ public final class Wire {
     public static final int VERSION = 1;
 
     private static final JsonMapper MAPPER = mapper();
+
+    private static final Map<Class<?>, ObjectWriter> WRITERS = new ConcurrentHashMap<>();
 
     private Wire() {}
 
@@ -41,7 +46,7 @@ public final class Wire {
     /** As JSON; {@code type} is the sealed interface where there is one, so that the kind is written. */
     public static byte[] write(Object value, Class<?> type) {
         try {
-            return MAPPER.writerFor(type).writeValueAsBytes(value);
+            return WRITERS.computeIfAbsent(type, MAPPER::writerFor).writeValueAsBytes(value);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(e);
         }

@@ -1,5 +1,6 @@
 package kontor.kernel.model;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -8,6 +9,7 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -44,7 +46,10 @@ public final class Json {
     /** Depth of nesting past which JSON is refused. */
     public static final int MAX_DEPTH = 64;
 
-    static final JsonMapper MAPPER = LaterParts.leftOut(JsonMapper.builder())
+    // Jackson would keep its buffers by thread, and each run has a new one.
+    static final JsonMapper MAPPER = LaterParts.leftOut(JsonMapper.builder(JsonFactory.builder()
+                    .recyclerPool(JsonRecyclerPools.newBoundedPool(64))
+                    .build()))
             .addModule(new JavaTimeModule())
             .addModule(wireForms())
             .accessorNaming(new ComponentsOnly())

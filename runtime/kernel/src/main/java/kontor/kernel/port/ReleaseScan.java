@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class ReleaseScan {
     private static final int MOST_READS = 200;
 
-    private final Store store;
+    private final Queries store;
     private final String release;
     private final @Nullable RunState state;
     private final @Nullable String rule;
@@ -24,7 +24,7 @@ final class ReleaseScan {
     private long bytes;
     private int reads;
 
-    ReleaseScan(Store store, String release, @Nullable RunState state, @Nullable String rule, int limit) {
+    ReleaseScan(Queries store, String release, @Nullable RunState state, @Nullable String rule, int limit) {
         this.store = store;
         this.release = release;
         this.state = state;

@@ -50,6 +50,7 @@ public final class WriteSizes {
         return EVENT
                 + switch (event) {
                     case ShardEvent.Accepted(var message, var runs) -> message(message) + runs(runs);
+                    case ShardEvent.EntityWritten(var stored) -> of(stored);
                     case ShardEvent.Dispatched(var _, var _, var runs) -> runs(runs);
                     case ShardEvent.Posted(int _, long _, var envelope) -> envelope(envelope);
                     case ShardEvent.Delayed(var message, var _) -> message(message);

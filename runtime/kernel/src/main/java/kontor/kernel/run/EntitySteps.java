@@ -193,7 +193,7 @@ final class EntitySteps {
     }
 
     private static EntityState current(RunHost host, NounModel noun, String id) {
-        return host.await(host.store().entity(noun.name(), id)).orElse(EntityState.NONE);
+        return host.await(host.read(noun, id)).orElse(EntityState.NONE);
     }
 
     List<JsonNode> list(NounModel noun, Where<?> where, List<Sort<?>> sort, int limit) {

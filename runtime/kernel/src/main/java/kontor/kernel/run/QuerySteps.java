@@ -41,7 +41,7 @@ final class QuerySteps {
 
     // What the store says about the question, not about itself: asking again changes nothing.
     private static final Set<String> REFUSALS =
-            Set.of("KON-3012", "KON-3013", "KON-3017", "KON-3414", "KON-3415", "KON-3430", "KON-3431");
+            Set.of("KON-3012", "KON-3013", "KON-3017", "KON-3413", "KON-3414", "KON-3415", "KON-3430", "KON-3431");
 
     private final RunHost host;
     private final Steps steps;

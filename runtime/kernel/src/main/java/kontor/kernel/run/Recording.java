@@ -247,7 +247,7 @@ final class Recording {
         observed = true;
     }
 
-    /** Makes durable what the run has observed. */
+    /** Records what the run has observed. */
     void flushObserved() {
         if (observed) {
             flush();

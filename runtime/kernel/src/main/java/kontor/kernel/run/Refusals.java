@@ -25,6 +25,7 @@ public final class Refusals {
             "KON-2468",
             "KON-2501",
             "KON-3013",
+            "KON-3413",
             "KON-3414",
             "KON-3415",
             "KON-3430",

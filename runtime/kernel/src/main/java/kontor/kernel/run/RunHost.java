@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.entity.CommandTranslation;
 import kontor.kernel.entity.EntityCommand;
+import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.message.Cause;
 import kontor.kernel.message.Message;
@@ -36,7 +37,13 @@ public interface RunHost {
         throw new KontorException("KON-1035", "the release " + id + " is not kept");
     }
 
+    /** The store, once everything that the run's shard has decided is durable: a run sees what it wrote. */
     Store store();
+
+    /** Reads an entity. One of the run's own shard needs no wait for the disk. */
+    default CompletionStage<Optional<EntityState>> read(NounModel noun, String id) {
+        return store().entity(noun.name(), id);
+    }
 
     /** The time on the clock, for what is shown; the author's {@code now()} does not use it. */
     Instant clock();
@@ -44,16 +51,16 @@ public interface RunHost {
     /** Returns if the run may go on; a run that was cancelled or lost its shard never gets past here. */
     void checkpoint(Progress progress);
 
-    /** Makes progress durable, then returns. */
+    /** Returns when progress has its place in the shard's log. */
     void record(Progress progress);
 
-    /** Makes progress durable and gives up the thread until the reason is over. Never returns. */
+    /** Records progress and gives up the thread until the reason is over. Never returns. */
     void suspend(Progress progress, Suspension reason);
 
     /** Ends the run's try. Never returns. */
     void finish(Progress progress, End end);
 
-    /** Waits for the answer to the command that was sent at this step; it is durable when this returns. */
+    /** Waits for the answer to the command that was sent at this step; it is recorded when this returns. */
     Outcome reply(int step);
 
     /** Waits for that answer no longer than {@link #PATIENCE}; returns whether it has come. */
@@ -66,7 +73,7 @@ public interface RunHost {
         return store().parked(page.parent());
     }
 
-    /** Asks an entity; durable when this returns. */
+    /** Asks an entity. On the way to another shard and back, each log is made durable first. */
     EntityAnswer entity(EntityRequest request);
 
     /** Waits for a stage of the store. */
@@ -88,7 +95,7 @@ public interface RunHost {
         return false;
     }
 
-    /** Calls a connector. Refusals come as {@link kontor.sdk.KontorException}; anything else means try again later. */
+    /** Calls a connector, once the shard's log is durable. Refusals come as {@link kontor.sdk.KontorException}; anything else means try again later. */
     JsonNode connector(String name, String operation, JsonNode request, String key) throws Exception;
 
     /** What a run has done since its last record: the steps, what they sent, and the code that it has chosen. */

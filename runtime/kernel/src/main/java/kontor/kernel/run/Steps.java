@@ -172,7 +172,7 @@ final class Steps {
         return observe(kind, target, request, false, (step, _) -> action.apply(step));
     }
 
-    /** A step with an effect: everything observed before is durable first. */
+    /** A step with an effect: everything observed before is recorded first. */
     Outcome effect(String kind, String target, JsonNode request, Effect action) {
         return observe(kind, target, request, true, action);
     }
@@ -325,7 +325,7 @@ final class Steps {
 
     // --- undoing
 
-    /** Notes how to undo; durable at once, so that it is known however the run fails. */
+    /** Notes how to undo; recorded at once, so that it is known however the run fails. */
     void undo(Task compensation) {
         var undoing = recording.undoing();
         if (undoing.isUndoing()) {

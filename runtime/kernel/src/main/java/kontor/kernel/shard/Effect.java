@@ -13,22 +13,28 @@ import kontor.kernel.shard.ShardSnapshot.Outgoing;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** What a shard wants done once what it decided is durable. */
+/** What a shard wants done. An effect waits until the decisions before it are durable, unless it stays {@link Inside}. */
 public sealed interface Effect {
-    /** Start a run's body. */
-    record Start(Ticket ticket, long token) implements Effect {}
+    /** An effect on the shard's own runs. It needs no disk: these runs end with the incarnation that loses a decision. */
+    sealed interface Inside extends Effect {}
 
-    /** Let a run go on: its progress is durable. */
-    record Recorded(String run, long token) implements Effect {}
+    /** Tell a waiter of the {@link Incarnation} that the log is durable up to here. */
+    record Synced(Object waiter) implements Effect {}
+
+    /** Start a run's body. */
+    record Start(Ticket ticket, long token) implements Inside {}
+
+    /** Let a run go on: its progress has its place in the log. */
+    record Recorded(String run, long token) implements Inside {}
 
     /** Give a run the answer to its command. */
-    record Replied(String run, int step, Outcome outcome) implements Effect {}
+    record Replied(String run, int step, Outcome outcome) implements Inside {}
 
     /** Tell a run that it is cancelled: it stops at its next step. */
-    record RequestCancel(String run) implements Effect {}
+    record RequestCancel(String run) implements Inside {}
 
     /** Forget a run's thread. */
-    record Abandon(String run, long token) implements Effect {}
+    record Abandon(String run, long token) implements Inside {}
 
     /** Answer whoever submitted messages. */
     record Submitted(Object waiter, List<Result> results) implements Effect {}

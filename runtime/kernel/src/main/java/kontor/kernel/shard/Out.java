@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import kontor.kernel.Limits;
+import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.RunRecord;
@@ -17,7 +18,10 @@ public final class Out {
 
     private final Deque<Out> earlier = new ArrayDeque<>(0);
     private final boolean split;
+    private final Urgency urgency = new Urgency();
     private long bytes;
+    /** None of the effects before this index stays inside the shard. */
+    private int sorted;
 
     /** Decisions that become one record, whatever their size. */
     public Out() {
@@ -46,8 +50,39 @@ public final class Out {
         bytes += WriteSizes.event(event);
     }
 
+    void entity(Stored stored) {
+        var event = new ShardEvent.EntityWritten(stored);
+        long size = WriteSizes.event(event);
+        // The largest write of an entity needs a record of its own.
+        if (split && size > Limits.RECORD && !events.isEmpty()) {
+            earlier.add(drain());
+        }
+        events.add(event);
+        bytes += size;
+        urgency.runContinues();
+    }
+
     void effect(Effect effect) {
         effects.add(effect);
+        urgency.note(effect);
+    }
+
+    Urgency urgency() {
+        return urgency;
+    }
+
+    /** Moves the effects that stay inside the shard, in their order. */
+    void moveInside(Out into) {
+        earlier.forEach(record -> record.moveInside(into));
+        for (int i = sorted; i < effects.size(); i++) {
+            var effect = effects.get(i);
+            if (effect instanceof Effect.Inside) {
+                into.effects.add(effect);
+            } else {
+                effects.set(sorted++, effect);
+            }
+        }
+        effects.subList(sorted, effects.size()).clear();
     }
 
     public List<ShardEvent> events() {
@@ -93,6 +128,8 @@ public final class Out {
         effects.clear();
         over.clear();
         bytes = 0;
+        taken.sorted = sorted;
+        sorted = 0;
         return taken;
     }
 }

@@ -2,6 +2,7 @@ package kontor.kernel.shard;
 
 import java.time.Instant;
 import java.util.List;
+import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store.Due;
@@ -49,7 +50,13 @@ public sealed interface ShardCommand {
     /** Messages of this shard that an entity's write has stored as pending. */
     record Caused(List<Message> messages) implements ShardCommand {}
 
-    /** A run has made progress and waits for it to be durable. */
+    /** An entity's write takes the next place in the shard's log. */
+    record Append(Stored stored) implements ShardCommand {}
+
+    /** Answer with {@link Effect.Synced} once everything that was decided so far is durable. */
+    record Sync(Object waiter) implements ShardCommand {}
+
+    /** A run has made progress and waits until that has its place in the log. */
     record Record(String run, long token, Progress progress) implements ShardCommand {}
 
     /** A run gives up its thread. */

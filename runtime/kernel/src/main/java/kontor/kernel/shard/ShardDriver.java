@@ -9,13 +9,20 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The write loop of one incarnation of a shard. The {@link ShardMachine} decides at once; the driver writes its decisions one
- * bounded record at a time, releases their effects when the record is durable, and makes sure that every caller is answered.
+ * The write loop of one incarnation of a shard. The {@link ShardMachine} decides at once, and effects inside the shard follow at once.
+ * The driver writes the decisions one atomic record at a time, so the store always has a prefix of them. It releases an effect that leaves
+ * the shard when its record is durable, and makes sure that every caller is answered.
  * Single-threaded, without clock or I/O: the actor and the simulator are its two hosts.
  */
 public final class ShardDriver {
     /** Past this many full records that wait, messages from outside are refused. */
     private static final int MOST_WAITING = 64;
+
+    /** Past this many full records that wait, runs wait for the store, too. */
+    private static final int MOST_AHEAD = 1;
+
+    /** So many events do not wait for more. */
+    private static final int ENOUGH_EVENTS = 128;
 
     private final int shard;
     private final long epoch;
@@ -32,7 +39,7 @@ public final class ShardDriver {
         /** Writes a record, and reports {@link #written} or {@link #refused} later. */
         void write(ShardRecord record);
 
-        /** Carries out the effects of decisions that are durable. */
+        /** Carries out effects. */
         void release(Out decisions);
 
         /** Calls {@link #retry} after a pause. */
@@ -70,7 +77,7 @@ public final class ShardDriver {
         return machine;
     }
 
-    /** Decides about a command. Nothing is written before the next {@link #flush}. */
+    /** Decides about a command. Nothing is written before the next {@link #proceed} or {@link #flush}. */
     public void handle(ShardCommand command, Instant now) {
         var caller = callerOf(command);
         if (stopping) {
@@ -88,6 +95,7 @@ public final class ShardDriver {
             callers.add(caller);
         }
         machine.handle(command, now, decided);
+        decided.urgency().commandEnded();
     }
 
     /** Goes on with this release; returns whether it had another. */
@@ -128,21 +136,61 @@ public final class ShardDriver {
         host.release(out);
     }
 
-    /** Begins the next record, unless one is under way. */
+    /**
+     * Lets the runs continue, and writes the decisions unless more are near ({@link Urgency}).
+     *
+     * @return whether decisions were kept back: then the host calls {@link #flush} within some milliseconds
+     */
+    public boolean proceed() {
+        if (!machine.hasRunsAtWork()
+                || decided.fullRecords() > 0
+                || decided.events().size() >= ENOUGH_EVENTS) {
+            decided.urgency().now();
+        }
+        advance();
+        return !decided.isEmpty() && !decided.urgency().isDue();
+    }
+
+    /** Lets the runs continue, and writes all decisions, behind the record that is under way. */
     public void flush() {
-        while (phase instanceof Phase.Idle && !decided.isEmpty()) {
-            var decisions = decided.takeRecord();
-            if (decisions.events().isEmpty()) {
-                release(decisions);
-            } else {
-                machine.addPutOff(decisions);
-                var record = new ShardRecord(shard, ++sequence, epoch, decisions.events());
-                phase = new Phase.Writing(record, decisions, null);
-                host.write(record);
-            }
+        decided.urgency().now();
+        advance();
+    }
+
+    private void advance() {
+        while (phase instanceof Phase.Idle && decided.urgency().isDue()) {
+            writeNext();
         }
         if (stopping && phase instanceof Phase.Idle) {
             abort();
+        } else if (!stopping && !isFull() && decided.fullRecords() <= MOST_AHEAD) {
+            releaseInside();
+        }
+    }
+
+    private void writeNext() {
+        var decisions = decided.takeRecord();
+        if (decided.isEmpty()) {
+            decided.urgency().reset();
+        }
+        if (decisions.events().isEmpty()) {
+            release(decisions);
+        } else {
+            machine.addPutOff(decisions);
+            var record = new ShardRecord(shard, ++sequence, epoch, decisions.events());
+            phase = new Phase.Writing(record, decisions, null);
+            host.write(record);
+        }
+    }
+
+    private void releaseInside() {
+        var inside = new Out();
+        if (phase instanceof Phase.Writing writing) {
+            writing.decisions().moveInside(inside);
+        }
+        decided.moveInside(inside);
+        if (!inside.isEmpty()) {
+            host.release(inside);
         }
     }
 
@@ -162,7 +210,7 @@ public final class ShardDriver {
         if (phase instanceof Phase.Writing writing) {
             phase = new Phase.Idle();
             release(writing.decisions());
-            flush();
+            advance();
         }
     }
 

@@ -3,6 +3,7 @@ package kontor.kernel.shard;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
@@ -19,6 +20,9 @@ public sealed interface ShardEvent {
 
     /** A message that an entity's write had stored as pending got its runs. */
     record Dispatched(String source, String message, List<RunRecord> runs) implements ShardEvent {}
+
+    /** An entity of the shard has changed. */
+    record EntityWritten(Stored stored) implements ShardEvent {}
 
     /** All envelopes from another shard up to this sequence have been taken: the watermark. */
     record Taken(int from, long sequence) implements ShardEvent {}

@@ -14,9 +14,8 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shard's front as a state machine: deterministic, single-threaded, without clock or I/O. State moves on at once; what
- * it decided is made durable by the caller, and only then are effects carried out. If that fails, the machine is thrown
- * away and made anew from the store.
+ * A shard's front as a state machine: deterministic, single-threaded, without clock or I/O. Its state moves on at once. The {@link ShardDriver}
+ * makes its decisions durable; if that fails, the machine is thrown away, and another one is made from the store.
  */
 public final class ShardMachine {
     private final Inbox inbox;
@@ -119,6 +118,8 @@ public final class ShardMachine {
             case ShardCommand.Deliver(var from, var envelopes) -> outbox.deliver(from, envelopes, now, out);
             case ShardCommand.Acknowledged(var by, var sequence) -> outbox.acknowledged(by, sequence, out);
             case ShardCommand.Nudge _ -> nudge(now, out);
+            case ShardCommand.Append(var stored) -> out.entity(stored);
+            case ShardCommand.Sync(var waiter) -> out.effect(new Effect.Synced(waiter));
             case ShardCommand.Caused(var messages) -> messages.forEach(message -> inbox.dispatch(message, now, out));
             case ShardCommand.Record(var run, var token, var progress) -> runs.record(run, token, progress, now, out);
             case ShardCommand.Suspend(var run, var token, var progress, var reason) ->
@@ -201,6 +202,10 @@ public final class ShardMachine {
     /** Adds to a record that is written anyway what was put off. */
     public void addPutOff(Out out) {
         outbox.addPutOff(out);
+    }
+
+    boolean hasRunsAtWork() {
+        return runs.atWork() > 0;
     }
 
     /** How many runs are in memory. */

@@ -1,14 +1,27 @@
 package kontor.kernel.shard;
 
+import java.util.ArrayList;
 import java.util.List;
+import kontor.kernel.entity.Stored;
 import kontor.kernel.port.Write;
 
 /**
- * One atomic write of a shard's front: everything that happened in one batch.
+ * One atomic write of a shard: everything that its front and its entities have decided since the record before.
  *
  * @param shard the shard
  * @param sequence the record's number in the shard, from 1 without a gap
  * @param epoch the owner's epoch
  * @param events what happened, in order
  */
-public record ShardRecord(int shard, long sequence, long epoch, List<ShardEvent> events) implements Write {}
+public record ShardRecord(int shard, long sequence, long epoch, List<ShardEvent> events) implements Write {
+    /** The writes of entities in it, in order. */
+    public List<Stored> entities() {
+        var entities = new ArrayList<Stored>();
+        for (var event : events) {
+            if (event instanceof ShardEvent.EntityWritten(var stored)) {
+                entities.add(stored);
+            }
+        }
+        return entities;
+    }
+}

@@ -1,23 +1,38 @@
 package kontor.kernel.shard;
 
+import static kontor.sdk.Do.on;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import kontor.kernel.model.Json;
 import kontor.kernel.port.Store;
+import kontor.kernel.run.RunHost.End;
+import kontor.kernel.run.RunHost.Progress;
+import kontor.kernel.words.$;
 import kontor.kernel.words.Warehouse;
+import kontor.sdk.Business;
 import kontor.sdk.KontorException;
+import kontor.sdk.Rule;
 import org.junit.jupiter.api.Test;
 
 class ShardDriverTest implements ShardDriver.Host {
+    private final List<Effect.Start> started = new ArrayList<>();
     private final List<String> told = new ArrayList<>();
     private final ShardDriver driver = new ShardDriver(
             new ShardMachine(
-                    new ShardMachine.Settings(0, 1, 100, 2, 2), Warehouse.model(), ShardSnapshot.empty(0), () -> 0),
+                    new ShardMachine.Settings(0, 1, 100, 2, 2),
+                    Warehouse.model(Watching.class),
+                    ShardSnapshot.empty(0),
+                    () -> 0),
             ShardSnapshot.empty(0),
             1,
             Desk.AT,
             this);
+
+    public static final class Watching implements Business {
+        final Rule seen = on($.Item.seen, _ -> {});
+    }
 
     private void submit(String id) {
         driver.handle(new ShardCommand.Submit(List.of(Desk.seen(id, "i1")), false, id), Desk.AT);
@@ -61,6 +76,26 @@ class ShardDriverTest implements ShardDriver.Host {
         assertThat(told).containsExactly("write 1", "KON-3505 a", "later", "KON-3505 b", "write 1");
     }
 
+    @Test
+    void aMessageItsRunAndItsAnswerAreOneRecord() {
+        driver.handle(new ShardCommand.Submit(List.of(Desk.seen("a", "i1")), false, "a"), Desk.AT);
+        assertThat(driver.proceed()).as("kept back").isTrue();
+        assertThat(told).isEmpty();
+
+        for (var start : List.copyOf(started)) {
+            driver.handle(
+                    new ShardCommand.Finish(
+                            start.ticket().run().id(),
+                            start.token(),
+                            new Progress(List.of(), List.of()),
+                            new End.Returned(Json.of(1))),
+                    Desk.AT);
+        }
+        assertThat(driver.proceed()).isFalse();
+        driver.written();
+        assertThat(told).containsExactly("write 1", "accepted a");
+    }
+
     @Override
     public void write(ShardRecord record) {
         told.add("write " + record.sequence());
@@ -69,7 +104,9 @@ class ShardDriverTest implements ShardDriver.Host {
     @Override
     public void release(Out decisions) {
         for (var effect : decisions.effects()) {
-            if (effect instanceof Effect.Submitted submitted) {
+            if (effect instanceof Effect.Start start) {
+                started.add(start);
+            } else if (effect instanceof Effect.Submitted submitted) {
                 told.add("accepted " + submitted.waiter());
             } else if (effect instanceof Effect.Operated operated) {
                 told.add(operated.refused().code() + " " + operated.waiter());

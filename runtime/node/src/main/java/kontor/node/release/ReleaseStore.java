@@ -179,7 +179,7 @@ final class ReleaseStore {
         return bytes.toByteArray();
     }
 
-    /** As Pekko's serializer of byte arrays packs them, for readers of the whole journal. */
+    /** As Pekko's serializer of byte arrays packs them. */
     private static Packed packed(byte[] bytes) {
         return new Packed(4, "", bytes);
     }

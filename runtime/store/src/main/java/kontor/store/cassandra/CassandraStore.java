@@ -44,6 +44,10 @@ import org.slf4j.LoggerFactory;
 public final class CassandraStore implements JournalStore {
     private static final Logger LOG = LoggerFactory.getLogger(CassandraStore.class);
     private static final int TOLD_EVERY = 10_000;
+
+    /** The largest write of an entity, in a record that also notes a delivery to every other shard. */
+    private static final int LARGEST_WRITE = Limits.WRITE + Limits.RECORD / 2;
+
     private static final ShardLog.Limits BATCH = new ShardLog.Limits(512, 256 * 1024, CassandraLog.BUCKET);
 
     private final CqlSession session;
@@ -84,7 +88,7 @@ public final class CassandraStore implements JournalStore {
         this.nouns = nouns;
         this.owners = new Owners(
                 new CassandraLog(cql, new Tables(cql), figures),
-                shard -> new PlannedRows(new EntityPlans(shard, cql, nouns), new ShardPlans(shard, cql)),
+                shard -> new ShardPlans(shard, cql, new EntityPlans(shard, cql, nouns)),
                 BATCH,
                 figures);
         this.unique = new UniqueTable(cql, retries);
@@ -205,18 +209,18 @@ public final class CassandraStore implements JournalStore {
     public CompletionStage<Void> write(Write write) {
         return switch (write) {
             case Stored stored ->
-                refusing(() -> {
-                    nouns.get(stored.noun());
-                    return lastWrites.add(stored.noun(), stored.id(), written(stored.shard(), stored.epoch(), stored));
-                });
+                refusing(() ->
+                        lastWrites.add(stored.noun(), stored.id(), written(stored.shard(), stored.epoch(), stored)));
             case ShardRecord record -> refusing(() -> written(record.shard(), record.epoch(), record));
             default -> throw new IllegalArgumentException("not a write of this store: " + write.getClass());
         };
     }
 
     private CompletionStage<Void> written(int shard, long epoch, Write write) {
+        // An unknown noun is refused here, before it can fail the other writes of an entry.
+        Write.entitiesOf(write).forEach(stored -> nouns.get(stored.noun()));
         long bytes = WriteSizes.of(write);
-        if (bytes > Limits.WRITE) {
+        if (bytes > LARGEST_WRITE) {
             throw CassandraLog.tooLarge(bytes);
         }
         figures.enter(bytes);

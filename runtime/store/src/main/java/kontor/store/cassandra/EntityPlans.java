@@ -7,12 +7,12 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Translation;
-import kontor.sdk.KontorException;
 import kontor.store.cassandra.Change.Cell;
 import org.jspecify.annotations.Nullable;
 
@@ -85,24 +85,22 @@ final class EntityPlans {
                 });
     }
 
-    /** The changes; refused with KON-3009 when the version does not follow, and nothing has changed then. */
-    List<Change> plan(Stored stored) {
+    /** The version of an entity that was prepared. */
+    long version(String noun, String id) {
+        return Objects.requireNonNull(
+                versions.get(new Key(nouns.get(noun).storedName(), id)), "the entity was not prepared");
+    }
+
+    /** The changes; without the row where a later write has {@code overwritten} it. */
+    List<Change> plan(Stored stored, boolean overwritten) {
         var table = nouns.get(stored.noun());
         var key = new Key(table.storedName(), stored.id());
-        var known = versions.get(key);
-        if (known == null) {
-            throw new IllegalStateException(key + " was not prepared");
-        }
         var event = stored.event();
-        if (known != event.version() - 1 || known != stored.before().version()) {
-            throw new KontorException(
-                    "KON-3009",
-                    stored.noun() + " '" + stored.id() + "' is at version " + known + " in the store; version "
-                            + event.version() + " cannot follow. Read the entity again");
-        }
         var changes = new ArrayList<Change>(3);
         // The event's change comes after the row's: a rebuild may use the timestamp between two changes of a row.
-        changes.add(row(table, stored));
+        if (!overwritten) {
+            changes.add(row(table, stored));
+        }
         changes.add(Events.insert(key.noun(), stored.id(), event));
         int more = (stored.after().exists() ? 1 : 0) - (stored.before().exists() ? 1 : 0);
         if (more != 0) {

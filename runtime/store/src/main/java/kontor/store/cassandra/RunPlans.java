@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Wire;
-import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.Retention;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
@@ -89,7 +87,7 @@ final class RunPlans {
         return one == null || !one.whole && !one.open.containsKey(step);
     }
 
-    private KnownRun of(String run) {
+    KnownRun of(String run) {
         return Objects.requireNonNull(known.get(run), run);
     }
 
@@ -120,14 +118,6 @@ final class RunPlans {
         noteEnd(next);
     }
 
-    /** A run that has not ended is to be cancelled. */
-    void cancelling(String run, OperationRecord operation) {
-        var one = known.get(run);
-        if (one != null && !one.run.state().ended()) {
-            move(one.run.operated(operation));
-        }
-    }
-
     /** Takes over how many runs a rule has. */
     void load(String rule, byte[] stored) {
         counts.put(rule, RunCounts.of(stored));
@@ -144,7 +134,7 @@ final class RunPlans {
         }
     }
 
-    void steps(String run, List<StepRecord> steps) {
+    void steps(String run, Collection<StepRecord> steps) {
         var one = of(run);
         dirty.add(one);
         for (var step : steps) {
@@ -154,20 +144,6 @@ final class RunPlans {
             } else {
                 one.open.remove(step.index());
             }
-        }
-    }
-
-    /** A step's outcome became known; a run that waited for it runs again. */
-    void answered(String run, int step, Outcome outcome, Instant at) {
-        var one = of(run);
-        var before = one.open.remove(step);
-        if (before == null) {
-            return;
-        }
-        one.steps.put(step, before.ended(outcome, at));
-        dirty.add(one);
-        if (one.run.state() == RunState.WAITING) {
-            move(one.run.with(RunState.RUNNING, null, null, one.run.error(), one.run.result()));
         }
     }
 

@@ -21,6 +21,7 @@ import kontor.kernel.port.Store.Page;
 import kontor.kernel.port.Store.RunWithSteps;
 import kontor.kernel.port.Store.ScheduleRow;
 import kontor.kernel.port.Store.Tick;
+import kontor.kernel.rows.StoredSchedule;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
@@ -28,7 +29,6 @@ import kontor.kernel.shard.EachState;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.store.cassandra.Cursors.Before;
 import kontor.store.cassandra.MessagePlans.Place;
-import kontor.store.cassandra.SchedulePlans.Schedule;
 import org.jspecify.annotations.Nullable;
 
 /** Reads runs and schedules, on any node. */
@@ -268,13 +268,13 @@ final class RunReads {
                         rows,
                         row -> schedule(
                                 ShardTables.string(row, "name"),
-                                Wire.read(ShardTables.bytes(row, "body"), Schedule.class))))
+                                Wire.read(ShardTables.bytes(row, "body"), StoredSchedule.class))))
                 .thenApply(all -> all.stream()
                         .sorted(Comparator.comparing(ScheduleRow::rule))
                         .toList());
     }
 
-    private CompletionStage<ScheduleRow> schedule(String rule, Schedule schedule) {
+    private CompletionStage<ScheduleRow> schedule(String rule, StoredSchedule schedule) {
         return Together.all(
                         schedule.ticks(),
                         tick -> state(tick.run())

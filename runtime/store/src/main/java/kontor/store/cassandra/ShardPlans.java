@@ -3,27 +3,33 @@ package kontor.store.cassandra;
 import com.datastax.oss.driver.api.core.cql.Row;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.port.Write;
+import kontor.kernel.rows.RowAccess;
+import kontor.kernel.rows.RowChanges;
+import kontor.kernel.rows.StoredSchedule;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.StepRecord;
+import kontor.kernel.shard.EachState;
 import kontor.kernel.shard.ShardEvent;
-import kontor.kernel.shard.ShardRecord;
-import kontor.store.Conflicts;
-import kontor.store.cassandra.SchedulePlans.Schedule;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Plans what a shard's records, and the messages that its entities' writes cause, change in the tables. It remembers the shard's
+ * A shard's rows in Cassandra: collects what {@link RowChanges} puts and deletes as changes for the log. It remembers the shard's
  * own rows from the first batch on; nobody else changes them while the shard is owned.
  */
-final class ShardPlans {
+final class ShardPlans implements ShardRows, RowAccess<RuntimeException> {
     static final String HEAD = "head";
 
     private final int shard;
@@ -35,11 +41,13 @@ final class ShardPlans {
     private final PagePlans pages;
     private final RunPlans runs;
     private final WaitPlans waits;
-    private final SchedulePlans schedules;
+    private final EntityPlans entities;
+    private final List<Change> entityChanges = new ArrayList<>();
+    private final Map<String, StoredSchedule> schedules = new HashMap<>();
     private final LanePlans lanes;
     private boolean loaded;
 
-    ShardPlans(int shard, Cql cql) {
+    ShardPlans(int shard, Cql cql, EntityPlans entities) {
         this.shard = shard;
         this.cql = cql;
         this.slots = new Slots(shard);
@@ -48,22 +56,26 @@ final class ShardPlans {
         this.pages = new PagePlans(slots);
         this.runs = new RunPlans(shard, slots, has, due, pages);
         this.waits = new WaitPlans(shard, slots);
-        this.schedules = new SchedulePlans(slots);
+        this.entities = entities;
         this.lanes = new LanePlans(slots);
     }
 
     // --- reading what planning needs
 
-    /** Reads what these writes need and is not in memory. */
-    CompletionStage<Void> prepare(List<? extends Write> writes) {
+    @Override
+    public CompletionStage<Void> prepare(List<Write> writes) {
+        var stored = writes.stream()
+                .flatMap(write -> Write.entitiesOf(write).stream())
+                .toList();
+        var all = Stream.concat(writes.stream(), stored.stream()).toList();
         CompletionStage<Void> known = loaded
                 ? CompletableFuture.completedStage(null)
                 : ShardSlices.own(cql, shard).thenAccept(this::load);
         return known.thenCompose(_ -> {
                     runs.trim();
-                    return new Lookups(shard, cql, messages, due, runs, pages).look(writes);
+                    return new Lookups(shard, cql, messages, due, runs, pages).look(all);
                 })
-                .thenAccept(this::begin);
+                .thenAcceptBoth(entities.prepare(stored), (found, _) -> begin(found));
     }
 
     /** Takes over the shard's rows. */
@@ -86,7 +98,7 @@ final class ShardPlans {
         var body = ShardTables.bytes(row, "body");
         switch (kind) {
             case PENDING -> messages.load(name, ShardTables.text(body));
-            case SCHEDULE -> schedules.load(name, Wire.read(body, Schedule.class));
+            case SCHEDULE -> schedules.put(name, Wire.read(body, StoredSchedule.class));
             case OUTBOX -> lanes.load((int) read.n(), read.m());
             case WAIT -> waits.load(Wire.read(body, Waiting.class), (int) read.n());
             case OPEN -> runs.load(name, body);
@@ -105,125 +117,144 @@ final class ShardPlans {
         pages.begin(found.pages());
     }
 
-    // --- entities
+    // --- planning
 
-    /** Refuses (KON-3009) a write that causes a message that is there already. */
-    void check(Stored stored) {
-        var fresh = new HashSet<String>();
-        for (var caused : stored.caused()) {
-            checkNew(caused.message().source(), caused.message().id(), fresh);
+    @Override
+    public List<Change> plan(Write write) {
+        if (write instanceof Pruned pruned) {
+            prune(pruned);
+        } else {
+            RowChanges.apply(write, this);
         }
-    }
-
-    /** What the messages that a checked write caused come to. */
-    List<Change> caused(Stored stored) {
-        stored.caused()
-                .forEach(caused ->
-                        messages.append(caused.message(), caused.message().accepted(), caused.pending()));
         return changes();
     }
 
-    // --- records
-
-    /** What a record comes to; refused with KON-3009 when it breaks the order. */
-    List<Change> plan(ShardRecord record) {
-        check(record);
-        slots.put(Kind.HEAD, HEAD, record.sequence(), record.epoch());
-        record.events().forEach(this::apply);
-        return changes();
+    @Override
+    public Head head() {
+        return new Head(slots.n(Kind.HEAD, HEAD), slots.m(Kind.HEAD, HEAD));
     }
 
-    private void check(ShardRecord record) {
-        if (record.sequence() != slots.n(Kind.HEAD, HEAD) + 1) {
-            throw Conflicts.sequence(shard, slots.n(Kind.HEAD, HEAD), record.sequence());
-        }
-        if (record.epoch() < slots.m(Kind.HEAD, HEAD)) {
-            throw Conflicts.epoch(shard, slots.m(Kind.HEAD, HEAD), record.epoch());
-        }
-        var fresh = new HashSet<String>();
-        for (var event : record.events()) {
-            switch (event) {
-                case ShardEvent.Accepted(var message, var started) -> {
-                    checkNew(message.source(), message.id(), fresh);
-                    checkNew(started, fresh);
-                }
-                case ShardEvent.Dispatched(var source, var id, var started) -> {
-                    checkPending(source, id, started);
-                    checkNew(started, fresh);
-                }
-                case ShardEvent.Moved(var run) -> checkThere(run.id(), fresh);
-                case ShardEvent.Stepped(var run, var _) -> checkThere(run, fresh);
-                case ShardEvent.Answered(var run, var _, var _, var _) -> checkThere(run, fresh);
-                case ShardEvent.Awaiting(var run, var _, var _, var _, var _) -> checkThere(run, fresh);
-                default -> {
-                    // Nothing else can break the order.
-                }
-            }
-        }
+    @Override
+    public long version(String noun, String id) {
+        return entities.version(noun, id);
     }
 
-    private void checkNew(String source, String id, Set<String> fresh) {
-        var identity = MessagePlans.identity(source, id);
-        if (messages.has(identity) || !fresh.add(identity)) {
-            throw Conflicts.identity(source, id);
-        }
+    @Override
+    public boolean hasMessage(String source, String id) {
+        return messages.has(MessagePlans.identity(source, id));
     }
 
-    // A run's id is made of its message's identity: where the message is new, so is the run.
-    private void checkNew(List<RunRecord> started, Set<String> fresh) {
-        for (var run : started) {
-            if (runs.has(run.id()) || !fresh.add(run.id())) {
-                throw Conflicts.run(run.id());
-            }
-        }
+    @Override
+    public boolean isPending(String source, String id) {
+        return messages.isPending(MessagePlans.identity(source, id));
     }
 
-    private void checkPending(String source, String id, List<RunRecord> started) {
-        var identity = MessagePlans.identity(source, id);
-        if (messages.isPending(identity)) {
-            return;
-        }
-        if (!messages.has(identity)) {
-            throw Conflicts.unknown("message", source + " " + id);
-        }
-        if (!started.isEmpty()) {
-            throw Conflicts.dispatched(source, id);
-        }
+    // New runs are not looked up. A run's id is made of its message's identity: where the message is new, so is the
+    // run.
+    @Override
+    public boolean hasRun(String id) {
+        return runs.has(id);
     }
 
-    private void checkThere(String run, Set<String> fresh) {
-        if (!runs.has(run) && !fresh.contains(run)) {
-            throw Conflicts.unknown("run", run);
-        }
+    @Override
+    public RunRecord run(String id) {
+        return runs.of(id).run;
     }
 
-    private void apply(ShardEvent event) {
-        switch (event) {
-            case ShardEvent.Accepted(var message, var started) ->
-                start(messages.append(message, arrival(message, started), false), started);
-            case ShardEvent.Dispatched(var source, var id, var started) -> {
-                var place = messages.dispatch(MessagePlans.identity(source, id));
-                if (place != null) {
-                    start(place, started);
-                }
-            }
-            case ShardEvent.Taken(var from, var sequence) -> lanes.taken(from, sequence);
-            case ShardEvent.Posted posted -> lanes.posted(posted);
-            case ShardEvent.Delivered(var to, var sequence) -> lanes.delivered(to, sequence);
-            case ShardEvent.Delayed(var message, var at) -> due.delay(message, at);
-            case ShardEvent.Undelayed(var message) -> due.undelay(message);
-            case ShardEvent.Stepped(var run, var steps) -> runs.steps(run, steps);
-            case ShardEvent.Answered(var run, var step, var outcome, var at) -> runs.answered(run, step, outcome, at);
-            case ShardEvent.Moved(var run) -> runs.move(run);
-            case ShardEvent.Cancelling(var run, var operation) -> runs.cancelling(run, operation);
-            case ShardEvent.Awaiting awaiting -> waits.begin(awaiting);
-            case ShardEvent.AwaitingOver(var run, var step) -> waits.over(run, step);
-            case ShardEvent.EachMoved moved -> each(moved);
-            case ShardEvent.Ticked ticked -> schedules.ticked(ticked);
-            case ShardEvent.Scheduled scheduled -> schedules.scheduled(scheduled);
-            case ShardEvent.Skipped skipped -> schedules.skipped(skipped);
-            case ShardEvent.Paused paused -> schedules.paused(paused);
-        }
+    @Override
+    public @Nullable StepRecord step(String run, int index) {
+        return runs.of(run).open.get(index);
+    }
+
+    @Override
+    public StoredSchedule schedule(String rule) {
+        return schedules.getOrDefault(rule, StoredSchedule.NONE);
+    }
+
+    @Override
+    public void putHead(Head head) {
+        slots.put(Kind.HEAD, HEAD, head.sequence(), head.epoch());
+    }
+
+    @Override
+    public void putEntity(Stored stored, boolean overwritten) {
+        entityChanges.addAll(entities.plan(stored, overwritten));
+    }
+
+    @Override
+    public void addCaused(Stored.Caused caused) {
+        messages.append(caused.message(), caused.message().accepted(), caused.pending());
+    }
+
+    @Override
+    public void addMessage(Message message, List<RunRecord> started) {
+        start(messages.append(message, arrival(message, started), false), started);
+    }
+
+    @Override
+    public void addRuns(String source, String message, List<RunRecord> started) {
+        start(Objects.requireNonNull(messages.dispatch(MessagePlans.identity(source, message))), started);
+    }
+
+    @Override
+    public void putRun(RunRecord run) {
+        runs.move(run);
+    }
+
+    @Override
+    public void putSteps(String run, Collection<StepRecord> steps) {
+        runs.steps(run, steps);
+    }
+
+    @Override
+    public void putWatermark(int from, long sequence) {
+        lanes.taken(from, sequence);
+    }
+
+    @Override
+    public void putEnvelope(ShardEvent.Posted posted) {
+        lanes.posted(posted);
+    }
+
+    @Override
+    public void deleteEnvelopes(int to, long upTo) {
+        lanes.delivered(to, upTo);
+    }
+
+    @Override
+    public void putDelayed(Message message, Instant at) {
+        due.delay(message, at);
+    }
+
+    @Override
+    public void deleteDelayed(String message) {
+        due.undelay(message);
+    }
+
+    @Override
+    public void putWait(ShardEvent.Awaiting wait) {
+        waits.begin(wait);
+    }
+
+    @Override
+    public void deleteWait(String run, int step) {
+        waits.over(run, step);
+    }
+
+    @Override
+    public void putEach(String run, int step, EachState state) {
+        slots.put(Kind.EACH, WaitPlans.name(run, step), 0, 0, Wire.write(state, EachState.class));
+    }
+
+    @Override
+    public void deleteEach(String run, int step) {
+        slots.remove(Kind.EACH, WaitPlans.name(run, step));
+    }
+
+    @Override
+    public void putSchedule(String rule, StoredSchedule schedule) {
+        schedules.put(rule, schedule);
+        slots.put(Kind.SCHEDULE, rule, 0, 0, Wire.write(schedule, StoredSchedule.class));
     }
 
     private void start(MessagePlans.Place message, List<RunRecord> started) {
@@ -233,19 +264,10 @@ final class ShardPlans {
         }
     }
 
-    private void each(ShardEvent.EachMoved moved) {
-        var name = WaitPlans.name(moved.run(), moved.step());
-        if (moved.state() == null) {
-            slots.remove(Kind.EACH, name);
-        } else {
-            slots.put(Kind.EACH, name, 0, 0, Wire.write(moved.state(), kontor.kernel.shard.EachState.class));
-        }
-    }
-
     // --- old messages
 
-    /** What it comes to that old messages go; those whose runs are open, ended lately or are not started yet stay. */
-    List<Change> plan(Pruned pruned) {
+    /** Deletes old messages; those whose runs are open, ended lately or are not started yet stay. */
+    private void prune(Pruned pruned) {
         long gone = 0;
         for (var old : pruned.old()) {
             if (!messages.isPending(MessagePlans.identity(old.source(), old.id()))
@@ -256,11 +278,11 @@ final class ShardPlans {
             }
         }
         pruned.gone().addAndGet(gone);
-        return changes();
     }
 
     private List<Change> changes() {
-        var changes = new ArrayList<Change>();
+        var changes = new ArrayList<>(entityChanges);
+        entityChanges.clear();
         runs.flush(changes);
         messages.flush(changes);
         due.flush(changes);

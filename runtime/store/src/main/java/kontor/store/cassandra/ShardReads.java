@@ -18,6 +18,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
+import kontor.kernel.rows.StoredSchedule;
 import kontor.kernel.shard.EachState;
 import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
@@ -28,7 +29,6 @@ import kontor.kernel.shard.ShardSnapshot.Outgoing;
 import kontor.kernel.shard.ShardSnapshot.ScheduleState;
 import kontor.store.cassandra.MessagePlans.Place;
 import kontor.store.cassandra.PagePlans.Counts;
-import kontor.store.cassandra.SchedulePlans.Schedule;
 
 /** Reads shards for their recovery, what is due, and who waits for a message. */
 final class ShardReads {
@@ -170,7 +170,7 @@ final class ShardReads {
     }
 
     private CompletionStage<ScheduleState> schedule(Own row) {
-        var schedule = Wire.read(row.body(), Schedule.class);
+        var schedule = Wire.read(row.body(), StoredSchedule.class);
         return runs.state(schedule.run())
                 .thenApply(state -> new ScheduleState(
                         row.name(),

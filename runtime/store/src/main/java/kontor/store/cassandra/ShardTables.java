@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import kontor.store.cassandra.Change.Cell;
 
 /** The tables of shards, messages and runs, which {@code docs/internals/cassandra-tables.md} describes. */
@@ -18,6 +19,7 @@ final class ShardTables {
     static final String RUNS = "k_runs";
     static final String RUN = "k_run";
     static final String HAS = "k_has";
+    static final Set<String> ALL = Set.of(SHARD, DUE, WAIT, MESSAGE, IDENTITY, FEED, RUNS, RUN, HAS);
 
     /** The run's own row among its steps. */
     static final int ITSELF = -1;

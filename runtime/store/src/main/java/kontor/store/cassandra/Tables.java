@@ -75,11 +75,17 @@ final class Tables {
         });
     }
 
+    // Entities first: whoever reads that a run has ended must find what it wrote.
     private CompletionStage<Void> applied(Entry entry) {
         return prepared(entry.changes())
-                .thenCompose(prepared -> all(batches(entry, prepared).stream()
-                        .map(batch -> cql.execute(batch).thenAccept(_ -> {}))
-                        .toList()));
+                .thenCompose(prepared ->
+                        send(batches(entry, prepared, false)).thenCompose(_ -> send(batches(entry, prepared, true))));
+    }
+
+    private CompletionStage<Void> send(List<Statement<?>> batches) {
+        return all(batches.stream()
+                .map(batch -> cql.execute(batch).thenAccept(_ -> {}))
+                .toList());
     }
 
     private static CompletionStage<Void> all(List<CompletionStage<Void>> stages) {
@@ -198,12 +204,16 @@ final class Tables {
         }
     }
 
-    private static List<Statement<?>> batches(Entry entry, Map<Shape, Prepared> prepared) {
+    private static List<Statement<?>> batches(Entry entry, Map<Shape, Prepared> prepared, boolean ofShard) {
         var partitions = new LinkedHashMap<@Nullable ByteBuffer, ArrayList<Batch>>();
         long stamp = entry.stamp();
         for (var change : entry.changes()) {
+            long own = stamp++;
+            if (ShardTables.ALL.contains(change.table()) != ofShard) {
+                continue;
+            }
             var statement = java.util.Objects.requireNonNull(prepared.get(Shape.of(change)), "prepared before");
-            var bound = bound(statement, change, stamp++);
+            var bound = bound(statement, change, own);
             long size = bytes(change.key()) + bytes(change.cells());
             var batches = partitions.computeIfAbsent(bound.getRoutingKey(), _ -> new ArrayList<>());
             if (batches.isEmpty() || !batches.getLast().takes(size)) {

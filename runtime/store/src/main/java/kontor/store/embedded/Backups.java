@@ -72,7 +72,7 @@ public final class Backups {
                 return;
             }
             // Even a reader would leave SQLite's shared memory behind.
-            for (var name : List.of("kontor.db", "kontor.db-wal")) {
+            for (var name : List.of("kontor.db", "kontor.db-wal", "kontor.db-log")) {
                 if (Files.exists(folder.resolve(name))) {
                     try (var in = Files.newInputStream(folder.resolve(name))) {
                         Files.copy(in, into.resolve(name));
@@ -95,8 +95,15 @@ public final class Backups {
         var folder = Objects.requireNonNull(target.getParent(), "an absolute path has a folder");
         var part = Files.createTempFile(folder, target.getFileName() + ".", ".part");
         try {
+            // The log first: an entry that is overwritten afterwards is in the tables by then.
+            var log = new LogReplay(source);
             vacuum(source, part);
             check(source, part);
+            try (var copy = new Db(DriverManager.getConnection("jdbc:sqlite:" + part))) {
+                copy.exec("BEGIN");
+                log.complete(copy);
+                copy.exec("COMMIT");
+            }
             sync(part, StandardOpenOption.WRITE);
             if (Files.exists(target)) {
                 throw exists(target);

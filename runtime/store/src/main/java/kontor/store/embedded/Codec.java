@@ -94,10 +94,6 @@ final class Codec {
         return text.startsWith("{") ? read(text, RunRelease.class) : RunRelease.of(text);
     }
 
-    static String operation(OperationRecord operation) {
-        return write(operation, OperationRecord.class);
-    }
-
     static String changes(List<ScheduleChange> changes) {
         return write(changes.toArray(ScheduleChange[]::new), ScheduleChange[].class);
     }

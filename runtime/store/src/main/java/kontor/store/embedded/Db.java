@@ -26,6 +26,7 @@ final class Db implements AutoCloseable {
     private final LinkedHashMap<String, PreparedStatement> variable = new LinkedHashMap<>(64, 0.75f, true);
 
     private @Nullable Matches matches;
+    private @Nullable Statements recording;
     private volatile long deadline = System.nanoTime() + Long.MAX_VALUE / 2;
 
     Db(Connection connection) {
@@ -99,7 +100,16 @@ final class Db implements AutoCloseable {
     long update(String sql, @Nullable Object... values) throws SQLException {
         var statement = prepared(sql);
         bind(statement, values);
-        return statement.executeUpdate();
+        long changed = statement.executeLargeUpdate();
+        if (recording != null && changed > 0) {
+            recording.add(sql, values);
+        }
+        return changed;
+    }
+
+    /** From now on {@link #update} notes its statements there; null ends that. */
+    void record(@Nullable Statements into) {
+        recording = into;
     }
 
     /** Rows of one of the store's own queries. */

@@ -2,6 +2,7 @@ package kontor.store.embedded;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.StepKey;
@@ -24,6 +26,8 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
+import kontor.kernel.port.WriteSizes;
+import kontor.kernel.rows.RowChanges;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachState;
@@ -38,16 +42,17 @@ import kontor.store.journal.PlainJournal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store of one node: a SQLite database in a folder. Everything that is in flight goes into one transaction, with one
- * fsync; reads go on beside it.
+ * The store of one node: a log and a SQLite database in a folder. Everything that is in flight goes into one entry of the log, with one
+ * fsync; the tables follow, and reads go on beside them.
  *
- * <p>The folder holds {@code kontor.db} (with {@code kontor.db-wal} while the node runs) and {@code lock}.
+ * <p>The folder holds {@code kontor.db} (with {@code kontor.db-log} and {@code kontor.db-wal} while the node runs) and {@code lock}.
  */
 public final class EmbeddedStore implements JournalStore {
     private static final long EPOCH = 1;
     private final FolderLock lock;
     private final Nouns nouns;
     private final Figures figures;
+    private final TableLag lag;
     private final Writer writer;
     private final Readers readers;
     /** Who reads what may take long: the same, or threads for people. */
@@ -59,19 +64,22 @@ public final class EmbeddedStore implements JournalStore {
     private final PlainJournal plain;
 
     private EmbeddedStore(
-            FolderLock lock, Path folder, Path file, Db db, Nouns nouns, int shards, Settings settings, Meters meters)
+            FolderLock lock, Path folder, LogFile log, Db db, Nouns nouns, int shards, Settings settings, Meters meters)
             throws SQLException {
+        var file = file(folder);
+        var queue = new WriteQueue(settings.queueBytes());
+        this.lag = new TableLag(queue::wake);
         this.lock = lock;
         this.nouns = nouns;
         this.figures = new Figures(meters);
-        this.readers = new Readers(() -> Sqlite.reader(file, settings), settings, figures);
+        this.readers = new Readers(() -> Sqlite.reader(file, settings), lag, settings, figures);
         this.lists = readers;
         this.meanings = new Meanings(readers, settings, figures);
-        var tables = new Tables(db, shards, meanings::changed);
-        this.writer = new Writer(db, Sqlite.checkpointer(file), tables, settings, figures);
+        var tables = new Tables(db, shards, lag, meanings::changed);
+        this.writer = new Writer(tables, log, Sqlite.checkpointer(file), queue, settings, figures);
         this.housekeeping = new Housekeeping(folder, nouns, writer, readers);
         this.plain = new EmbeddedJournal(writer, readers);
-        this.people = new EmbeddedStore(this, new Readers(() -> Sqlite.reader(file, settings), settings, figures));
+        this.people = new EmbeddedStore(this, new Readers(() -> Sqlite.reader(file, settings), lag, settings, figures));
         fill(nouns);
     }
 
@@ -85,6 +93,7 @@ public final class EmbeddedStore implements JournalStore {
         this.lock = same.lock;
         this.nouns = same.nouns;
         this.figures = same.figures;
+        this.lag = same.lag;
         this.writer = same.writer;
         this.readers = same.readers;
         this.lists = lists;
@@ -109,12 +118,29 @@ public final class EmbeddedStore implements JournalStore {
      */
     public static EmbeddedStore open(
             Path folder, Collection<NounModel> models, int shards, Settings settings, Meters meters) {
+        return open(folder, models, shards, settings, meters, UnaryOperator.identity());
+    }
+
+    /** The same with a {@code disk} between the store and its log's file, which can lose what is not synced. */
+    static EmbeddedStore open(
+            Path folder,
+            Collection<NounModel> models,
+            int shards,
+            Settings settings,
+            Meters meters,
+            UnaryOperator<FileChannel> disk) {
         var lock = FolderLock.take(folder);
         var file = file(folder);
         try {
             SqliteLibrary.load(folder);
             Opening.check(file, settings);
-            return opened(lock, folder, models, shards, settings, meters);
+            return opened(lock, folder, models, shards, settings, meters, disk);
+        } catch (IOException e) {
+            release(lock);
+            throw new KontorException(
+                    "KON-3005",
+                    LogFile.of(file) + " cannot be used: " + e + "; the node needs to read and write there",
+                    e);
         } catch (SQLException e) {
             release(lock);
             throw new KontorException(
@@ -135,14 +161,21 @@ public final class EmbeddedStore implements JournalStore {
     }
 
     private static EmbeddedStore opened(
-            FolderLock lock, Path folder, Collection<NounModel> models, int shards, Settings settings, Meters meters)
-            throws SQLException {
+            FolderLock lock,
+            Path folder,
+            Collection<NounModel> models,
+            int shards,
+            Settings settings,
+            Meters meters,
+            UnaryOperator<FileChannel> disk)
+            throws SQLException, IOException {
         var file = file(folder);
         var db = Sqlite.writer(file, settings);
         try {
             var nouns = Opening.prepare(db, file, models, shards, settings);
-            return new EmbeddedStore(lock, folder, file, db, nouns, shards, settings, meters);
-        } catch (SQLException | RuntimeException e) {
+            return new EmbeddedStore(
+                    lock, folder, Opening.beginLog(db, file, disk), db, nouns, shards, settings, meters);
+        } catch (SQLException | IOException | RuntimeException e) {
             db.close();
             throw e;
         }
@@ -173,23 +206,13 @@ public final class EmbeddedStore implements JournalStore {
 
     @Override
     public CompletionStage<Void> write(Write write) {
-        try {
-            return switch (write) {
-                case Stored stored -> {
-                    var encoded = EntityTable.Encoded.of(nouns.get(stored.noun()), stored);
-                    yield writer.submit(
-                            List.of(tables -> tables.entities.apply(encoded, tables.messages, tables.vectors)),
-                            encoded.bytes());
-                }
-                case ShardRecord record -> {
-                    var encoder = new RecordEncoder(record);
-                    yield writer.submit(encoder.changes(), encoder.bytes());
-                }
-                default -> throw new IllegalArgumentException("not a write of this store: " + write.getClass());
-            };
-        } catch (KontorException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        int shard = switch (write) {
+            case Stored stored -> stored.shard();
+            case ShardRecord record -> record.shard();
+            default -> throw new IllegalArgumentException("not a write of this store: " + write.getClass());
+        };
+        return writer.submit(
+                List.of(tables -> RowChanges.apply(write, new SqliteRows(tables, nouns, shard))), WriteSizes.of(write));
     }
 
     @Override
@@ -206,7 +229,7 @@ public final class EmbeddedStore implements JournalStore {
 
     @Override
     public CompletionStage<Optional<ActiveRun>> parked(String run) {
-        return readers.together(db -> ShardReads.run(db, run));
+        return readers.about(run, db -> ShardReads.run(db, run));
     }
 
     @Override
@@ -216,7 +239,7 @@ public final class EmbeddedStore implements JournalStore {
 
     @Override
     public CompletionStage<List<Waiting>> waiting(String type) {
-        return readers.ask(db -> ShardReads.waiting(db, type));
+        return readers.about(TableLag.WAITS, db -> ShardReads.waiting(db, type));
     }
 
     @Override
@@ -233,7 +256,12 @@ public final class EmbeddedStore implements JournalStore {
 
     @Override
     public CompletionStage<Optional<EntityState>> entity(String noun, String id) {
-        return of(noun, table -> readers.ask(db -> EntityReads.entity(db, table, id)));
+        return of(noun, table -> {
+            var last = lag.entity(table, id);
+            return last == null
+                    ? readers.atOnce(db -> EntityReads.entity(db, table, id))
+                    : CompletableFuture.completedStage(Optional.of(last.afterIn(table.noun())));
+        });
     }
 
     @Override
@@ -324,7 +352,13 @@ public final class EmbeddedStore implements JournalStore {
 
     @Override
     public CompletionStage<Optional<LoggedMessage>> message(String source, String id) {
-        return readers.ask(db -> LogReads.message(db, source, id));
+        Readers.Query<Optional<LoggedMessage>> query = db -> LogReads.message(db, source, id);
+        // Most ids are new, and need no wait. A message that is there is read again, because its runs may have moved.
+        return lag.touches(id)
+                ? readers.ask(query)
+                : readers.atOnce(query)
+                        .thenCompose(found ->
+                                found.isEmpty() ? CompletableFuture.completedStage(found) : readers.ask(query));
     }
 
     @Override
@@ -361,7 +395,7 @@ public final class EmbeddedStore implements JournalStore {
 
     @Override
     public CompletionStage<Optional<RunWithSteps>> run(String id) {
-        return readers.together(db -> LogReads.run(db, id));
+        return readers.about(id, db -> LogReads.run(db, id));
     }
 
     @Override
@@ -400,7 +434,7 @@ public final class EmbeddedStore implements JournalStore {
     public void adopt(Collection<NounModel> models) {
         var made = new AtomicReference<>(nouns);
         try {
-            writer.submit(List.of(tables -> made.set(Nouns.prepare(tables.db, models))), 0)
+            writer.maintain(tables -> made.set(Nouns.prepare(tables.db, models)))
                     .toCompletableFuture()
                     .join();
             var prepared = Objects.requireNonNull(made.get());
@@ -472,7 +506,7 @@ public final class EmbeddedStore implements JournalStore {
             }
             readers.close();
             writer.close();
-        } catch (SQLException e) {
+        } catch (SQLException | IOException e) {
             throw new KontorException("KON-3500", "the store could not be closed cleanly: " + e.getMessage(), e);
         } finally {
             release(lock);

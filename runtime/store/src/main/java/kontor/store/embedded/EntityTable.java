@@ -4,14 +4,12 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityEvent.Kind;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Translation;
-import kontor.store.Conflicts;
 import org.jspecify.annotations.Nullable;
 
 /** Writes entities: their events and their rows. */
@@ -41,70 +39,29 @@ final class EntityTable {
         static final Head NONE = new Head(0, 0, 0);
     }
 
-    /** An entity's write made ready: all values as the database takes them. */
-    record Encoded(
-            NounTable table,
-            Stored stored,
-            String change,
-            @Nullable String cause,
-            String sql,
-            List<@Nullable Object> values,
-            List<MessageTable.Encoded> caused) {
-        static Encoded of(NounTable table, Stored stored) {
-            var created = stored.event().kind() == Kind.CREATED;
-            var fresh = stored.before().version() == 0;
-            var columns = created
-                    ? table.columns()
-                    : table.changed(Translation.members(
-                            table.noun().shape(), stored.event().change()));
-            var values = new ArrayList<@Nullable Object>();
-            NounTable.values(columns, stored.stateIn(table.noun()), values);
-            return new Encoded(
-                    table,
-                    stored,
-                    Json.text(stored.event().change()),
-                    Codec.cause(stored.event().cause()),
-                    fresh ? table.insert() : created ? table.replace() : table.update(columns),
-                    values,
-                    stored.caused().stream()
-                            .map(caused -> MessageTable.Encoded.of(caused.message()))
-                            .toList());
-        }
-
-        int bytes() {
-            int sum = 300 + change.length() * 2 + (cause == null ? 0 : cause.length());
-            for (var message : caused) {
-                sum += message.bytes();
-            }
-            return sum;
-        }
-    }
-
     void load() throws SQLException {
         heads.clear();
         rows.clear();
         last = db.number("SELECT coalesce(max(event), 0) FROM k_event");
     }
 
-    void apply(Encoded encoded, MessageTable messages, VectorTable vectors) throws SQLException {
-        var stored = encoded.stored();
-        var table = encoded.table();
+    long version(NounTable table, String id) throws SQLException {
+        return head(table, new Key(table.number(), id)).version();
+    }
+
+    /** Adds the event, and writes the row unless a later write has {@code overwritten} it. */
+    void apply(NounTable table, Stored stored, boolean overwritten, VectorTable vectors) throws SQLException {
         var key = new Key(table.number(), stored.id());
-        var head = head(table, key);
         var event = stored.event();
-        if (head.version() != event.version() - 1
-                || head.version() != stored.before().version()) {
-            throw Conflicts.version(stored.noun(), stored.id(), head.version(), event.version());
-        }
+        var head = event.version() == 1 ? Head.NONE : head(table, key);
         long row = head.version() == 0 ? nextRow(table) : head.row();
-        long number = append(table.number(), row, head, encoded);
-        write(encoded, row, number);
+        long number = append(table.number(), row, head, event);
+        if (!overwritten) {
+            write(table, stored, row, number);
+        }
         heads.put(key, new Head(row, event.version(), number));
         if (event.kind() == Kind.DELETED) {
             vectors.drop(table, row, event.version());
-        }
-        for (int i = 0; i < encoded.caused().size(); i++) {
-            messages.caused(encoded.caused().get(i), stored.caused().get(i).pending());
         }
     }
 
@@ -127,8 +84,7 @@ final class EntityTable {
         return next;
     }
 
-    private long append(int noun, long row, Head head, Encoded encoded) throws SQLException {
-        var event = encoded.stored().event();
+    private long append(int noun, long row, Head head, EntityEvent event) throws SQLException {
         long number = last + 1;
         db.update(
                 "INSERT INTO k_event(event, noun, entity, version, time, kind, change, cause, run, step, request, hash,"
@@ -139,8 +95,8 @@ final class EntityTable {
                 event.version(),
                 Times.of(event.time()),
                 event.kind().word(),
-                encoded.change(),
-                encoded.cause(),
+                Json.text(event.change()),
+                Codec.cause(event.cause()),
                 event.key().run(),
                 event.key().step(),
                 event.key().hash(),
@@ -158,18 +114,23 @@ final class EntityTable {
         return number;
     }
 
-    private void write(Encoded encoded, long row, long event) throws SQLException {
-        var after = encoded.stored().after();
-        var fresh = encoded.stored().before().version() == 0;
-        var values = new ArrayList<@Nullable Object>(encoded.values().size() + 9);
+    private void write(NounTable table, Stored stored, long row, long event) throws SQLException {
+        var after = stored.after();
+        var fresh = stored.before().version() == 0;
+        var created = stored.event().kind() == Kind.CREATED;
+        var columns = created
+                ? table.columns()
+                : table.changed(
+                        Translation.members(table.noun().shape(), stored.event().change()));
+        var values = new ArrayList<@Nullable Object>();
         if (fresh) {
             values.add(row);
-            values.add(encoded.stored().id());
+            values.add(stored.id());
             values.add(after.version());
             values.add(event);
             values.add(Times.of(after.createdAt()));
         } else {
-            if (encoded.stored().event().kind() == EntityEvent.Kind.CREATED) {
+            if (created) {
                 values.add(Times.of(after.createdAt()));
             }
             values.add(after.version());
@@ -178,10 +139,10 @@ final class EntityTable {
         values.add(Times.of(after.updatedAt()));
         values.add(after.deleted() ? 1 : 0);
         values.add(after.hash());
-        values.addAll(encoded.values());
+        NounTable.values(columns, stored.stateIn(table.noun()), values);
         if (!fresh) {
             values.add(row);
         }
-        db.update(encoded.sql(), values.toArray());
+        db.update(fresh ? table.insert() : created ? table.replace() : table.update(columns), values.toArray());
     }
 }

@@ -11,6 +11,8 @@ import kontor.kernel.port.Meters;
 final class Figures {
     private final LongAdder writes = new LongAdder();
     private final LongAdder commits = new LongAdder();
+    private final LongAdder entryBytes = new LongAdder();
+    private final LongAdder tableCommits = new LongAdder();
     private final LongAdder commitNanos = new LongAdder();
     private final LongAdder checkpoints = new LongAdder();
     private final LongAdder checkpointsHeldUp = new LongAdder();
@@ -27,7 +29,12 @@ final class Figures {
         this.meters = meters;
     }
 
-    void committed(int batch, long nanos) {
+    void tablesCommitted() {
+        tableCommits.increment();
+    }
+
+    void committed(int batch, int bytes, long nanos) {
+        entryBytes.add(bytes);
         writes.add(batch);
         commits.increment();
         commitNanos.add(nanos);
@@ -70,6 +77,8 @@ final class Figures {
         result.put("store_writes_total", (double) writes.sum());
         result.put("store_commits_total", (double) commits.sum());
         result.put("store_commit_seconds_total", commitNanos.sum() / 1e9);
+        result.put("store_entry_bytes_total", (double) entryBytes.sum());
+        result.put("store_table_commits_total", (double) tableCommits.sum());
         result.put("store_batch_last", (double) lastBatch.get());
         result.put("store_queue_writes", (double) queue.depth());
         result.put("store_queue_bytes", (double) queue.bytes());

@@ -25,16 +25,19 @@ final class FullDisk {
 
     private volatile @Nullable Failure last;
 
-    static boolean explains(SQLiteException failure) {
-        return NO_ROOM.contains(failure.getResultCode());
+    static boolean explains(Throwable failure) {
+        return failure instanceof LogFile.NoRoomException
+                || (failure instanceof SQLiteException sqlite && NO_ROOM.contains(sqlite.getResultCode()));
     }
 
     /** Notes a write that found no room; returns its refusal. */
-    KontorException met(SQLiteException failure) {
+    KontorException met(Throwable failure) {
         var refusal = new KontorException(
                 Store.DISK_FULL,
                 "the disk of the data folder is full, or takes no writes ("
-                        + failure.getResultCode().name()
+                        + (failure instanceof SQLiteException sqlite
+                                ? sqlite.getResultCode().name()
+                                : failure.getMessage())
                         + "); make room, and the node continues by itself. Then send the same again under the same id");
         if (refusal() == null) {
             LOG.error("{}: {}", refusal.code(), refusal.getMessage());

@@ -59,7 +59,7 @@ final class Housekeeping {
     }
 
     private void written(Change change) throws InterruptedException, ExecutionException {
-        writer.submit(List.of(change), 1000).toCompletableFuture().get();
+        writer.maintain(change).toCompletableFuture().get();
     }
 
     // --- prune

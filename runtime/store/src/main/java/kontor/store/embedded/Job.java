@@ -8,12 +8,10 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param changes what it changes, all or nothing
  * @param bytes how much it is, roughly
+ * @param logged whether the log takes it; else it is committed to the tables at once
  * @param done completed once it is durable
  */
-record Job(List<Change> changes, long bytes, CompletableFuture<Void> done) {
-    static Job of(List<Change> changes, long bytes) {
-        return new Job(changes, bytes, new CompletableFuture<>());
-    }
+record Job(List<Change> changes, long bytes, boolean logged, CompletableFuture<Void> done) {
 
     void apply(Tables tables) throws java.sql.SQLException {
         for (var change : changes) {

@@ -60,18 +60,17 @@ final class LogMark {
                 || !log.marks().isEmpty() && !log.marks().contains(header.getInt(USER_VERSION));
     }
 
-    /** Keeps a log that belongs to another file under another name, where SQLite does not replay it. */
-    static void setAside(Path file, Path log) throws IOException {
+    /** Keeps a log that belongs to another file under another name, where it is not replayed. */
+    static void setAside(Path log) throws IOException {
         var kept = log.resolveSibling(log.getFileName() + ".set-aside");
         for (int i = 2; Files.exists(kept); i++) {
             kept = log.resolveSibling(log.getFileName() + ".set-aside-" + i);
         }
         Files.move(log, kept);
-        Files.deleteIfExists(file.resolveSibling(file.getFileName() + "-shm"));
         LOG.warn(
-                "{} was replaced, for example by a backup: the write-ahead log beside it belongs to the file that was there"
+                "kontor.db was replaced, for example by a backup: {} belongs to the file that was there"
                         + " before. The store is opened as the new file has it; the log is kept as {} and may be deleted",
-                file,
+                log,
                 kept.getFileName());
     }
 }

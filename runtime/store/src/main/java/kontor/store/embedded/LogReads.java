@@ -17,6 +17,7 @@ import kontor.kernel.port.Store.RunBrief;
 import kontor.kernel.port.Store.RunWithSteps;
 import kontor.kernel.port.Store.ScheduleRow;
 import kontor.kernel.port.Store.Tick;
+import kontor.kernel.rows.StoredSchedule;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachState;
@@ -196,7 +197,7 @@ final class LogReads {
         return switch (state) {
             case COMPLETED, REFUSED -> is;
             case RUNNING -> is + " AND r.state IN " + Schema.AWAKE;
-            default -> is + " AND r.state IN " + Schema.NOTABLE;
+            default -> is + " AND " + Schema.NOTABLE;
         };
     }
 
@@ -247,7 +248,7 @@ final class LogReads {
                         row.getInt(2) != 0,
                         List.of(),
                         row.getLong(3),
-                        ScheduleTable.changes(row, 4)));
+                        Codec.changes(row.getString(4))));
         for (var row : rows) {
             var ticks = db.list(
                     "SELECT t.tick, t.run, r.state FROM k_tick t LEFT JOIN k_run r ON r.id = t.run WHERE t.rule = ?"
@@ -257,7 +258,7 @@ final class LogReads {
                             tick.getString(2),
                             tick.getString(3) == null ? null : Rows.state(tick.getString(3))),
                     row.rule(),
-                    ScheduleTable.TICKS);
+                    StoredSchedule.KEPT_TICKS);
             result.add(new ScheduleRow(row.rule(), row.paused(), ticks, row.skipped(), row.changes()));
         }
         return result;

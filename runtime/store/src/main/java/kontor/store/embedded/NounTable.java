@@ -89,9 +89,11 @@ final class NounTable {
 
     /** Updates version, head, time, deleted and hash of a row, and these columns. */
     String update(List<Column> changed) {
-        return "UPDATE " + relation + " SET _version = ?, _head = ?, _updated = ?, _deleted = ?, _hash = ?"
-                + names(changed).stream().map(name -> ", " + name + " = ?").collect(Collectors.joining())
-                + " WHERE _row = ?";
+        var sql = new StringBuilder("UPDATE ")
+                .append(relation)
+                .append(" SET _version = ?, _head = ?, _updated = ?, _deleted = ?, _hash = ?");
+        names(changed).forEach(name -> sql.append(", ").append(name).append(" = ?"));
+        return sql.append(" WHERE _row = ?").toString();
     }
 
     /** Sets all of a row but its key: created, and {@link #update} of all columns. */

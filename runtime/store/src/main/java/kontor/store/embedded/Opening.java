@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.util.Collection;
+import java.util.function.UnaryOperator;
 import kontor.kernel.model.NounModel;
 import kontor.sdk.KontorException;
 import org.slf4j.Logger;
@@ -34,7 +35,11 @@ final class Opening {
             var wal = wal(file);
             var log = WalFile.read(wal);
             if (LogMark.isForeign(header, log)) {
-                LogMark.setAside(file, wal);
+                if (Files.exists(LogFile.of(file))) {
+                    LogMark.setAside(LogFile.of(file));
+                }
+                LogMark.setAside(wal);
+                Files.deleteIfExists(file.resolveSibling(file.getFileName() + "-shm"));
             } else {
                 log(wal, log, settings);
             }
@@ -91,7 +96,7 @@ final class Opening {
         }
     }
 
-    private static KontorException damaged(Path file, long offset, String what) {
+    static KontorException damaged(Path file, long offset, String what) {
         return new KontorException(
                 "KON-3004",
                 file + " is damaged at byte " + offset + ": " + what
@@ -101,7 +106,7 @@ final class Opening {
 
     /** Once SQLite has them open. */
     static Nouns prepare(Db db, Path file, Collection<NounModel> models, int shards, Settings settings)
-            throws SQLException {
+            throws SQLException, IOException {
         whole(db, file, settings);
         Space.prepare(db, file, settings);
         // What an unfinished write left in the log must not be mistaken for lost commits after the next crash.
@@ -109,12 +114,19 @@ final class Opening {
         db.exec("BEGIN IMMEDIATE");
         LogMark.next(db);
         Schema.prepare(db, shards, file.toString());
+        new LogReplay(file).recover(db, settings);
         Schema.put(db, "clean", "no");
         var nouns = Nouns.prepare(db, models);
         db.exec("COMMIT");
+        return nouns;
+    }
+
+    /** Begins the log of tables that are prepared. */
+    static LogFile beginLog(Db db, Path file, UnaryOperator<FileChannel> disk) throws SQLException, IOException {
+        var log = LogReplay.begin(db, file, disk);
         // The mark reaches the file at once: from now on a copy that was made before is another file.
         db.list("PRAGMA wal_checkpoint(TRUNCATE)", row -> row.getLong(1));
-        return nouns;
+        return log;
     }
 
     private static void whole(Db db, Path file, Settings settings) throws SQLException {
@@ -138,6 +150,7 @@ final class Opening {
 
     /** When the store is closed in order. */
     static void closed(Db db) throws SQLException {
+        LogReplay.detach(db);
         Schema.put(db, "clean", "yes");
     }
 }

@@ -3,6 +3,7 @@ package kontor.store.embedded;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -24,10 +25,12 @@ final class Readers {
     private final List<Db> connections = new ArrayList<>();
     private final LinkedBlockingQueue<Db> idle = new LinkedBlockingQueue<>();
     private final ThreadPoolExecutor threads;
+    private final TableLag lag;
     private final Figures figures;
     private final Settings settings;
 
-    Readers(Opening opening, Settings settings, Figures figures) throws SQLException {
+    Readers(Opening opening, TableLag lag, Settings settings, Figures figures) throws SQLException {
+        this.lag = lag;
         this.figures = figures;
         this.settings = settings;
         for (int i = 0; i < settings.readers(); i++) {
@@ -60,42 +63,96 @@ final class Readers {
         return threads.getQueue().size();
     }
 
-    /** Asks outside of the caller's thread; several statements see one state when {@code together}. */
+    /** Asks outside of the caller's thread, once the tables show every write that is acknowledged now. */
     <T> CompletableFuture<T> ask(Query<T> query) {
-        var answer = new CompletableFuture<T>();
-        try {
-            threads.execute(() -> {
-                long begun = System.nanoTime();
-                try {
-                    var value = now(query);
-                    figures.read(System.nanoTime() - begun);
-                    answer.complete(value);
-                } catch (KontorException e) {
-                    answer.completeExceptionally(e);
-                } catch (Throwable e) {
-                    // Errors too: whoever asked must learn of it.
-                    answer.completeExceptionally(failed(e));
-                }
-            });
-        } catch (RejectedExecutionException e) {
-            answer.completeExceptionally(
-                    threads.isShutdown()
-                            ? new KontorException("KON-3010", "the store is closed")
-                            : new KontorException("KON-3503", MOST_WAITING + " reads are waiting; try again later"));
-        }
-        return answer;
+        return read(query, false, true);
+    }
+
+    /** Asks the tables as they are, for rows that the {@link TableLag} does not touch. */
+    <T> CompletableFuture<T> atOnce(Query<T> query) {
+        return read(query, false, false);
+    }
+
+    /** Like {@link #together}, but waits only where the tables lack a change of the row with this id. */
+    <T> CompletableFuture<T> about(String id, Query<T> query) {
+        return read(query, true, lag.touches(id));
     }
 
     /** Like {@link #ask}, with one state of the database for all statements. */
     <T> CompletableFuture<T> together(Query<T> query) {
-        return ask(db -> {
+        return read(query, true, true);
+    }
+
+    private <T> CompletableFuture<T> read(Query<T> query, boolean together, boolean waits) {
+        var read = new Read<>(query, together);
+        if (waits && !threads.isShutdown()) {
+            lag.await(read);
+        } else {
+            read.start();
+        }
+        return read.answer;
+    }
+
+    private final class Read<T> implements TableLag.Read {
+        final CompletableFuture<T> answer = new CompletableFuture<>();
+        private final Query<T> query;
+        private final boolean together;
+
+        Read(Query<T> query, boolean together) {
+            this.query = query;
+            this.together = together;
+        }
+
+        @Override
+        public void start() {
+            answerWith(() -> now(together ? this::inTransaction : query));
+        }
+
+        private T inTransaction(Db db) throws SQLException {
             db.run("BEGIN");
             try {
                 return query.ask(db);
             } finally {
                 db.run("COMMIT");
             }
-        });
+        }
+
+        @Override
+        public void runOn(Db writer) {
+            try {
+                var value = query.ask(writer);
+                answerWith(() -> value);
+            } catch (SQLException | RuntimeException e) {
+                fail(e);
+            }
+        }
+
+        @Override
+        public void fail(Throwable cause) {
+            answer.completeExceptionally(cause instanceof KontorException refused ? refused : failed(cause));
+        }
+
+        private void answerWith(Callable<T> reading) {
+            try {
+                threads.execute(() -> {
+                    long begun = System.nanoTime();
+                    try {
+                        var value = reading.call();
+                        figures.read(System.nanoTime() - begun);
+                        answer.complete(value);
+                    } catch (Throwable e) {
+                        // Errors too: whoever asked must learn of it.
+                        fail(e);
+                    }
+                });
+            } catch (RejectedExecutionException e) {
+                fail(
+                        threads.isShutdown()
+                                ? new KontorException("KON-3010", "the store is closed")
+                                : new KontorException(
+                                        "KON-3503", MOST_WAITING + " reads are waiting; try again later"));
+            }
+        }
     }
 
     private KontorException failed(Throwable e) {

@@ -1,11 +1,12 @@
 package kontor.store.embedded;
 
 import java.sql.SQLException;
-import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
@@ -36,40 +37,20 @@ final class RunTable {
     /** What the writer remembers of a run. */
     private record Kept(long row, String rule, RunState state) {}
 
-    /** A run made ready to be written. */
-    record EncodedRun(
-            RunRecord run,
-            @Nullable String origin,
-            @Nullable String error,
-            @Nullable String result) {
-        static EncodedRun of(RunRecord run) {
-            return new EncodedRun(run, null, Codec.outcome(run.error()), Codec.text(run.result()));
-        }
-
-        /** A run that starts with a message; what differs from the message is kept too. */
-        static EncodedRun of(RunRecord run, String source, String message, String type, String subject) {
-            var same = run.source().equals(source)
-                    && run.message().equals(message)
-                    && run.type().equals(type)
-                    && run.subject().equals(subject);
-            return new EncodedRun(run, same ? null : origin(run), Codec.outcome(run.error()), Codec.text(run.result()));
-        }
-
-        static String origin(RunRecord run) {
-            return Json.text(Json.object()
-                    .put("source", run.source())
-                    .put("message", run.message())
-                    .put("type", run.type())
-                    .put("subject", run.subject()));
-        }
-    }
-
-    /** A step made ready to be written. */
-    record EncodedStep(
-            StepRecord step, String request, @Nullable String outcome) {
-        static EncodedStep of(StepRecord step) {
-            return new EncodedStep(step, Json.text(step.request()), Codec.outcome(step.outcome()));
-        }
+    /** What a run says of its message; null where the message says the same. */
+    private static @Nullable String origin(RunRecord run, @Nullable Message message) {
+        var same = message == null
+                || (run.source().equals(message.source())
+                        && run.message().equals(message.id())
+                        && run.type().equals(message.type())
+                        && run.subject().equals(message.subject()));
+        return same
+                ? null
+                : Json.text(Json.object()
+                        .put("source", run.source())
+                        .put("message", run.message())
+                        .put("type", run.type())
+                        .put("subject", run.subject()));
     }
 
     void load() throws SQLException {
@@ -88,8 +69,7 @@ final class RunTable {
         return last + 1;
     }
 
-    void insert(EncodedRun encoded, long message) throws SQLException {
-        var run = encoded.run();
+    void insert(RunRecord run, long position, @Nullable Message message) throws SQLException {
         long row = last + 1;
         db.update(
                 "INSERT INTO k_run(run, id, shard, rule, message, origin, row, state, attempts, fingerprint, started, ended,"
@@ -98,8 +78,8 @@ final class RunTable {
                 run.id(),
                 run.shard(),
                 run.rule(),
-                message,
-                encoded.origin(),
+                position,
+                origin(run, message),
                 run.row(),
                 run.state().word(),
                 run.attempts(),
@@ -107,8 +87,8 @@ final class RunTable {
                 Times.of(run.startedAt()),
                 Times.of(run.endedAt()),
                 Times.of(run.wakeAt()),
-                encoded.error(),
-                encoded.result(),
+                Codec.outcome(run.error()),
+                Codec.text(run.result()),
                 Codec.operations(run.operations()),
                 Codec.release(run.release()));
         last = row;
@@ -116,8 +96,7 @@ final class RunTable {
         count(run.rule(), null, run.state());
     }
 
-    void move(EncodedRun encoded) throws SQLException {
-        var run = encoded.run();
+    void move(RunRecord run) throws SQLException {
         var kept = kept(run.id());
         db.update(
                 "UPDATE k_run SET state = ?, attempts = ?, fingerprint = ?, ended = ?, wake = ?, error = ?, result = ?,"
@@ -127,8 +106,8 @@ final class RunTable {
                 run.fingerprint(),
                 Times.of(run.endedAt()),
                 Times.of(run.wakeAt()),
-                encoded.error(),
-                encoded.result(),
+                Codec.outcome(run.error()),
+                Codec.text(run.result()),
                 Codec.operations(run.operations()),
                 Codec.release(run.release()),
                 kept.row());
@@ -136,37 +115,35 @@ final class RunTable {
         count(kept.rule(), kept.state(), run.state());
     }
 
-    /** A run that has not ended is to be cancelled. */
-    void cancelling(String run, String operation) throws SQLException {
-        db.update(
-                "UPDATE k_run SET operations = json_insert(coalesce(operations, '[]'), '$[#]', json(?))"
-                        + " WHERE id = ? AND ended IS NULL",
-                operation,
-                run);
-    }
-
     /** A run's row. */
     long row(String run) throws SQLException {
         return kept(run).row();
     }
 
-    private Kept kept(String run) throws SQLException {
-        var known = recent.get(run);
-        if (known == null) {
-            known = db.first(
-                            "SELECT run, rule, state FROM k_run WHERE id = ?",
-                            row -> new Kept(row.getLong(1), row.getString(2), Rows.state(row.getString(3))),
-                            run)
-                    .orElseThrow(() -> Conflicts.unknown("run", run));
-            recent.put(run, known);
-        }
-        return known;
+    boolean has(String run) throws SQLException {
+        return find(run).isPresent();
     }
 
-    void steps(String run, List<EncodedStep> steps) throws SQLException {
+    private Kept kept(String run) throws SQLException {
+        return find(run).orElseThrow(() -> Conflicts.unknown("run", run));
+    }
+
+    private Optional<Kept> find(String run) throws SQLException {
+        var known = recent.get(run);
+        if (known != null) {
+            return Optional.of(known);
+        }
+        var found = db.first(
+                "SELECT run, rule, state FROM k_run WHERE id = ?",
+                row -> new Kept(row.getLong(1), row.getString(2), Rows.state(row.getString(3))),
+                run);
+        found.ifPresent(kept -> recent.put(run, kept));
+        return found;
+    }
+
+    void steps(String run, Collection<StepRecord> steps) throws SQLException {
         long row = row(run);
-        for (var encoded : steps) {
-            var step = encoded.step();
+        for (var step : steps) {
             db.update(
                     "INSERT OR REPLACE INTO k_step(run, step, kind, target, hash, request, outcome, started, ended,"
                             + " attempts) VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
@@ -175,26 +152,11 @@ final class RunTable {
                     step.kind(),
                     step.target(),
                     step.hash(),
-                    encoded.request(),
-                    encoded.outcome(),
+                    Json.text(step.request()),
+                    Codec.outcome(step.outcome()),
                     Times.of(step.startedAt()),
                     Times.of(step.endedAt()),
                     step.attempts());
-        }
-    }
-
-    /** A step's outcome became known; a run that waited for it runs again. */
-    void answered(String run, int step, @Nullable String outcome, Instant at) throws SQLException {
-        var kept = kept(run);
-        long changed = db.update(
-                "UPDATE k_step SET outcome = ?, ended = ? WHERE run = ? AND step = ? AND outcome IS NULL",
-                outcome,
-                Times.of(at),
-                kept.row(),
-                step);
-        if (changed > 0 && kept.state() == RunState.WAITING) {
-            db.update("UPDATE k_run SET state = 'running', wake = NULL WHERE run = ?", kept.row());
-            recent.put(run, new Kept(kept.row(), kept.rule(), RunState.RUNNING));
         }
     }
 

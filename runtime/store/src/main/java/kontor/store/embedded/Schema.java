@@ -9,8 +9,8 @@ import org.slf4j.LoggerFactory;
 /** The tables. Names of the store's own begin with {@code k_}; a noun's table is called like the noun. */
 final class Schema {
     private static final Logger LOG = LoggerFactory.getLogger(Schema.class);
-    /** The format of the tables. A store in a newer format is not opened. */
-    static final int FORMAT = 4;
+    /** The format of the tables. A store in a newer format is not opened.  */
+    static final int FORMAT = 5;
     /** How many positions one row of {@code k_block} covers. */
     static final int BLOCK = 4096;
     /** Every how many versions an entity's history is marked. */
@@ -19,7 +19,10 @@ final class Schema {
     /** The states of runs that are at work or could be. */
     static final String AWAKE = "('running', 'blocked')";
     /** The states in which somebody looks for runs, and few are. */
-    static final String NOTABLE = "('sleeping', 'waiting', 'blocked', 'retrying', 'failed', 'cancelled')";
+    static final String NOTABLE = anyState("sleeping", "waiting", "blocked", "retrying", "failed", "cancelled");
+
+    /** The states of runs that are out of memory until a time or a message. */
+    static final String ASLEEP = anyState("sleeping", "waiting", "retrying");
 
     /** What format 2 has beside format 1: claimed values of unique fields, vectors of meaning. */
     private static final List<String> SINCE_2 = List.of(
@@ -52,9 +55,7 @@ final class Schema {
             "CREATE UNIQUE INDEX k_run_id ON k_run(id)",
             "CREATE INDEX k_run_rule ON k_run(rule)",
             "CREATE INDEX k_run_awake ON k_run(shard) WHERE state IN " + AWAKE,
-            "CREATE INDEX k_run_asleep ON k_run(shard, wake) WHERE state IN ('sleeping', 'waiting', 'retrying')",
             "CREATE INDEX k_run_rows ON k_run(shard, message) WHERE row IS NOT NULL AND ended IS NULL",
-            "CREATE INDEX k_run_state ON k_run(state) WHERE state IN " + NOTABLE,
             "CREATE TABLE k_open(rule TEXT PRIMARY KEY, runs INTEGER NOT NULL) WITHOUT ROWID",
             """
             CREATE TABLE k_step(run INTEGER NOT NULL, step INTEGER NOT NULL, kind TEXT NOT NULL, target TEXT NOT NULL,
@@ -121,6 +122,7 @@ final class Schema {
             make(db, SINCE_2);
             since3(db);
             since4(db);
+            since5(db);
             put(db, "format", Integer.toString(FORMAT));
             put(db, "shards", Integer.toString(shards));
             return;
@@ -146,6 +148,7 @@ final class Schema {
             }
             since3(db);
             since4(db);
+            since5(db);
             put(db, "format", Integer.toString(FORMAT));
         }
     }
@@ -162,6 +165,22 @@ final class Schema {
     /** What format 4 has beside format 3: a run's release, and suffixes in the kinds of columns. */
     private static void since4(Db db) throws SQLException {
         column(db, "k_run", "follows", "TEXT");
+    }
+
+    /** What format 5 has beside format 4: a {@link LogFile}, and cheaper conditions of two indexes. */
+    private static void since5(Db db) throws SQLException {
+        make(
+                db,
+                List.of(
+                        "DROP INDEX IF EXISTS k_run_asleep",
+                        "CREATE INDEX k_run_asleep ON k_run(shard, wake) WHERE " + ASLEEP,
+                        "DROP INDEX IF EXISTS k_run_state",
+                        "CREATE INDEX k_run_state ON k_run(state) WHERE " + NOTABLE));
+    }
+
+    // For an IN with more than two values SQLite builds a table, at each write of a row.
+    private static String anyState(String... states) {
+        return "(state = '" + String.join("' OR state = '", states) + "')";
     }
 
     private static void column(Db db, String table, String name, String type) throws SQLException {

@@ -7,9 +7,9 @@ import java.time.Duration;
  *
  * @param readers threads that read, each with a connection of its own
  * @param queueBytes bytes of writes that may be waiting; past it writes are refused with KON-3503
- * @param batchBytes bytes of writes that one transaction takes at most
+ * @param batchBytes bytes of writes that one entry of the log takes at most
  * @param cacheBytes page cache of the writer's connection; readers get an eighth of it each
- * @param mappedBytes how much of the file is mapped into memory
+ * @param mappedBytes how much of the file is mapped into memory; there a bad sector ends the process, instead of failing a read
  * @param checkpointPages pages in the write-ahead log past which it is written back and begun anew
  * @param readLimit how long one read may take before it is given up, so that the log can be begun anew
  * @param checkBytes a file smaller than this is checked whole when it is opened
@@ -29,8 +29,7 @@ public record Settings(
 
     /** The settings that a node has when nothing is configured. */
     public static Settings standard() {
-        return new Settings(
-                4, 64 * MIB, 8 * MIB, 128 * MIB, 1024 * MIB, 16_384, Duration.ofSeconds(30), 64 * MIB, false);
+        return new Settings(4, 64 * MIB, 8 * MIB, 128 * MIB, 0, 16_384, Duration.ofSeconds(30), 64 * MIB, false);
     }
 
     /** The same, but going on without what was lost. */

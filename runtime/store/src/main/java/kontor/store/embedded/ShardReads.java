@@ -70,7 +70,7 @@ final class ShardReads {
         found.addAll(
                 db.list(ACTIVE + "WHERE r.shard = ? AND r.state IN ('running', 'blocked')", ShardReads::found, shard));
         found.addAll(db.list(
-                ACTIVE + "WHERE r.shard = ? AND r.state IN ('sleeping', 'waiting', 'retrying') AND r.wake <= ?",
+                ACTIVE + "WHERE r.shard = ? AND " + Schema.ASLEEP + " AND r.wake <= ?",
                 ShardReads::found,
                 shard,
                 Times.of(horizon)));
@@ -175,8 +175,7 @@ final class ShardReads {
     static List<Due> due(Db db, int shard, Instant after, Instant until) throws SQLException {
         var result = new ArrayList<Due>();
         result.addAll(db.list(
-                "SELECT id, wake FROM k_run WHERE shard = ? AND state IN ('sleeping', 'waiting', 'retrying')"
-                        + " AND wake > ? AND wake <= ?",
+                "SELECT id, wake FROM k_run WHERE shard = ? AND " + Schema.ASLEEP + " AND wake > ? AND wake <= ?",
                 row -> new Due(Times.there(row, 2), row.getString(1), null),
                 shard,
                 Times.of(after),

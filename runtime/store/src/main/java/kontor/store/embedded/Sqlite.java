@@ -1,9 +1,11 @@
 package kontor.store.embedded;
 
 import java.nio.file.Path;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Properties;
+import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteOpenMode;
 
 /** Opens connections. */
 final class Sqlite {
@@ -59,6 +61,14 @@ final class Sqlite {
         var properties = new Properties();
         // A reader may not be opened read-only: it takes part in the shared memory of the log.
         properties.setProperty("busy_timeout", Integer.toString(PATIENCE));
-        return new Db(DriverManager.getConnection("jdbc:sqlite:" + file.toAbsolutePath(), properties));
+        // Else the driver follows each INSERT with a query for its row's number.
+        properties.setProperty("jdbc.get_generated_keys", "false");
+        var config = new SQLiteConfig(properties);
+        // One thread at a time uses a connection.
+        config.setOpenMode(SQLiteOpenMode.NOMUTEX);
+        var connection = (SQLiteConnection) config.createConnection("jdbc:sqlite:" + file.toAbsolutePath());
+        // SQLite commits by itself outside a transaction. The driver would try a BEGIN after each statement.
+        connection.getConnectionConfig().setAutoCommit(false);
+        return new Db(connection);
     }
 }

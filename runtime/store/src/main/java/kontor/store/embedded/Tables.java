@@ -1,8 +1,11 @@
 package kontor.store.embedded;
 
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import kontor.kernel.rows.RowAccess;
 
 /** What the writer writes to: all tables on its one connection. */
 final class Tables {
@@ -10,17 +13,16 @@ final class Tables {
     final MessageTable messages;
     final RunTable runs;
     final EntityTable entities;
-    final ShardTable shards;
-    final ScheduleTable schedules;
+    final Map<Integer, RowAccess.Head> heads = new HashMap<>();
+    final TableLag lag;
     final VectorTable vectors;
 
-    Tables(Db db, int shards, Consumer<List<VectorTable.Changed>> meanings) throws SQLException {
+    Tables(Db db, int shards, TableLag lag, Consumer<List<VectorTable.Changed>> meanings) throws SQLException {
         this.db = db;
         this.messages = new MessageTable(db, shards);
         this.runs = new RunTable(db);
         this.entities = new EntityTable(db);
-        this.shards = new ShardTable(db);
-        this.schedules = new ScheduleTable(db);
+        this.lag = lag;
         this.vectors = new VectorTable(db, meanings);
     }
 
@@ -35,23 +37,7 @@ final class Tables {
         messages.load();
         runs.load();
         entities.load();
-        shards.load();
-    }
-
-    /** A message with the runs it starts. */
-    void accept(int shard, MessageTable.Encoded message, List<RunTable.EncodedRun> started) throws SQLException {
-        long position = messages.append(message, shard, false, runs.next(), started.size());
-        for (var run : started) {
-            runs.insert(run, position);
-        }
-    }
-
-    /** A pending message gets its runs. */
-    void dispatch(String source, String id, List<RunTable.EncodedRun> started) throws SQLException {
-        long position = messages.position(source, id);
-        messages.dispatched(position, runs.next(), started.size());
-        for (var run : started) {
-            runs.insert(run, position);
-        }
+        heads.clear();
+        lag.takeBack();
     }
 }

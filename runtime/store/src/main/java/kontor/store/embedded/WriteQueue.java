@@ -15,6 +15,7 @@ final class WriteQueue {
     private final long most;
     private long bytes;
     private boolean closed;
+    private boolean woken;
 
     WriteQueue(long most) {
         this.most = most;
@@ -41,13 +42,26 @@ final class WriteQueue {
         }
     }
 
-    /** Waits for jobs and takes them up to a number of bytes; empty once closed and drained. */
-    List<Job> take(long upTo) throws InterruptedException {
+    /** Ends the wait for jobs. */
+    void wake() {
         lock.lock();
         try {
-            while (jobs.isEmpty() && !closed) {
-                filled.await();
+            woken = true;
+            filled.signal();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Waits for jobs, no longer than so many nanoseconds, and takes them up to a number of bytes. */
+    List<Job> take(long upTo, long nanos) throws InterruptedException {
+        lock.lock();
+        try {
+            long left = nanos;
+            while (jobs.isEmpty() && !closed && !woken && left > 0) {
+                left = filled.awaitNanos(left);
             }
+            woken = false;
             var taken = new ArrayList<Job>();
             long sum = 0;
             while (!jobs.isEmpty() && (taken.isEmpty() || sum + jobs.peek().bytes() <= upTo)) {

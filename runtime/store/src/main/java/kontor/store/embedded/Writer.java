@@ -1,8 +1,10 @@
 package kontor.store.embedded;
 
+import java.io.IOException;
 import java.sql.SQLException;
-import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
@@ -12,12 +14,10 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.sqlite.SQLiteErrorCode;
-import org.sqlite.SQLiteException;
 
 /**
- * The one writer: takes everything that waits into one transaction, with one fsync, and completes it. A platform
- * thread, because calls into SQLite would pin a virtual one's carrier.
+ * The one writer. It applies everything that waits in the open {@link TableTransaction}, which finds conflicts, appends the statements to the
+ * log with one fsync, and acknowledges. The tables are committed later. A platform thread, because calls into SQLite would pin a virtual one's carrier.
  */
 final class Writer {
     private static final Logger LOG = LoggerFactory.getLogger(Writer.class);
@@ -25,6 +25,8 @@ final class Writer {
     private final Tables tables;
     private final Settings settings;
     private final WriteQueue queue;
+    private final LogFile log;
+    private final TableTransaction transaction;
     private final Checkpoints checkpoints;
     private final Figures figures;
     private final Thread thread;
@@ -33,15 +35,19 @@ final class Writer {
     private final ExecutorService completions = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("kontor-store-done").factory());
     private volatile @Nullable String trouble;
-    private volatile @Nullable String heldUp;
 
-    Writer(Db db, Db checkpointer, Tables tables, Settings settings, Figures figures) {
-        this.db = db;
+    /** The last commit of the tables has failed: the log takes no more until they have caught up. */
+    private @Nullable KontorException stalled;
+
+    Writer(Tables tables, LogFile log, Db checkpointer, WriteQueue queue, Settings settings, Figures figures) {
+        this.db = tables.db;
+        this.log = log;
         this.tables = tables;
         this.settings = settings;
         this.figures = figures;
-        this.queue = new WriteQueue(settings.queueBytes());
+        this.queue = queue;
         this.checkpoints = new Checkpoints(db, checkpointer, settings.checkpointPages(), figures);
+        this.transaction = new TableTransaction(tables, log, checkpoints, queue::isClosed);
         this.thread = Thread.ofPlatform().name("kontor-store-writer").start(this::run);
     }
 
@@ -57,7 +63,7 @@ final class Writer {
             return failure;
         }
         var full = diskFull();
-        return full == null ? heldUp : full.getMessage();
+        return full == null ? transaction.heldUp() : full.getMessage();
     }
 
     @Nullable
@@ -70,12 +76,21 @@ final class Writer {
         checkpoints.soon();
     }
 
+    /** Writes changes that only use {@link Db#update}. */
     CompletionStage<Void> submit(List<Change> changes, long bytes) {
+        return submit(new Job(changes, bytes, true, new CompletableFuture<>()));
+    }
+
+    /** Commits any change to the tables at once, past the log: one of the schema, or of very many rows. */
+    CompletionStage<Void> maintain(Change change) {
+        return submit(new Job(List.of(change), 0, false, new CompletableFuture<>()));
+    }
+
+    private CompletionStage<Void> submit(Job job) {
         var refusal = trouble;
         if (refusal != null) {
             return CompletableFuture.failedFuture(refused(refusal));
         }
-        var job = Job.of(changes, bytes);
         try {
             queue.add(job);
         } catch (KontorException e) {
@@ -93,144 +108,139 @@ final class Writer {
 
     private void run() {
         try {
-            while (true) {
-                var batch = queue.take(settings.batchBytes());
-                if (batch.isEmpty()) {
-                    return;
+            while (!queue.isClosed() || queue.depth() > 0) {
+                var batch = queue.take(settings.batchBytes(), transaction.nanosLeft());
+                if (!batch.isEmpty()) {
+                    write(batch);
                 }
-                write(batch);
+                if (transaction.nanosLeft() <= 0
+                        || (stalled == null && (transaction.isLarge() || tables.lag.hasReads()))) {
+                    commitTables();
+                }
+                if (stalled != null) {
+                    lendTransaction();
+                }
             }
+            if (transaction.nanosLeft() < Long.MAX_VALUE) {
+                commitTables();
+            }
+            lendTransaction();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
     private void write(List<Job> batch) {
-        var refusal = trouble;
-        if (refusal != null) {
-            complete(batch, refused(refusal));
-            return;
-        }
-
+        var reason = trouble;
+        var refusal = reason == null ? stalled : refused(reason);
+        var refusals = new IdentityHashMap<Job, RuntimeException>(2);
         try {
-            if (batch.stream().allMatch(job -> job.changes().isEmpty())) {
-                complete(batch, null);
-                return;
+            if (refusal == null && batch.stream().anyMatch(job -> !job.changes().isEmpty())) {
+                commit(batch, refusals);
             }
-            commit(batch);
         } catch (Throwable e) {
             // Errors too: a writer that is gone without a word would leave everybody waiting.
-            stop(batch, e);
+            refusal = failed(e);
         }
+        complete(batch, refusal, refusals);
     }
 
-    private void commit(List<Job> batch) throws SQLException {
+    private void commit(List<Job> batch, Map<Job, RuntimeException> refusals) throws SQLException, IOException {
         long begun = System.nanoTime();
-        int mark = tables.mark();
-        var unanswered = batch;
-        try {
-            var written = together(batch);
-            figures.committed(batch.size(), System.nanoTime() - begun);
-            complete(written, null);
-            unanswered = List.of();
-            checkpoints.after();
-        } catch (SQLiteException e) {
-            if (!FullDisk.explains(e)) {
-                throw e;
-            }
-            db.forgetStatements();
-            db.patience(Sqlite.WRITER_PATIENCE);
-            rollBack();
-            tables.takeBack(mark);
-            complete(unanswered, disk.met(e));
+        var statements = apply(batch, refusals);
+        while (statements == null) {
+            transaction.rollBack();
+            statements = apply(batch, refusals);
         }
+        if (!batch.stream().allMatch(Job::logged)) {
+            transaction.commitUnlogged();
+            tablesCommitted();
+        } else if (statements.size() > 0) {
+            transaction.log(statements);
+        }
+        figures.committed(batch.size(), statements.size(), System.nanoTime() - begun);
     }
 
-    private void rollBack() {
-        try {
-            db.exec("ROLLBACK");
-        } catch (SQLException e) {
-            // SQLite has taken back the transaction by itself after most errors.
-            LOG.debug("nothing to take back", e);
-        }
-    }
-
-    /**
-     * Takes the write lock. A reader that comes upon the log's index while it is being changed holds that lock for a moment,
-     * longer when its thread has to wait for a core; whoever opened the file by hand may hold it for longer.
-     */
-    private void begin() throws SQLException {
-        while (true) {
-            try {
-                db.run("BEGIN IMMEDIATE");
-                checkpoints.mark();
-                heldUp = null;
-                return;
-            } catch (SQLiteException e) {
-                // The low byte: which kind of busy it is says the rest.
-                if ((e.getResultCode().code & 0xff) != SQLiteErrorCode.SQLITE_BUSY.code || queue.isClosed()) {
-                    throw e;
-                }
-                heldUp = "another connection holds the write lock of kontor.db; what waits is written once it lets go";
-                LOG.warn("nothing can be written for {} ms: {}", Sqlite.WRITER_PATIENCE, heldUp);
-            }
-        }
-    }
-
-    /** All in one transaction; when one of them is refused, again with a savepoint for each. */
-    private List<Job> together(List<Job> batch) throws SQLException {
-        begin();
-        int mark = tables.mark();
+    /** Applies the jobs that are not refused; null where one was refused half way, so that all must be applied again. */
+    private @Nullable Statements apply(List<Job> batch, Map<Job, RuntimeException> refusals) throws SQLException {
+        transaction.open();
+        var statements = new Statements();
+        db.record(statements);
         try {
             for (var job : batch) {
-                job.apply(tables);
+                int before = statements.size();
+                try {
+                    if (!refusals.containsKey(job)) {
+                        job.apply(tables);
+                    }
+                } catch (RuntimeException e) {
+                    refusals.put(
+                            job,
+                            e instanceof KontorException
+                                    ? e
+                                    : new KontorException("KON-3501", "the store could not take a write: " + e, e));
+                    if (statements.size() > before || !job.logged()) {
+                        return null;
+                    }
+                }
             }
             tables.runs.flush();
-            db.run("COMMIT");
-            tables.vectors.committed();
-            return batch;
-        } catch (KontorException e) {
-            db.run("ROLLBACK");
-            tables.takeBack(mark);
-            return apart(batch);
+            return statements;
+        } finally {
+            db.record(null);
         }
     }
 
-    private List<Job> apart(List<Job> batch) throws SQLException {
-        var written = new ArrayList<Job>();
-        var refused = new ArrayList<Runnable>();
-        begin();
-        for (var job : batch) {
-            db.run("SAVEPOINT one");
-            int mark = tables.mark();
+    private void commitTables() {
+        try {
+            transaction.commit();
+            stalled = null;
+            tablesCommitted();
+        } catch (Throwable e) {
+            stalled = failed(e);
+        }
+    }
+
+    private void tablesCommitted() {
+        figures.tablesCommitted();
+        try {
+            checkpoints.after();
+        } catch (SQLException e) {
+            failed(e);
+        }
+    }
+
+    // So reads work on a full disk, and still see every acknowledged write.
+    private void lendTransaction() {
+        for (var read : tables.lag.takeReads()) {
             try {
-                job.apply(tables);
-                tables.runs.flush();
-                written.add(job);
-            } catch (KontorException e) {
-                db.run("ROLLBACK TO one");
-                tables.takeBack(mark);
-                refused.add(() -> job.done().completeExceptionally(e));
+                transaction.open();
+                read.runOn(db);
+            } catch (Throwable e) {
+                transaction.rollBack();
+                read.fail(e);
             }
-            db.run("RELEASE one");
         }
-        db.run("COMMIT");
-        tables.vectors.committed();
-        completions.execute(() -> refused.forEach(Runnable::run));
-        return written;
     }
 
-    private void stop(List<Job> batch, Throwable e) {
+    /** Takes back what the log does not have; returns the refusal for it. Only a full disk passes. */
+    private KontorException failed(Throwable e) {
+        transaction.rollBack();
+        if (FullDisk.explains(e)) {
+            return disk.met(e);
+        }
         var problem = e.getClass().getSimpleName() + ": " + e.getMessage();
-        LOG.error("the store takes no more writes: {}", problem, e);
-        trouble = problem;
-        rollBack();
-        complete(batch, refused(problem));
+        if (trouble == null) {
+            LOG.error("the store takes no more writes: {}", problem, e);
+            trouble = problem;
+        }
+        return refused(problem);
     }
 
-    private void complete(List<Job> batch, @Nullable KontorException problem) {
+    private void complete(List<Job> batch, @Nullable KontorException ofAll, Map<Job, RuntimeException> refusals) {
         completions.execute(() -> {
             for (var job : batch) {
+                var problem = ofAll == null ? refusals.get(job) : ofAll;
                 if (problem == null) {
                     job.done().complete(null);
                 } else {
@@ -241,7 +251,7 @@ final class Writer {
     }
 
     /** Writes what waits, then stops. */
-    void close() throws SQLException {
+    void close() throws SQLException, IOException {
         queue.close();
         try {
             thread.join();
@@ -252,11 +262,14 @@ final class Writer {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        checkpoints.close();
-        if (trouble == null) {
-            Opening.closed(db);
-            checkpoints.last();
+        try (db;
+                log) {
+            checkpoints.close();
+            if (trouble == null && stalled == null && !thread.isAlive()) {
+                log.delete();
+                Opening.closed(db);
+                checkpoints.last();
+            }
         }
-        db.close();
     }
 }

@@ -11,12 +11,12 @@ import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.Page;
 import org.jspecify.annotations.Nullable;
 
-/** What the Pekko plugins need of a store beside the port. */
+/** What a node needs of a store beside the port. */
 public interface JournalStore extends Store, AutoCloseable {
     /** Completes when every write given before is durable or refused. */
     CompletionStage<Void> settled();
 
-    /** The events and snapshots of persistent actors that are neither entities nor fronts. */
+    /** Where releases are kept. */
     PlainJournal plain();
 
     /** Ids of entities, as noun and id, after one of them in their order. */

@@ -30,6 +30,15 @@ public sealed interface Pid {
         return new Plain(text);
     }
 
+    /** Reads the persistence id of an entity: the plugins keep no other actors. */
+    static Entity parseEntity(String text) {
+        if (parse(text) instanceof Entity entity) {
+            return entity;
+        }
+        throw new IllegalArgumentException("'" + text
+                + "' is not of the form entity|Noun|id; give other persistent actors a journal of their own");
+    }
+
     /** The persistence id of an entity. */
     static String entity(String noun, String id) {
         return "entity|" + noun + "|" + id;

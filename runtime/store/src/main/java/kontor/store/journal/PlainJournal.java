@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Events and snapshots as bytes, for persistent actors that are neither entities nor fronts. */
+/** Events and snapshots as bytes, under a name, beside the shards: the catalog of releases and their jars. */
 public interface PlainJournal {
     /** Appends events, all or none; fails with KON-3009 when a sequence is there already. */
     CompletionStage<Void> append(List<Entry> entries);

@@ -1,4 +1,4 @@
-/** Pekko Persistence over the store's port: journal, snapshots, queries. */
+/** Pekko Persistence for entities, and what a node needs of a store beside the port. */
 @NullMarked
 package kontor.store.journal;
 

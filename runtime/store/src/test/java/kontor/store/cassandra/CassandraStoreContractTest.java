@@ -8,6 +8,9 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
+import kontor.store.journal.JournalStore;
+import kontor.store.journal.PlainJournal;
+import kontor.store.journal.PlainJournalContract;
 import kontor.testkit.contract.StoreContract;
 import kontor.testkit.contract.StoreFixtures;
 import org.junit.jupiter.api.Tag;
@@ -15,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** The cluster's store does what every store must do. */
 @Tag("slow")
-final class CassandraStoreContractTest extends StoreContract {
+final class CassandraStoreContractTest extends StoreContract implements PlainJournalContract {
     @Override
     protected Store open(List<NounModel> nouns, int shards) {
         return Keyspace.store(nouns, shards);
@@ -38,5 +41,10 @@ final class CassandraStoreContractTest extends StoreContract {
         refused(store().write(new ShardRecord(3, 2, 1, List.of(new ShardEvent.Taken(1, 9)))), "KON-3020");
         write(new ShardRecord(3, 2, 2, List.of(new ShardEvent.Taken(2, 7))));
         assertThat(got(store().shard(3, StoreFixtures.at(0))).taken()).isEqualTo(Map.of(2, 7L));
+    }
+
+    @Override
+    public PlainJournal journal() {
+        return ((JournalStore) store()).plain();
     }
 }

@@ -64,7 +64,7 @@ final class EntityPartsTest {
         for (var one : writes) {
             var plan = plans.computeIfAbsent(one.shard(), shard -> new EntityPlans(shard, cql, nouns));
             got(plan.prepare(List.of(one)));
-            changes.addAll(plan.plan(one));
+            changes.addAll(plan.plan(one, false));
         }
         stamp += changes.size();
         got(new Tables(cql).apply(new Entry(0, 1, 1, stamp - changes.size(), changes)));
@@ -185,9 +185,11 @@ final class EntityPartsTest {
                 .mapToObj(i -> StoreFixtures.created("t" + i, "{'id':'t" + i + "','name':'n'}", 1))
                 .toList();
         got(plan.prepare(writes));
-        writes.forEach(plan::plan);
+        writes.forEach(one -> plan.plan(one, false));
         got(plan.prepare(List.of()));
-        assertThatThrownBy(() -> plan.plan(writes.getFirst())).hasMessageContaining("was not prepared");
-        assertThatThrownBy(() -> plan.plan(writes.getLast())).hasMessageContaining("is at version 1");
+        assertThatThrownBy(() ->
+                        plan.version(writes.getFirst().noun(), writes.getFirst().id()))
+                .hasMessageContaining("was not prepared");
+        assertThat(plan.version(writes.getLast().noun(), writes.getLast().id())).isEqualTo(1);
     }
 }

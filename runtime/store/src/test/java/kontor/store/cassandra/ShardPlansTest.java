@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
@@ -22,13 +23,12 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.sdk.KontorException;
-import kontor.testkit.contract.StoreFixtures;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What a shard's records come to: which rows, and how many; the reading back is {@code ShardContract}'s. */
 class ShardPlansTest {
-    private final ShardPlans plans = new ShardPlans(3, Unasked.cql());
+    private final ShardPlans plans = new ShardPlans(3, Unasked.cql(), new EntityPlans(3, Unasked.cql(), null));
     private long sequence;
 
     @BeforeEach
@@ -223,11 +223,9 @@ class ShardPlansTest {
 
     @Test
     void laterWritesOfABatchSeeEarlierOnes() {
-        var stored = StoreFixtures.created(
-                "e", "{'id':'e'}", 1, new kontor.kernel.entity.Stored.Caused(message("c-1", "e", 1), true));
-        plans.check(stored);
-        assertThat(kinds(plans.caused(stored))).containsExactly("HEAD", "PENDING");
-        assertThatThrownBy(() -> plans.check(stored)).isInstanceOf(KontorException.class);
+        plans.addCaused(new Stored.Caused(message("c-1", "e", 1), true));
+        assertThat(kinds(plan())).containsExactly("HEAD", "HEAD", "PENDING");
+        refused(new ShardEvent.Accepted(message("c-1", "e", 1), List.of()));
         var message = message("c-1", "e", 1);
         var changes = plan(
                 new ShardEvent.Dispatched("/events", "c-1", List.of(run("r-1", 3, message, RunState.RUNNING, null))),

@@ -35,6 +35,8 @@ final class CorruptionTest {
     private static void write(EmbeddedStore store, int from, int to) {
         for (int i = from; i < to; i++) {
             got(store.write(created("t" + i, "{'id':'t','views':" + i + "}", i)));
+            // A read has the tables committed.
+            got(store.lastPosition());
         }
     }
 

@@ -4,13 +4,16 @@ import java.nio.file.Path;
 import java.util.List;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
+import kontor.store.journal.JournalStore;
+import kontor.store.journal.PlainJournal;
+import kontor.store.journal.PlainJournalContract;
 import kontor.testkit.contract.StoreContract;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The embedded store does what every store must. */
 @Tag("slow")
-final class EmbeddedStoreContractTest extends StoreContract {
+final class EmbeddedStoreContractTest extends StoreContract implements PlainJournalContract {
     @TempDir
     Path folder = Path.of("");
 
@@ -22,5 +25,10 @@ final class EmbeddedStoreContractTest extends StoreContract {
     @Override
     protected void close(Store store) {
         ((EmbeddedStore) store).close();
+    }
+
+    @Override
+    public PlainJournal journal() {
+        return ((JournalStore) store()).plain();
     }
 }

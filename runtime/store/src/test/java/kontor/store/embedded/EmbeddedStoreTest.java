@@ -234,12 +234,14 @@ final class EmbeddedStoreTest {
                 statement.executeQuery("SELECT count(*) FROM k_event").close();
                 for (int i = 0; i < 200; i++) {
                     got(store.write(created("t" + i, "{'id':'t'}", i)));
+                    got(store.lastPosition());
                 }
             }
             assertThat(store.trouble()).isNull();
             assertThat(store.figures().get("store_checkpoints_held_up_total")).isPositive();
             for (int i = 200; i < 400; i++) {
                 got(store.write(created("t" + i, "{'id':'t'}", i)));
+                got(store.lastPosition());
             }
             assertThat(got(store.count("Thing", Filter.EVERY))).isEqualTo(401);
             assertThat(store.figures().get("store_log_pages")).isLessThan(400);

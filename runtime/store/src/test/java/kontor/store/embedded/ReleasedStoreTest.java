@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A store of an earlier release after {@code kill -9}: ten things in the file, four more with a message and its run in the log,
- * which has no mark of its file yet; the file does not give back space. The one in format 3 is the same store after a start of the next release.
+ * which has no mark of its file yet; the file does not give back space. The later formats are the same store after a start of each next release.
  */
 final class ReleasedStoreTest {
     @TempDir
@@ -42,7 +42,7 @@ final class ReleasedStoreTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {2, 3})
+    @ValueSource(ints = {2, 3, 4})
     void itOpensWholeAgainAndAgain(int format) throws IOException {
         unpack(format);
         for (int start = 0; start < 2; start++) {

@@ -48,12 +48,14 @@ final class RestoreOverTest {
     private static void write(EmbeddedStore store, int from, int to) {
         for (int i = from; i < to; i++) {
             got(store.write(created("t" + i, "{'id':'t','views':" + i + "}", i)));
+            // A read has the tables committed.
+            got(store.lastPosition());
         }
     }
 
     /** The files as they are while the node works: what kill -9 leaves. */
     private void kill(Path live) throws IOException {
-        for (var name : List.of("kontor.db", "kontor.db-wal", "kontor.db-shm")) {
+        for (var name : List.of("kontor.db-log", "kontor.db", "kontor.db-wal", "kontor.db-shm")) {
             Files.copy(live.resolve(name), killed.resolve(name), StandardCopyOption.REPLACE_EXISTING);
         }
     }

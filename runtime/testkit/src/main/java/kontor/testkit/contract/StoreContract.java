@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>The parts: {@link EntityContract}, {@link RowContract}, {@link AggregateContract}, {@link UniqueContract},
  * {@link MeaningContract}, {@link ShardContract}, {@link OperationContract}, {@link LogContract},
- * {@link PageContract}, {@link RetentionContract}.
+ * {@link FoldingContract}, {@link PageContract}, {@link RetentionContract}.
  */
 public abstract class StoreContract
         implements EntityContract,
@@ -24,6 +24,7 @@ public abstract class StoreContract
                 UniqueContract,
                 MeaningContract,
                 ShardContract,
+                FoldingContract,
                 OperationContract,
                 LogContract,
                 PageContract,

@@ -30,16 +30,6 @@ final class EntityRows {
         return nouns.computeIfAbsent(noun, _ -> new TreeMap<>(Order::codePoints));
     }
 
-    void check(Stored stored) {
-        var row = get(stored.noun(), stored.id());
-        long version = row == null ? 0 : row.state.version();
-        if (version != stored.event().version() - 1
-                || version != stored.before().version()) {
-            throw Conflicts.version(
-                    stored.noun(), stored.id(), version, stored.event().version());
-        }
-    }
-
     void apply(Stored stored) {
         var row = of(stored.noun()).computeIfAbsent(stored.id(), _ -> new Row());
         row.state = stored.after();

@@ -100,8 +100,8 @@ public final class MemoryStore implements Store {
     public CompletionStage<Void> write(Write write) {
         return done(() -> {
             switch (write) {
-                case ShardRecord shard -> tables.write(shard);
-                case Stored stored -> tables.write(stored);
+                case ShardRecord record -> tables.write(record.shard(), record.epoch(), record);
+                case Stored stored -> tables.write(stored.shard(), stored.epoch(), stored);
                 default -> throw new IllegalArgumentException("not a write: " + write);
             }
         });

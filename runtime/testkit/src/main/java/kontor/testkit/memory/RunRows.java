@@ -1,16 +1,13 @@
 package kontor.testkit.memory;
 
-import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
-import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
-import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.RunRecord;
-import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import org.jspecify.annotations.Nullable;
@@ -66,42 +63,16 @@ final class RunRows {
         rows.remove(run);
     }
 
-    private Row there(String run) {
-        var row = rows.get(run);
-        if (row == null) {
-            throw Conflicts.unknown("run", run);
-        }
-        return row;
+    Row there(String run) {
+        return Objects.requireNonNull(rows.get(run), run);
     }
 
     void move(RunRecord run) {
         there(run.id()).run = kept(run);
     }
 
-    /** A run that has not ended is to be cancelled. */
-    void cancelling(String run, OperationRecord operation) {
-        var row = rows.get(run);
-        if (row != null && !row.run.state().ended()) {
-            row.run = row.run.operated(operation);
-        }
-    }
-
-    void steps(String run, List<StepRecord> steps) {
+    void steps(String run, Collection<StepRecord> steps) {
         var row = there(run);
         steps.forEach(step -> row.steps.put(step.index(), Copies.of(step, StepRecord.class)));
-    }
-
-    /** A step's outcome became known; a run that waited for it runs again. */
-    void answered(String run, int step, Outcome outcome, Instant at) {
-        var row = there(run);
-        var before = row.steps.get(step);
-        if (before == null || before.outcome() != null) {
-            return;
-        }
-        var known = Copies.of(outcome, Outcome.class);
-        row.steps.put(step, before.ended(known, at));
-        if (row.run.state() == RunState.WAITING) {
-            row.run = row.run.with(RunState.RUNNING, null, null, row.run.error(), row.run.result());
-        }
     }
 }

@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import kontor.kernel.message.Envelope;
-import kontor.kernel.message.Message;
-import kontor.kernel.shard.EachState;
 import kontor.kernel.shard.ShardEvent;
-import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.shard.ShardSnapshot.DelayedMessage;
 import kontor.kernel.shard.ShardSnapshot.OpenEach;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
@@ -44,21 +41,6 @@ final class ShardRows {
         }
     }
 
-    void check(ShardRecord record) {
-        fence(record.shard(), record.epoch());
-        if (record.sequence() != sequence + 1) {
-            throw Conflicts.sequence(record.shard(), sequence, record.sequence());
-        }
-        if (record.epoch() < epoch) {
-            throw Conflicts.epoch(record.shard(), epoch, record.epoch());
-        }
-    }
-
-    void advance(ShardRecord record) {
-        sequence = record.sequence();
-        epoch = record.epoch();
-    }
-
     void posted(ShardEvent.Posted event) {
         var envelope = Copies.of(event.envelope(), Envelope.class);
         outbox.computeIfAbsent(event.to(), _ -> new TreeMap<>())
@@ -77,19 +59,5 @@ final class ShardRows {
         var all = new ArrayList<Outgoing>();
         outbox.values().forEach(queue -> all.addAll(queue.values()));
         return all;
-    }
-
-    void delayed(ShardEvent.Delayed event) {
-        var message = Copies.of(event.message(), Message.class);
-        delayed.put(message.id(), new DelayedMessage(message, event.due()));
-    }
-
-    void each(ShardEvent.EachMoved event) {
-        var key = event.run() + "." + event.step();
-        if (event.state() == null) {
-            each.remove(key);
-        } else {
-            each.put(key, new OpenEach(event.run(), event.step(), Copies.of(event.state(), EachState.class)));
-        }
     }
 }

@@ -20,6 +20,7 @@ import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.run.Ticket;
+import kontor.kernel.shard.Incarnation;
 import kontor.kernel.shard.ShardCommand;
 import kontor.sdk.KontorException;
 import kontor.testkit.virtual.RunThread.Ask;
@@ -45,7 +46,7 @@ final class Bodies {
         }
         var thread = new RunThread(ticket.run().id(), token);
         atWork.put(thread.run, thread);
-        var host = new VirtualHost(core.model, core.releases, core.store, shard::lastMoment, thread);
+        var host = new VirtualHost(core.model, core.releases, shard.incarnation(), shard::lastMoment, thread);
         thread.begin(() -> Resumption.execute(ticket, host));
         goOn(thread, null);
         limit(rule, thread.run, token);
@@ -111,7 +112,29 @@ final class Bodies {
         thread.asked++;
         shard.task(() -> {
             if (atWork.get(thread.run) == thread) {
-                carryOut(thread, thread.goOn(answer));
+                resume(thread, answer);
+            }
+        });
+    }
+
+    // A query that need not wait keeps the body's turn.
+    private void resume(RunThread thread, @Nullable Object answer) {
+        var ask = thread.goOn(answer);
+        while (ask instanceof Ask.Query) {
+            var store = shard.incarnation().store().toCompletableFuture();
+            if (!store.isDone()) {
+                shard.after(store, () -> goOn(thread, store.join()));
+                return;
+            }
+            ask = thread.goOn(store.join());
+        }
+        carryOut(thread, ask);
+    }
+
+    private void whenDurable(RunThread thread, Runnable action) {
+        shard.after(shard.incarnation().durable(), () -> {
+            if (atWork.get(thread.run) == thread) {
+                action.run();
             }
         });
     }
@@ -133,18 +156,31 @@ final class Bodies {
                 shard.tell(new ShardCommand.Cancelled(run, thread.token, progress));
             }
             case Ask.Reply(var step, var patient) -> reply(thread, step, patient);
-            case Ask.Entity(var request) -> {
-                long asked = thread.asked;
-                long token = thread.token;
-                entity(request, shard.alive(answer -> answered(run, token, asked, answer)));
-                patience(thread);
-            }
-            case Ask.Call(var call) -> shard.task(() -> call(thread, call));
+            case Ask.Entity(var request) -> entity(thread, request);
+            case Ask.Query _ -> throw new IllegalStateException("a query is answered where the body is resumed");
+            case Ask.Call(var call) -> whenDurable(thread, () -> shard.task(() -> call(thread, call)));
             case Ask.Died(var cause) -> throw new IllegalStateException("the body of run " + run + " died", cause);
         }
     }
 
-    private void entity(EntityRequest request, Consumer<Object> then) {
+    private void entity(RunThread thread, EntityRequest request) {
+        var run = thread.run;
+        long asked = thread.asked;
+        long token = thread.token;
+        Consumer<Object> then = shard.alive(answer -> answered(run, token, asked, answer));
+        if (shard.incarnation().contains(request.id())) {
+            var insider = new Incarnation.Insider(shard.incarnation(), (EntityHost.Caller) then::accept);
+            shard.tell(request.noun(), request.id(), new EntityInput.Step(request, insider));
+            patience(thread);
+        } else {
+            whenDurable(thread, () -> {
+                elsewhere(request, then);
+                patience(thread);
+            });
+        }
+    }
+
+    private void elsewhere(EntityRequest request, Consumer<Object> then) {
         var owner = node.shardOf(request.id());
         if (DirectCreate.suits(request)) {
             owner.task(() -> DirectCreate.create(
@@ -163,6 +199,7 @@ final class Bodies {
             return CompletableFuture.failedStage(e);
         }
         owner.publish(stored);
+        owner.announce(stored);
         return CompletableFuture.completedStage(null);
     }
 

@@ -19,6 +19,11 @@ public interface Chance {
         return waiting;
     }
 
+    /** Whether a shard keeps decisions back for a larger record, as in a real node. Else each is written at once, so that a crash can follow it. */
+    default boolean lingers() {
+        return false;
+    }
+
     /** What dies here. */
     default Fate fate(Point point) {
         return Fate.GOES_ON;

@@ -12,6 +12,7 @@ import kontor.kernel.message.LogicalClock;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
+import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.sdk.KontorException;
 import kontor.testkit.virtual.Chance.Fate;
@@ -97,7 +98,16 @@ final class Core {
 
     /** Writes, and may die before or after; fails as the store does. */
     void write(Write write) {
-        point(Point.Kind.BEFORE_WRITE, write);
+        // To a witness, a record with nothing but an entity's write is that write.
+        var shown = write instanceof ShardRecord record
+                        && record.events().stream()
+                                        .filter(event -> !(event instanceof ShardEvent.Delivered))
+                                        .count()
+                                == 1
+                        && record.entities().size() == 1
+                ? record.entities().getFirst()
+                : write;
+        point(Point.Kind.BEFORE_WRITE, shown);
         var refusal = chance.refusal();
         if (refusal != null) {
             throw refusal;
@@ -108,8 +118,8 @@ final class Core {
             witness.refused(write, e.toString(), now);
             throw e;
         }
-        witness.wrote(write, now);
-        point(Point.Kind.AFTER_WRITE, write);
+        witness.wrote(shown, now);
+        point(Point.Kind.AFTER_WRITE, shown);
     }
 
     private void point(Point.Kind kind, Write write) {

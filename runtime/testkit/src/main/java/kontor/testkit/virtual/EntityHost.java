@@ -14,6 +14,7 @@ import kontor.kernel.entity.UniqueValues;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost;
+import kontor.kernel.shard.Incarnation;
 import kontor.sdk.KontorException;
 
 /** Carries out what an {@link EntityMachine} decides, as the entity's actor does in a real node. */
@@ -29,6 +30,7 @@ final class EntityHost implements EntityMachine.Host {
     private final VirtualShard shard;
     private final NounModel noun;
     private final String id;
+    private final Incarnation incarnation;
     private final EntityMachine machine;
     private final Deque<Runnable> pending = new ArrayDeque<>();
 
@@ -41,13 +43,21 @@ final class EntityHost implements EntityMachine.Host {
         this.node = node;
         this.core = core;
         this.shard = shard;
+        this.incarnation = shard.incarnation();
         this.noun = noun;
         this.id = id;
         var state = core.join(core.store.entity(noun.name(), id)).orElse(EntityState.NONE);
         this.machine = new EntityMachine(noun, id, state, shard.writes(), this);
     }
 
+    boolean isOutdated() {
+        return incarnation.isOver();
+    }
+
     void handle(EntityInput input) {
+        if (input instanceof EntityInput.Step step && !incarnation.admits(step.caller())) {
+            return;
+        }
         machine.handle(input, shard.moment());
         if (core.chance.passivates()) {
             machine.handle(new EntityInput.Stop(), shard.moment());
@@ -67,13 +77,21 @@ final class EntityHost implements EntityMachine.Host {
     }
 
     @Override
+    public CompletionStage<Void> durable() {
+        return incarnation.durableSoon();
+    }
+
+    @Override
     public void answer(Object caller, Object answer) {
         core.task(() -> ((Caller) caller).answer(answer));
     }
 
     @Override
     public void call(Function<Store, CompletionStage<EntityInput>> call) {
-        later(() -> report(core.join(call.apply(core.chance.readFails() ? BROKEN : core.store))));
+        later(() -> {
+            var result = call.apply(core.chance.readFails() ? BROKEN : core.store);
+            shard.after(result, () -> report(core.join(result)));
+        });
     }
 
     @Override
@@ -90,13 +108,7 @@ final class EntityHost implements EntityMachine.Host {
     @Override
     public void write(Stored stored) {
         later(() -> {
-            try {
-                core.write(stored);
-            } catch (KontorException e) {
-                machine.abort(e.toString());
-                stop();
-                return;
-            }
+            incarnation.append(stored);
             report(new EntityInput.Written());
         });
     }
@@ -108,7 +120,7 @@ final class EntityHost implements EntityMachine.Host {
 
     @Override
     public void giveUp(Store.Claim claim) {
-        later(() -> core.join(core.store.release(claim)));
+        core.delayed(shard.alive(() -> core.join(core.store.release(claim))));
     }
 
     @Override

@@ -47,6 +47,9 @@ final class RunThread {
         /** With {@code patient} it waits however long the answer takes. */
         record Reply(int step, boolean patient) implements Ask {}
 
+        /** The store, with all that the shard has decided. */
+        record Query() implements Ask {}
+
         record Entity(EntityRequest request) implements Ask {}
 
         record Call(Witness.Call call) implements Ask {}

@@ -5,13 +5,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost;
+import kontor.kernel.shard.Incarnation;
 import kontor.testkit.virtual.RunThread.Ask;
 
 /** What a run meets in a virtual node: whatever takes time hands control back to the driver. */
@@ -22,14 +26,19 @@ final class VirtualHost implements RunHost {
     private static final Progress NOTHING = new Progress(List.of(), List.of());
     private final Model model;
     private final Map<String, Model> releases;
-    private final Store store;
+    private final Incarnation incarnation;
     private final Supplier<Instant> clock;
     private final RunThread thread;
 
-    VirtualHost(Model model, Map<String, Model> releases, Store store, Supplier<Instant> clock, RunThread thread) {
+    VirtualHost(
+            Model model,
+            Map<String, Model> releases,
+            Incarnation incarnation,
+            Supplier<Instant> clock,
+            RunThread thread) {
         this.model = model;
         this.releases = releases;
-        this.store = store;
+        this.incarnation = incarnation;
         this.clock = clock;
         this.thread = thread;
     }
@@ -47,7 +56,12 @@ final class VirtualHost implements RunHost {
 
     @Override
     public Store store() {
-        return store;
+        return (Store) Objects.requireNonNull(thread.ask(new Ask.Query()));
+    }
+
+    @Override
+    public CompletionStage<Optional<EntityState>> read(NounModel noun, String id) {
+        return incarnation.entity(noun, id);
     }
 
     @Override

@@ -3,10 +3,12 @@ package kontor.testkit.virtual;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -20,6 +22,7 @@ import kontor.kernel.entity.Stored;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.Incarnation;
 import kontor.kernel.shard.Out;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardDriver;
@@ -33,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 /** Carries out what a {@link ShardDriver} decides, as the shard's actor does in a real node, and holds the shard's entities. */
 final class VirtualShard implements ShardDriver.Host {
     private static final Duration NUDGE = Duration.ofSeconds(1);
+    private static final Duration LINGER = Duration.ofMillis(10);
 
     final int number;
     private final VirtualNode node;
@@ -45,9 +49,12 @@ final class VirtualShard implements ShardDriver.Host {
     private final WallClock clock;
     private final ShardQueries queries;
     private final Bodies bodies;
+    private final List<Runnable> whenUp = new ArrayList<>();
     private @Nullable ShardDriver driver;
+    private Incarnation incarnation;
+    private boolean lingering;
     private Instant horizon = Instant.MIN;
-    private int incarnation;
+    private int life;
 
     private boolean stepping;
     private boolean nudging;
@@ -60,6 +67,29 @@ final class VirtualShard implements ShardDriver.Host {
         this.bodies = new Bodies(this, node, core);
         this.clock = new WallClock(core);
         this.queries = new ShardQueries(core.model, core.store);
+        this.incarnation = newIncarnation();
+    }
+
+    private Incarnation newIncarnation() {
+        return new Incarnation(number, settings.shards(), core.store, alive(command -> {
+            driver().handle(command, lastMoment());
+            proceed();
+        }));
+    }
+
+    Incarnation incarnation() {
+        return incarnation;
+    }
+
+    /** Continues when a stage of the incarnation has completed: at once if it has, and never if the shard dies first. */
+    void after(CompletionStage<?> stage, Runnable action) {
+        if (stage.toCompletableFuture().isDone()) {
+            action.run();
+        } else {
+            // As a task: a stage would swallow a crash.
+            var guarded = alive(action);
+            stage.thenRun(() -> core.task(guarded));
+        }
     }
 
     private ShardDriver driver() {
@@ -98,9 +128,26 @@ final class VirtualShard implements ShardDriver.Host {
     }
 
     void tell(NounModel noun, String id, EntityInput input) {
-        core.delayed(() -> task(
-                () -> entities.computeIfAbsent(noun.name() + "/" + id, _ -> new EntityHost(node, core, this, noun, id))
-                        .handle(input)));
+        core.delayed(() -> task(() -> deliver(noun, id, input)));
+    }
+
+    private void deliver(NounModel noun, String id, EntityInput input) {
+        if (driver == null) {
+            whenUp.add(() -> deliver(noun, id, input));
+            return;
+        }
+        var name = noun.name() + "/" + id;
+        var entity = entities.get(name);
+        if (entity == null || entity.isOutdated()) {
+            var loadable = incarnation.loadable(noun, id).toCompletableFuture();
+            if (!loadable.isDone()) {
+                after(loadable, () -> deliver(noun, id, input));
+                return;
+            }
+            entity = new EntityHost(node, core, this, noun, id);
+            entities.put(name, entity);
+        }
+        entity.handle(input);
     }
 
     void forget(NounModel noun, String id) {
@@ -111,21 +158,28 @@ final class VirtualShard implements ShardDriver.Host {
         if (!stored.pending().isEmpty()) {
             tell(new ShardCommand.Caused(stored.pending()));
         }
+    }
+
+    /** Tells waiting runs of the messages that a durable write has caused. */
+    void announce(Stored stored) {
         stored.caused().forEach(one -> task(() -> node.waits().announce(one.message())));
     }
 
     // --- life and death
 
-    /** Everything in memory is lost. */
+    /** The incarnation ends. Its entities are left to find that out, as their actors are. */
     void die() {
-        incarnation++;
+        life++;
         driver = null;
         clock.forgetAlarms();
         inbound.removeIf(this::isLostWithMemory);
         stepping = false;
         nudging = false;
         bodies.abandonAll();
-        entities.clear();
+        lingering = false;
+        whenUp.clear();
+        incarnation.end();
+        incarnation = newIncarnation();
     }
 
     // What runs and effects tell their machine means nothing to the next one; what others send may have been on its
@@ -135,7 +189,14 @@ final class VirtualShard implements ShardDriver.Host {
             return true;
         }
         return switch (command) {
-            case ShardCommand.Deliver _, ShardCommand.Acknowledged _, ShardCommand.Caused _, ShardCommand.Matched _ ->
+            // Only that of a direct create, which is durable, can be on its way.
+            case ShardCommand.Caused(var messages) ->
+                core.join(core.store.message(
+                                        messages.getFirst().source(),
+                                        messages.getFirst().id()))
+                                .isEmpty()
+                        || core.chance.next(2) == 0;
+            case ShardCommand.Deliver _, ShardCommand.Acknowledged _, ShardCommand.Matched _ ->
                 core.chance.next(2) == 0;
             default -> true;
         };
@@ -152,6 +213,8 @@ final class VirtualShard implements ShardDriver.Host {
         driver = new ShardDriver(machine, snapshot, epoch, moment(), this);
         driver.flush();
         step();
+        whenUp.forEach(this::task);
+        whenUp.clear();
     }
 
     // The next timers, once these have passed.
@@ -171,9 +234,9 @@ final class VirtualShard implements ShardDriver.Host {
 
     /** The action, done only as long as the shard that is alive now still is. */
     Runnable alive(Runnable action) {
-        int now = incarnation;
+        int now = life;
         return () -> {
-            if (incarnation == now) {
+            if (life == now) {
                 action.run();
             }
         };
@@ -181,9 +244,9 @@ final class VirtualShard implements ShardDriver.Host {
 
     /** Takes an answer only as long as the shard that is alive now still is. */
     <T> Consumer<T> alive(Consumer<T> taker) {
-        int now = incarnation;
+        int now = life;
         return answer -> {
-            if (incarnation == now) {
+            if (life == now) {
                 taker.accept(answer);
             }
         };
@@ -214,11 +277,23 @@ final class VirtualShard implements ShardDriver.Host {
             }
             driver().handle(command, now);
         }
-        driver().flush();
+        proceed();
         if (driver().machine().needsNudge()) {
             nudgeLater();
         }
         step();
+    }
+
+    private void proceed() {
+        if (!core.chance.lingers()) {
+            driver().flush();
+        } else if (driver().proceed() && !lingering) {
+            lingering = true;
+            core.timers.at(core.now().plus(LINGER), alive(() -> {
+                lingering = false;
+                driver().flush();
+            }));
+        }
     }
 
     @Override
@@ -227,10 +302,15 @@ final class VirtualShard implements ShardDriver.Host {
             try {
                 core.write(record);
             } catch (KontorException e) {
+                incarnation.refused(e);
                 driver().refused(e);
                 return;
             }
-            core.delayed(alive(() -> driver().written()));
+            core.delayed(alive(() -> {
+                incarnation.written(record);
+                record.entities().forEach(this::announce);
+                driver().written();
+            }));
         }));
     }
 
@@ -276,6 +356,7 @@ final class VirtualShard implements ShardDriver.Host {
             case Effect.Replied(var run, var step, var outcome) -> bodies.replied(run, step, outcome);
             case Effect.RequestCancel(var run) -> bodies.cancel(run);
             case Effect.Abandon(var run, var token) -> bodies.abandon(run, token);
+            case Effect.Synced synced -> incarnation.synced(synced);
             case Effect.Submitted(var waiter, var results) -> ((Submission) waiter).answer(results.getFirst());
             case Effect.Operated(Submission refused, var _, var _) ->
                 core.timers.at(core.now().plus(NUDGE), () -> node.present(refused));

@@ -1,0 +1,51 @@
+package kontor.kernel.shard;
+
+/**
+ * Whether a shard's decisions are to be written now. While a run is at work inside the shard its next decision is near, and can share
+ * the record: so a message is one commit, from its acceptance to the end of its run.
+ */
+final class Urgency {
+    private boolean due;
+    private boolean answerWaits;
+    private boolean runContinues;
+
+    void note(Effect effect) {
+        switch (effect) {
+            case Effect.Inside _ -> runContinues();
+            case Effect.Submitted _, Effect.Acknowledge _ -> answerWaits = true;
+            case Effect.Synced _,
+                    Effect.Operated _,
+                    Effect.Post _,
+                    Effect.Load _,
+                    Effect.ReadPage _,
+                    Effect.FindTick _ -> now();
+            case Effect.Announce _, Effect.Search _, Effect.Timer _, Effect.TickTimer _ -> {
+                // These can wait for the end of the run.
+            }
+        }
+    }
+
+    void runContinues() {
+        runContinues = true;
+    }
+
+    void now() {
+        due = true;
+    }
+
+    /** A command has been decided. An answer waits only as long as each command lets a run continue. */
+    void commandEnded() {
+        due |= answerWaits && !runContinues;
+        runContinues = false;
+    }
+
+    boolean isDue() {
+        return due;
+    }
+
+    /** All decisions are on their way to the store. */
+    void reset() {
+        due = false;
+        answerWaits = false;
+    }
+}

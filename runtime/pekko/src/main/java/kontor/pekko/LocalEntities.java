@@ -1,0 +1,37 @@
+package kontor.pekko;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.run.RunHost.EntityAnswer;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** The way from a run to the entities of its own shard. It never leaves this node, and goes straight to an entity that is in memory. */
+final class LocalEntities {
+    private final ActorRef<Routed> shard;
+    private final Map<Key, ActorRef<Routed>> loaded = new HashMap<>();
+
+    private record Key(String noun, String id) {}
+
+    /** A run that waits for its answer. */
+    record Caller(CompletableFuture<EntityAnswer> answer) {}
+
+    /** The shard's own actor starts entities, and keeps the messages of one that is leaving. */
+    LocalEntities(ActorRef<Routed> shard) {
+        this.shard = shard;
+    }
+
+    synchronized void tell(Routed.InsideStep step) {
+        loaded.getOrDefault(new Key(step.noun(), step.id()), shard).tell(step);
+    }
+
+    synchronized void add(NounModel noun, String id, ActorRef<Routed> entity) {
+        loaded.put(new Key(noun.firstName(), id), entity);
+    }
+
+    /** When this returns, every step that was sent straight to the entity is in its mailbox. */
+    synchronized void remove(NounModel noun, String id) {
+        loaded.remove(new Key(noun.firstName(), id));
+    }
+}

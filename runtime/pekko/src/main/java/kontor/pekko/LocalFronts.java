@@ -1,0 +1,50 @@
+package kontor.pekko;
+
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import kontor.kernel.shard.Incarnation;
+import kontor.kernel.shard.ShardCommand;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** The fronts that are up on this node. */
+final class LocalFronts {
+    private final Map<Integer, CompletableFuture<Front>> fronts = new ConcurrentHashMap<>();
+    private final Map<Integer, CompletionStage<?>> lastWrites = new ConcurrentHashMap<>();
+
+    /**
+     * A front that is up.
+     *
+     * @param incarnation its log
+     * @param shard its shard
+     * @param epoch the epoch that it writes under
+     * @param actor its actor
+     * @param entities its shard's entities
+     */
+    record Front(Incarnation incarnation, int shard, long epoch, ActorRef<Routed> actor, LocalEntities entities) {
+        void tell(ShardCommand command) {
+            actor.tell(new Routed.Command(shard, command));
+        }
+    }
+
+    /** The shard's front, now or when it is up next. */
+    CompletableFuture<Front> of(int shard) {
+        return fronts.computeIfAbsent(shard, _ -> new CompletableFuture<>());
+    }
+
+    void up(Front front) {
+        of(front.shard()).complete(front);
+    }
+
+    /** A front has ended; its last write may still be under way. */
+    void down(int shard, CompletionStage<?> lastWrite) {
+        lastWrites.put(shard, lastWrite.handle((_, _) -> true));
+        fronts.remove(shard);
+    }
+
+    /** Completes when no write of an earlier front can change the shard any more. */
+    CompletionStage<?> settled(int shard) {
+        return lastWrites.getOrDefault(shard, CompletableFuture.completedStage(true));
+    }
+}

@@ -1,0 +1,76 @@
+package kontor.pekko;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import kontor.kernel.port.Gateway.Admitted;
+import kontor.testkit.FreePorts;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Two nodes, a store that takes its time, and bursts. */
+@Tag("slow")
+class SlowClusterTest {
+    private static final List<String> CUPS = Range.cups(40);
+
+    private final Town town = new Town();
+    private final int port = FreePorts.one();
+    private final PekkoNode staying = town.start(port, port);
+
+    @AfterEach
+    void close() {
+        town.close();
+    }
+
+    private PekkoNode join() {
+        var node = town.start(FreePorts.one(), port);
+        Town.awaitReady(node);
+        Range.await("half of the shards", () -> node.gateway().figures().get("shards_up") == Town.SHARDS / 2);
+        return node;
+    }
+
+    private List<CompletableFuture<List<Admitted>>> submitWhileTheStoreTakes(long seconds) {
+        town.store().holdUntil(new CompletableFuture<Void>().completeOnTimeout(null, seconds, TimeUnit.SECONDS));
+        return CUPS.stream()
+                .map(cup -> staying.gateway()
+                        .submit(List.of(Pantry.message("counted", cup, 1)), Duration.ZERO)
+                        .toCompletableFuture())
+                .toList();
+    }
+
+    @Test
+    void aMessageThatTheNodeHandsOverTwiceIsNoDuplicateToItsSender() {
+        Town.awaitReady(staying);
+
+        assertThat(submitWhileTheStoreTakes(4))
+                .noneMatch(answer -> answer.join().getFirst().duplicate());
+    }
+
+    @Test
+    void aShardThatMovesFinishesItsLastRecord() {
+        var leaving = join();
+        var answers = submitWhileTheStoreTakes(4);
+        Range.await("a run", () -> leaving.gateway().figures().get("run_starts_total") > 0);
+        leaving.close();
+
+        assertThat(answers).noneMatch(answer -> answer.join().getFirst().duplicate());
+        assertThat(town.store().fenced()).isZero();
+    }
+
+    @Test
+    void aBurstToAnotherNodeArrivesWhole() {
+        var other = join();
+        var answers = IntStream.range(0, 20_000)
+                .mapToObj(i ->
+                        other.gateway().live("Cup", CUPS.get(i % CUPS.size())).toCompletableFuture())
+                .toList();
+
+        assertThat(answers).allMatch(answer -> answer.join().isPresent());
+        assertThat(other.gateway().figures()).containsEntry("messages_dropped_total", 0.0);
+    }
+}

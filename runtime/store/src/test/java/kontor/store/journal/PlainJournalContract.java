@@ -1,0 +1,72 @@
+package kontor.store.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.LongStream;
+import kontor.store.journal.PlainJournal.Bounds;
+import kontor.store.journal.PlainJournal.Entry;
+import kontor.store.journal.PlainJournal.Packed;
+import kontor.store.journal.PlainJournal.Snapshot;
+import org.junit.jupiter.api.Test;
+
+/** What the catalog of releases and their jars need of a store. */
+public interface PlainJournalContract {
+    /** The journal of the test's store. */
+    PlainJournal journal();
+
+    private static <T> T got(CompletionStage<T> stage) {
+        return stage.toCompletableFuture().join();
+    }
+
+    private static Packed bytes(long value) {
+        return new Packed(4, "", new byte[] {(byte) value});
+    }
+
+    private void append(long... sequences) {
+        got(journal()
+                .append(LongStream.of(sequences)
+                        .mapToObj(sequence -> new Entry("catalog", sequence, 0, "", "", bytes(sequence), null))
+                        .toList()));
+    }
+
+    private List<Long> read(long from, long to, int limit) {
+        return got(journal().read("catalog", from, to, limit)).stream()
+                .map(entry -> (long) entry.payload().bytes()[0])
+                .toList();
+    }
+
+    @Test
+    default void eventsAreAppendedOnceAndTheHighestSequenceOutlivesThem() {
+        append(1, 2, 3);
+        append(4);
+        assertThatThrownBy(() ->
+                        got(journal().append(List.of(new Entry("catalog", 4, 1, "another", "", bytes(9), null)))))
+                .cause()
+                .asString()
+                .contains("KON-3009");
+        assertThat(read(0, 9, 9)).containsExactly(1L, 2L, 3L, 4L);
+        assertThat(read(2, 3, 9)).containsExactly(2L, 3L);
+        assertThat(read(2, 9, 1)).containsExactly(2L);
+
+        got(journal().delete("catalog", 4));
+        assertThat(read(0, 9, 9)).isEmpty();
+        assertThat(got(journal().highest("catalog"))).isEqualTo(4);
+    }
+
+    @Test
+    default void theNewestSnapshotWithinBoundsIsLoadedUntilItIsDeleted() {
+        for (long part = 1; part <= 3; part++) {
+            got(journal().save(new Snapshot("jar", part, 0, bytes(part), null)));
+        }
+        var firstTwo = new Bounds(1, 2, 0, 0);
+        assertThat(got(journal().load("jar", firstTwo)).orElseThrow().payload().bytes())
+                .containsExactly(2);
+
+        got(journal().deleteSnapshots("jar", firstTwo));
+        assertThat(got(journal().load("jar", firstTwo))).isEmpty();
+        assertThat(got(journal().load("jar", new Bounds(1, 3, 0, 0)))).isPresent();
+    }
+}

@@ -1,0 +1,136 @@
+package kontor.store.journal;
+
+import static kontor.testkit.contract.StoreFixtures.SHARDS;
+import static kontor.testkit.contract.StoreFixtures.THING;
+import static kontor.testkit.contract.StoreFixtures.created;
+import static kontor.testkit.contract.StoreFixtures.updated;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import kontor.kernel.entity.Stored;
+import kontor.kernel.shard.Incarnation;
+import kontor.kernel.shard.ShardCommand;
+import kontor.store.embedded.EmbeddedStore;
+import kontor.store.embedded.Settings;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.Props;
+import org.apache.pekko.persistence.AbstractPersistentActor;
+import org.apache.pekko.persistence.Recovery;
+import org.apache.pekko.persistence.RecoveryCompleted;
+import org.apache.pekko.persistence.SnapshotOffer;
+import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+import org.apache.pekko.testkit.javadsl.TestKit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Persistent actors over the store: their events go to the shard's log, and they recover from rows or histories. */
+final class PluginTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Stored FIRST = created("a|b", "{'id':'x','views':1}", 1);
+    private static final Stored SECOND = updated("a|b", FIRST.after(), "{'views':2}", 2);
+
+    private final ActorSystem system = ActorSystem.create(
+            "plugin",
+            ConfigFactory.parseString(
+                    "pekko { loglevel = OFF, persistence { journal.plugin = kontor.journal, snapshot-store.plugin = kontor.snapshots } }"));
+    private final TestKit probe = new TestKit(system);
+    private final EmbeddedStore store;
+
+    PluginTest(@TempDir Path folder) {
+        store = EmbeddedStore.open(folder, List.of(THING), SHARDS, Settings.standard());
+        StoreExtension.get(system).install(store);
+    }
+
+    @AfterEach
+    void stop() {
+        TestKit.shutdownActorSystem(system, true);
+        store.close();
+    }
+
+    /** Persists what it is told, and reports what happens. */
+    private final class Keeper extends AbstractPersistentActor {
+        private final Recovery recovery;
+
+        Keeper(Recovery recovery) {
+            this.recovery = recovery;
+        }
+
+        private void report(Object what) {
+            probe.getRef().tell(what, self());
+        }
+
+        @Override
+        public String persistenceId() {
+            return Pid.entity("Thing", "a|b");
+        }
+
+        @Override
+        public Recovery recovery() {
+            return recovery;
+        }
+
+        @Override
+        public Receive createReceiveRecover() {
+            return receiveBuilder()
+                    .match(SnapshotOffer.class, offer -> report(offer.snapshot()))
+                    .match(RecoveryCompleted.class, _ -> report("recovered " + lastSequenceNr()))
+                    .matchAny(this::report)
+                    .build();
+        }
+
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder()
+                    .matchAny(event -> persist(event, _ -> report("kept " + lastSequenceNr())))
+                    .build();
+        }
+
+        @Override
+        public void onPersistRejected(Throwable cause, Object event, long sequence) {
+            report("rejected");
+        }
+    }
+
+    private ActorRef keeper(Recovery recovery) {
+        return system.actorOf(Props.create(Keeper.class, () -> new Keeper(recovery)));
+    }
+
+    private void expect(Object... reports) {
+        assertThat(probe.receiveN(reports.length, PATIENCE)).containsExactly(reports);
+    }
+
+    @Test
+    void anEventIsConfirmedWhenItHasItsPlaceAndNothingElseIsTaken() {
+        var incarnation = new Incarnation(
+                FIRST.shard(), SHARDS, store, command -> probe.getRef().tell(command, ActorRef.noSender()));
+        var keeper = keeper(Recovery.create());
+        keeper.tell(new Incarnation.Entry(incarnation, FIRST), ActorRef.noSender());
+        keeper.tell("a text", ActorRef.noSender());
+
+        expect("recovered 0", new ShardCommand.Append(FIRST), "kept 1", "rejected");
+        assertThat(store.entity("Thing", "a|b").toCompletableFuture().join()).isEmpty();
+    }
+
+    @Test
+    void anEntityRecoversFromItsRowOrFromItsHistory() {
+        store.write(FIRST);
+        store.write(SECOND).toCompletableFuture().join();
+
+        keeper(Recovery.create());
+        expect(SECOND.after(), "recovered 2");
+        keeper(Recovery.create(SnapshotSelectionCriteria.none()));
+        expect(FIRST.event(), SECOND.event(), "recovered 2");
+    }
+
+    @Test
+    void aRecoveryMayTakeAsLongAsItsSnapshot() {
+        var config = system.settings().config();
+        assertThat(config.getDuration("kontor.journal.recovery-event-timeout"))
+                .isGreaterThan(config.getDuration("kontor.snapshots.circuit-breaker.call-timeout"));
+    }
+}
