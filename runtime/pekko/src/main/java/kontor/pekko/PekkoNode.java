@@ -197,6 +197,7 @@ public final class PekkoNode implements AutoCloseable {
         Repeated.start(system, "waking the shards", Duration.ofSeconds(1), this::nudge);
         if (parts.settings().clustered()) {
             parts.live().poll(parts);
+            DeadProcesses.watch(system);
         }
     }
 
