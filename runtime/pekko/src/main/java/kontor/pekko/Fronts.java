@@ -98,8 +98,7 @@ final class Fronts {
                 : CompletableFuture.completedStage(((Effect.Submitted) answer).results());
     }
 
-    // A try that is in doubt stays open beside the next one: its front may be well, and only that knows the secrets in
-    // an answer.
+    // A try in doubt stays open beside the next: its front may be well, and alone knows an answer's secrets.
     private CompletionStage<List<Result>> insist(Submission submission) {
         var doubt = new CompletableFuture<Void>();
         doubts.add(doubt);

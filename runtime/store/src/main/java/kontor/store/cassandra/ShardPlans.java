@@ -149,8 +149,7 @@ final class ShardPlans implements ShardRows, RowAccess<RuntimeException> {
         return messages.isPending(MessagePlans.identity(source, id));
     }
 
-    // New runs are not looked up. A run's id is made of its message's identity: where the message is new, so is the
-    // run.
+    // New runs are not looked up: their ids are made of their message's identity, which is.
     @Override
     public boolean hasRun(String id) {
         return runs.has(id);

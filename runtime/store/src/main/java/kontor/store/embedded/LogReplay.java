@@ -87,8 +87,7 @@ final class LogReplay {
         return id.equals(Long.toString(entry.log()));
     }
 
-    // An entry is written only after the fsync of the one before. So a crash can tear the last entry, but leaves no
-    // gap.
+    // Each entry follows the fsync of the one before: a crash can tear the last, but leaves no gap.
     private @Nullable KontorException replay(Db db, List<LogFile.Entry> entries) throws SQLException {
         var id = Schema.get(db, ID);
         if (id.isEmpty()) {
