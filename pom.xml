@@ -38,6 +38,7 @@
     <module>business-examples/newsletter</module>
     <module>runtime/bench</module>
     <module>runtime/node</module>
+    <module>runtime/cluster-tests</module>
     <module>runtime/dist</module>
   </modules>
 
@@ -49,8 +50,8 @@
 
     <!-- The flags that the launcher gives a node; tests run with the same. -->
     <kontor.jvm.flags>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+UseCompactObjectHeaders -Djdk.trackAllThreads=false</kontor.jvm.flags>
-    <!-- Tests end before the JVM's second compiler has paid off. -->
-    <kontor.test.compiler>-XX:TieredStopAtLevel=1</kontor.test.compiler>
+    <!-- Tests end before the JVM's second compiler has paid off, and two cores have no room for a collector's own threads. -->
+    <kontor.test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</kontor.test.compiler>
 
     <angus-mail.version>2.0.5</angus-mail.version>
     <archunit.version>1.5.1</archunit.version>
@@ -636,8 +637,6 @@
                 <execution>
                   <id>default-compile</id>
                   <configuration>
-                    <!-- In a process of its own: javac's internals must be open to Error Prone. -->
-                    <fork>true</fork>
                     <annotationProcessorPaths>
                       <path>
                         <groupId>com.google.errorprone</groupId>
@@ -654,6 +653,7 @@
                       <arg>-XDcompilePolicy=simple</arg>
                       <arg>--should-stop=ifError=FLOW</arg>
                       <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=kontor</arg>
+                      <!-- Error Prone needs javac's internals: .mvn/jvm.config opens them in Maven's own JVM, these flags in a toolchain's. -->
                       <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                       <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                       <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -717,32 +717,6 @@
             </plugin>
           </plugins>
         </pluginManagement>
-      </build>
-    </profile>
-    <profile>
-      <!-- The formatter reads Java with the compiler of the JDK that runs Maven, so here it needs 25.
-           Under an older one, StyleTest (runtime/node), which runs on the toolchain, checks the same. -->
-      <id>format</id>
-      <activation>
-        <jdk>[25,)</jdk>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
       </build>
     </profile>
   </profiles>

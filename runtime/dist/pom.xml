@@ -142,6 +142,8 @@
               <dependenciesToScan>
                 <dependency>kontor:kontor-node:test-jar</dependency>
               </dependenciesToScan>
+              <!-- kontor-cluster-tests runs these. -->
+              <excludedGroups>cluster</excludedGroups>
               <systemPropertyVariables>
                 <kontor.archive>${folder}</kontor.archive>
               </systemPropertyVariables>

@@ -26,6 +26,17 @@ class PlantedBugsTest {
     private static final Path KERNEL = Path.of("../kernel/src/main/java/kontor/kernel");
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 
+    /** Everything but Kontor is loaded and compiled once for all bugs. */
+    private static final ClassLoader LIBRARIES = new ClassLoader(null) {
+        @Override
+        protected Class<?> findClass(String name) throws ClassNotFoundException {
+            if (name.startsWith("kontor.")) {
+                throw new ClassNotFoundException(name);
+            }
+            return PlantedBugsTest.class.getClassLoader().loadClass(name);
+        }
+    };
+
     @TempDir
     Path folder;
 
@@ -118,6 +129,6 @@ class PlantedBugsTest {
         for (var entry : CLASS_PATH.split(File.pathSeparator)) {
             urls.add(Path.of(entry).toUri().toURL());
         }
-        return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+        return new URLClassLoader(urls.toArray(URL[]::new), LIBRARIES);
     }
 }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import kontor.node.LowPriority;
 import kontor.testkit.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -87,8 +88,13 @@ class ArchiveIT {
         }
         command.addAll(List.of(home.resolve("bin/kontor").toString(), "run", "--data", data.toString()));
         // No home, and no temporary folder that takes SQLite's library.
-        var node =
-                start(command, Map.of("HOME", "/nonexistent", "KONTOR_JAVA_OPTS", "-Djava.io.tmpdir=/proc -Xmx512m"));
+        var node = start(
+                command,
+                Map.of(
+                        "HOME",
+                        "/nonexistent",
+                        "KONTOR_JAVA_OPTS",
+                        "-Djava.io.tmpdir=/proc -Xmx512m -XX:TieredStopAtLevel=1"));
         assertThat(arguments(node)).contains("-XX:AOTCacheOutput=" + data.resolve("cache"));
         assertThat(stop(node)).doesNotContain("WARNING", "Permission denied", "Read-only");
         assertThat(data.resolve("kontor.db")).isNotEmptyFile();
@@ -147,9 +153,12 @@ class ArchiveIT {
     }
 
     private ProcessBuilder builder(List<String> command, Map<String, String> variables) {
-        var builder = new ProcessBuilder(command).directory(elsewhere.toFile()).redirectErrorStream(true);
+        var builder = new ProcessBuilder(LowPriority.of(command))
+                .directory(elsewhere.toFile())
+                .redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("KONTOR_") || name.startsWith("XDG_"));
         builder.environment().put("KONTOR_JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("KONTOR_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
         builder.environment().putAll(variables);
         return builder;
     }

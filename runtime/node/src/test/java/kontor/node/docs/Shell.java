@@ -7,9 +7,11 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import kontor.node.LowPriority;
 
 /** A bash into which one block after the other is pasted. It ends, with all that it started, when it is closed. */
 final class Shell implements AutoCloseable {
@@ -30,7 +32,7 @@ final class Shell implements AutoCloseable {
 
     /** Starts one in a folder, with these variables beside those of this process; Kontor's own are not inherited. */
     static Shell start(Path folder, Map<String, String> variables) throws IOException {
-        var builder = new ProcessBuilder("bash", "--noprofile", "--norc")
+        var builder = new ProcessBuilder(LowPriority.of(List.of("bash", "--noprofile", "--norc")))
                 .directory(folder.toFile())
                 .redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("KONTOR_"));

@@ -3,8 +3,10 @@ package kontor.node.docs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import kontor.node.LowPriority;
 
 /** Another terminal, in which one command stays at work while a reader goes on in the first. */
 final class Terminal implements AutoCloseable {
@@ -20,7 +22,8 @@ final class Terminal implements AutoCloseable {
     }
 
     static Terminal run(String command, Path folder, Map<String, String> variables) throws IOException {
-        var builder = new ProcessBuilder("bash", "--noprofile", "--norc", "-c", "exec " + command)
+        var builder = new ProcessBuilder(
+                        LowPriority.of(List.of("bash", "--noprofile", "--norc", "-c", "exec " + command)))
                 .directory(folder.toFile())
                 .redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("KONTOR_"));

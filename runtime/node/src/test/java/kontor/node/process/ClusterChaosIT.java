@@ -3,6 +3,7 @@ package kontor.node.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three nodes and a Cassandra as processes, under load; what can fail fails. After each fault, every entry that was acknowledged,
  * and every effect of it, is there once.
  */
+@Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterChaosIT {
@@ -49,7 +52,9 @@ class ClusterChaosIT {
     private static final int CLIENTS = 12;
     /** Little enough that two cores can keep the pace beside all that runs on them. */
     private static final double PER_SECOND = 12;
-    /** So many subjects that nearly a third of the shards are asked for. */
+    /** Each shard costs a claim and a recovery at each takeover, and adds no other case. */
+    private static final int SHARDS = IS_LONG ? 128 : 18;
+    /** So many subjects that shards of each node are asked for. */
     private static final int SUBJECTS = 48;
 
     @TempDir
@@ -71,6 +76,7 @@ class ClusterChaosIT {
         var began = Instant.now();
         cassandra = CassandraServer.create(folder.resolve("cassandra"));
         cassandra.start();
+        Files.writeString(folder.resolve("kontor.conf"), "kontor.shards = " + SHARDS);
         cluster = ClusterProcesses.start(
                 folder, cassandra.address().getPort(), NODES, List.of(BusinessJar.of(folder, Ledger.class)), "chaos");
         clients = cluster.clients();

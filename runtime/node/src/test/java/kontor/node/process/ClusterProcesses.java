@@ -19,12 +19,6 @@ import kontor.testkit.FreePorts;
  * cut.
  */
 final class ClusterProcesses implements AutoCloseable {
-    private static final List<String> FLAGS = List.of(
-            "-Xmx384m",
-            "-XX:+UseSerialGC",
-            // Tests are over before the second compiler has paid off.
-            "-XX:TieredStopAtLevel=1");
-
     private final List<NodeProcess> nodes = new ArrayList<>();
     private final List<Wire> wires = new ArrayList<>();
     private final Set<Integer> apart = ConcurrentHashMap.newKeySet();
@@ -49,7 +43,7 @@ final class ClusterProcesses implements AutoCloseable {
 
     static ClusterProcesses start(Path folder, int cassandra, int count, List<Path> businesses, String keyspace)
             throws IOException {
-        return start(folder, cassandra, count, businesses, keyspace, FLAGS);
+        return start(folder, cassandra, count, businesses, keyspace, NodeProcess.FLAGS);
     }
 
     private void launch(

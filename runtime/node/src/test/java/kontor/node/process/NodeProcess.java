@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import kontor.node.LowPriority;
 import kontor.testkit.FreePorts;
 
 /** The packaged node as a process: started on a folder and port, killed without warning, started again. */
@@ -21,6 +22,9 @@ final class NodeProcess implements AutoCloseable {
     private static final Path ROOT = root();
     /** The packaged node. */
     static final Path JAR = ROOT.resolve("runtime/node/target/kontor-node.jar");
+
+    /** These processes are gone before the JVM's second compiler has paid off. */
+    static final List<String> FLAGS = List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
     private static final Duration START = Duration.ofMinutes(3);
     private static final Duration STOP = Duration.ofSeconds(60);
@@ -47,8 +51,7 @@ final class NodeProcess implements AutoCloseable {
 
     /** Starts a node with these businesses and waits until it is ready. */
     static NodeProcess start(Path folder, List<Path> businesses, Map<String, String> environment) throws IOException {
-        // These processes are gone before the JVM's second compiler has paid off.
-        var node = launch(folder, businesses, environment, List.of("-Xmx512m", "-XX:TieredStopAtLevel=1"));
+        var node = launch(folder, businesses, environment, FLAGS);
         node.awaitReady();
         return node;
     }
@@ -111,7 +114,8 @@ final class NodeProcess implements AutoCloseable {
                 "--port",
                 Integer.toString(port)));
         businesses.forEach(jar -> command.addAll(List.of("--business", jar.toString())));
-        var builder = new ProcessBuilder(command)
+        var builder = new ProcessBuilder(
+                        environment.containsKey("KONTOR_CLUSTER_SEEDS") ? command : LowPriority.of(command))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         folder.resolve("node.log").toFile()));

@@ -1,9 +1,14 @@
 package kontor.node.process;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -24,7 +29,9 @@ final class StartUpCache {
 
     private static Path made() {
         var file = NodeProcess.JAR.resolveSibling("kontor-node.aot");
-        try {
+        // The tests of two modules ask for it at the same time.
+        try (var channel = FileChannel.open(file.resolveSibling("kontor-node.aot.lock"), CREATE, WRITE);
+                var _ = channel.lock()) {
             if (!Files.exists(file)
                     || Files.getLastModifiedTime(file).compareTo(Files.getLastModifiedTime(NodeProcess.JAR)) < 0) {
                 record(file);
@@ -38,7 +45,8 @@ final class StartUpCache {
     private static void record(Path file) throws IOException {
         Files.deleteIfExists(file);
         var folder = Files.createTempDirectory(file.getParent(), "start-up");
-        var recording = List.of("-Xmx512m", "-XX:AOTCacheOutput=" + file);
+        var recording = new ArrayList<>(NodeProcess.FLAGS);
+        recording.add("-XX:AOTCacheOutput=" + file);
         try (var node = NodeProcess.launchPlain(folder, NodeProcess.saas(), Map.of(), recording)) {
             node.awaitReady();
             // Written while the JVM ends.

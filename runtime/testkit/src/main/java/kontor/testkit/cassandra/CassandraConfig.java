@@ -139,7 +139,9 @@ final class CassandraConfig {
         options.addAll(List.of(
                 "-Xms512m",
                 "-Xmx512m",
-                "-XX:+UseG1GC",
+                "-XX:+UseSerialGC",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote",
                 "-XX:+ExitOnOutOfMemoryError",
                 // Tests are over before the second compiler has paid off.
                 "-XX:TieredStopAtLevel=1",
@@ -157,6 +159,9 @@ final class CassandraConfig {
                 "-Dcassandra.skip_wait_for_gossip_to_settle=0",
                 "-Dcassandra.disable_mlock=true",
                 "-Dcassandra.load_ring_state=false",
+                // Else each CREATE and TRUNCATE flushes a dozen tables. CassandraServer flushes them before a kill.
+                "-Dcassandra.unsafesystem=true",
+                "-Dcassandra.test.flush_local_schema_changes=false",
                 // On loopback only.
                 "-Dcassandra.jmx.local.port=" + jmxPort));
         return options;

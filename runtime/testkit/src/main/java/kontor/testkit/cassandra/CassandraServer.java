@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import javax.management.Attribute;
 import javax.management.JMException;
+import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
@@ -168,26 +169,47 @@ public final class CassandraServer implements AutoCloseable {
      * @param bean {@code StorageService} or {@code StorageProxy}
      * @param attribute an attribute of that MBean, such as {@code TombstoneFailureThreshold}
      */
-    @SuppressWarnings("BanJNDI") // Only the server that this process has started is asked, on loopback.
     public Object set(String bean, String attribute, Object value) {
+        return manage(bean, (beans, name) -> {
+            var before = beans.getAttribute(name, attribute);
+            beans.setAttribute(name, new Attribute(attribute, value));
+            return before;
+        });
+    }
+
+    private interface Management<T> {
+        T apply(MBeanServerConnection beans, ObjectName name) throws IOException, JMException;
+    }
+
+    @SuppressWarnings("BanJNDI") // Only the server that this process has started is asked, on loopback.
+    private <T> T manage(String bean, Management<T> action) {
         if (server == null) {
             throw new IllegalStateException("it does not run, or was not started by this process");
         }
         var url = "service:jmx:rmi:///jndi/rmi://127.0.0.1:" + jmxPort + "/jmxrmi";
         try (var connector = JMXConnectorFactory.connect(new JMXServiceURL(url))) {
-            var beans = connector.getMBeanServerConnection();
-            var name = new ObjectName("org.apache.cassandra.db:type=" + bean);
-            var before = beans.getAttribute(name, attribute);
-            beans.setAttribute(name, new Attribute(attribute, value));
-            return before;
+            return action.apply(
+                    connector.getMBeanServerConnection(), new ObjectName("org.apache.cassandra.db:type=" + bean));
         } catch (IOException | JMException e) {
-            throw new IllegalStateException(attribute + " of " + bean + " could not be set to " + value, e);
+            throw new IllegalStateException("the MBean " + bean + " of Cassandra has refused", e);
         }
     }
 
-    /** Ends it at once, as {@code kill -9} does. It can be started again. */
+    // A start reads these before the commit log. The tests' own tables and Paxos state stay in the commit log alone.
+    private void flushSchema() {
+        manage("StorageService", (beans, name) -> {
+            String[] signature = {String.class.getName(), String[].class.getName()};
+            beans.invoke(name, "forceKeyspaceFlush", new Object[] {"system_schema", new String[0]}, signature);
+            String[] tables = {"local", "peers", "peers_v2", "IndexInfo"};
+            beans.invoke(name, "forceKeyspaceFlush", new Object[] {"system", tables}, signature);
+            return true;
+        });
+    }
+
+    /** Ends it as {@code kill -9} does. It can be started again. */
     public void kill() {
         if (server != null) {
+            flushSchema();
             server.destroyForcibly();
             while (server.isAlive()) {
                 pause();
