@@ -75,6 +75,7 @@ public final class KontorNode implements AutoCloseable {
      */
     public static KontorNode start(NodeConfig config, Businesses businesses) throws InterruptedException {
         config.refuseOpenProduction();
+        Carriers.watch();
         var spans = OtlpSpans.open(config.tracing());
         try {
             return start(config, businesses, spans);

@@ -40,19 +40,12 @@ public final class Main {
      * (the cluster has gone on without this node). */
     public static void main(String[] args) {
         // Read when the first virtual thread starts: for those who run the jar without the launcher's flags.
-        defaultProperty("jdk.trackAllThreads", "false");
-        defaultProperty("jdk.virtualThreadScheduler.parallelism", "16");
+        System.getProperties().putIfAbsent("jdk.trackAllThreads", "false");
         StartUpCache.onlyAfterAStart();
         UnsafeWarning.silence();
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
         System.exit(commandLine().execute(args));
-    }
-
-    private static void defaultProperty(String name, String value) {
-        if (System.getProperty(name) == null) {
-            System.setProperty(name, value);
-        }
     }
 
     /** The command line, ready to execute. */

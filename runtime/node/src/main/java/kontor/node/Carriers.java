@@ -1,0 +1,80 @@
+package kontor.node;
+
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntConsumer;
+import jdk.management.VirtualThreadSchedulerMXBean;
+
+/**
+ * Sizes the pool that carries virtual threads. One carrier for each core is fastest, because more only wake each other. But nothing
+ * preempts a virtual thread: as many rules as there are cores, each in a long computation, would stop all requests. So the pool grows while
+ * a new thread has to wait, and shrinks when threads start at once again.
+ */
+final class Carriers {
+    private static final String PARALLELISM = "jdk.virtualThreadScheduler.parallelism";
+    private static final AtomicBoolean WATCHED = new AtomicBoolean();
+    private static final Duration INTERVAL = Duration.ofMillis(200);
+    private static final Duration LATE = Duration.ofMillis(100);
+
+    /** So many long computations at a time leave the node responsive. */
+    private static final int SPARE = 16;
+
+    /** Probes in a row that start in time before the pool shrinks. */
+    private static final int CALM = 25;
+
+    private final int fewest;
+    private final IntConsumer resize;
+    private int size;
+    private int calm;
+
+    Carriers(int fewest, IntConsumer resize) {
+        this.fewest = fewest;
+        this.resize = resize;
+        this.size = fewest;
+    }
+
+    /** Watches the pool for the rest of the process's life, unless an operator has set its size. */
+    static void watch() {
+        if (System.getProperty(PARALLELISM) == null && WATCHED.compareAndSet(false, true)) {
+            Thread.ofPlatform().daemon().name("kontor-carriers").start(Carriers::probeForever);
+        }
+    }
+
+    private static void probeForever() {
+        var scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
+        var carriers = new Carriers(scheduler.getParallelism(), scheduler::setParallelism);
+        var inTime = true;
+        try {
+            while (true) {
+                var started = new CountDownLatch(1);
+                Runnable probe = () -> Thread.startVirtualThread(started::countDown);
+                if (inTime) {
+                    probe.run();
+                } else {
+                    // The pool adds a carrier when a task enters an empty queue, and a new thread gets another queue.
+                    Thread.ofPlatform().daemon().start(probe);
+                }
+                inTime = started.await(LATE.toMillis(), TimeUnit.MILLISECONDS);
+                carriers.probed(inTime);
+                if (inTime) {
+                    LockSupport.parkNanos(INTERVAL.toNanos());
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    void probed(boolean inTime) {
+        calm = inTime ? calm + 1 : 0;
+        int wanted = !inTime ? Math.min(2 * size, fewest + SPARE) : calm >= CALM ? fewest : size;
+        if (wanted != size) {
+            size = wanted;
+            resize.accept(wanted);
+        }
+    }
+}
