@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,7 @@ final class TemplateFiles implements Loader<TemplateFiles.Source> {
     private final List<ClassLoader> businesses;
     private final @Nullable Path folder;
     private final Templates.Decoder decoder;
+    private final Map<String, URI> onClassPath = new ConcurrentHashMap<>();
 
     TemplateFiles(List<ClassLoader> businesses, @Nullable Path folder, Templates.Decoder decoder) {
         this.decoder = decoder;
@@ -91,13 +94,17 @@ final class TemplateFiles implements Loader<TemplateFiles.Source> {
         } catch (IOException e) {
             throw new LoaderException(e, "cannot look at " + file + " in " + folder);
         }
+        return new Source(name, onClassPath.computeIfAbsent(file, this::find), 0);
+    }
+
+    private @Nullable URI find(String file) {
         for (var business : businesses) {
             var found = business.getResource(PREFIX + file);
             if (found != null) {
-                return new Source(name, URI.create(found.toString()), 0);
+                return URI.create(found.toString());
             }
         }
-        return new Source(name, null, 0);
+        return null;
     }
 
     static String fileOf(String part) {

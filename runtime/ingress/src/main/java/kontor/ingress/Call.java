@@ -106,6 +106,10 @@ final class Call {
         return value;
     }
 
+    boolean hasQuery() {
+        return rawQuery != null && !rawQuery.isEmpty();
+    }
+
     Query query() {
         if (query == null) {
             query = Query.of(rawQuery);

@@ -77,7 +77,7 @@ final class Exchange implements Filter {
         @Override
         public byte[] read(int most) throws IOException {
             var bytes = new ByteArrayOutputStream();
-            var piece = new byte[PIECE];
+            var piece = new byte[Math.clamp(request.headers().contentLength().orElse(PIECE), 64, PIECE)];
             try {
                 int length = 0;
                 while (length >= 0 && bytes.size() < most) {

@@ -60,11 +60,11 @@ record MediaTypes(String type, String charset) {
             given = StandardCharsets.UTF_8;
         }
         try {
-            var text =
-                    given.newDecoder().decode(ByteBuffer.wrap(body)).toString().replaceFirst("^\uFEFF", "");
+            var decoded = given.newDecoder().decode(ByteBuffer.wrap(body));
             if (given.equals(StandardCharsets.UTF_8)) {
                 return body;
             }
+            var text = decoded.toString().replaceFirst("^\uFEFF", "");
             // All JSON begins in ASCII: anything else was written in another charset than the header says.
             if (isJson() && text.strip().chars().limit(1).anyMatch(first -> first > 0x7f)) {
                 throw new KontorException(

@@ -40,7 +40,7 @@ record Route(String method, String pattern, About about, Handler handler) {
 
     /** Refuses a query parameter that this call does not have. */
     void checkQuery(Call call) {
-        if (!ANY_QUERY.contains(call.path().getFirst())) {
+        if (call.hasQuery() && !ANY_QUERY.contains(call.path().getFirst())) {
             call.query()
                     .only(about.parameters().stream()
                             .filter(OpenApi::isQuery)

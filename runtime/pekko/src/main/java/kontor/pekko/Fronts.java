@@ -77,6 +77,28 @@ final class Fronts {
                         : CompletableFuture.failedStage(failure));
     }
 
+    /** The same for a message whose id was made just now. A single node tries once, so it needs no actor for the answer, and no memory of the id. */
+    CompletionStage<List<Result>> submitFresh(int shard, Message message, Duration wait) {
+        var local = parts.fronts().of(shard);
+        if (parts.settings().clustered() || !local.isDone()) {
+            return submit(shard, List.of(message), null, wait);
+        }
+        var answer = new CompletableFuture<Object>();
+        var timer = parts.system()
+                .scheduler()
+                .scheduleOnce(
+                        wait.plus(PATIENCE),
+                        () -> answer.complete(new ShardActor.ShardStopped()),
+                        parts.system().executionContext());
+        local.resultNow().actor().tell(new Routed.SubmitFresh(message, wait, answer));
+        return answer.thenCompose(given -> {
+            timer.cancel();
+            return given instanceof Effect effect
+                    ? results(effect, List.of(message))
+                    : duplicates.accepted(List.of(message), new Lost());
+        });
+    }
+
     private CompletionStage<List<Result>> tryOnce(Submission submission, Duration patience) {
         var wait = submission.waitLeft();
         // The parts of a batch all take the same way, so that they stay in order.

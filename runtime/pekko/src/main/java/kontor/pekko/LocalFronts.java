@@ -30,7 +30,9 @@ final class LocalFronts {
 
     /** The shard's front, now or when it is up next. */
     CompletableFuture<Front> of(int shard) {
-        return fronts.computeIfAbsent(shard, _ -> new CompletableFuture<>());
+        // Unlike get, computeIfAbsent may lock although the front is there.
+        var known = fronts.get(shard);
+        return known != null ? known : fronts.computeIfAbsent(shard, _ -> new CompletableFuture<>());
     }
 
     void up(Front front) {

@@ -55,7 +55,7 @@ final class LocalGateway implements Gateway {
         }
         if (fresh && messages.size() == 1) {
             var message = messages.getFirst();
-            return fronts.submit(shard(message.subject()), messages, null, wait)
+            return fronts.submitFresh(shard(message.subject()), message, wait)
                     .thenCompose(results -> admitted(results.getFirst(), wait).thenApply(List::of));
         }
         return duplicates.oneAtATime(messages, () -> known(messages, wait));

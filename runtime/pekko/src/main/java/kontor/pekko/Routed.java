@@ -3,6 +3,7 @@ package kontor.pekko;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.UniqueValues;
 import kontor.kernel.message.Ids;
@@ -47,6 +48,9 @@ public sealed interface Routed {
             this(shard, messages, patience, null, replyTo);
         }
     }
+
+    /** A message whose id was made just now, for a front of this node. */
+    record SubmitFresh(Message message, Duration patience, CompletableFuture<Object> answer) implements Inner {}
 
     /** Answer when a run has ended, or the patience has. */
     record Watch(int shard, String run, Duration patience, ActorRef<Object> replyTo) implements ForFront {}
@@ -100,7 +104,7 @@ public sealed interface Routed {
     /** Nothing has come for a while. */
     record Idle(String noun, String id) implements ForEntity {}
 
-    /** What an actor tells itself; never routed. */
+    /** Goes straight to an actor of this node; never routed. */
     non-sealed interface Inner extends Routed {}
 
     /** Stop, because the shard moves or the entity is idle. */

@@ -56,7 +56,7 @@ final class RunTraces {
 
     /** Runs have ended for good. */
     static void over(List<Out.Over> ended, Parts parts) {
-        ended.stream().map(Out.Over::run).forEach(RunTraces::tellFailure);
+        ended.forEach(one -> tellFailure(one.run()));
         var spans = parts.status().meters().spans();
         if (spans == Spans.NONE) {
             return;

@@ -17,6 +17,7 @@ import kontor.kernel.shard.ShardCommand;
 import org.apache.pekko.actor.AbstractActorWithTimers;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.Props;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,12 +36,18 @@ final class Scheduler extends AbstractActorWithTimers {
     private final Consumer<ShardCommand> front;
     private final PriorityQueue<Due> heap = new PriorityQueue<>(Comparator.comparing(Due::at));
     // What is in the heap: the same may come from the store and from the front.
-    private final Set<String> known = new HashSet<>();
+    private final Set<Key> known = new HashSet<>();
     private final Map<String, Instant> ticks = new HashMap<>();
     // What is set for beyond the horizon while the store is read: that read may not see it.
     private final List<Due> meanwhile = new ArrayList<>();
     private Instant horizon;
     private boolean reading;
+
+    private record Key(Instant at, @Nullable String id) {
+        Key(Due due) {
+            this(due.at(), due.message() == null ? due.run() : due.message().id());
+        }
+    }
 
     private record Ring() {}
 
@@ -122,7 +129,7 @@ final class Scheduler extends AbstractActorWithTimers {
         var now = now();
         while (!heap.isEmpty() && !heap.peek().at().isAfter(now)) {
             var due = heap.remove();
-            known.remove(name(due));
+            known.remove(new Key(due));
             front.accept(new ShardCommand.Woken(due));
         }
         ticks.entrySet().removeIf(tick -> {
@@ -162,13 +169,8 @@ final class Scheduler extends AbstractActorWithTimers {
     }
 
     private void keep(Due due) {
-        if (known.add(name(due))) {
+        if (known.add(new Key(due))) {
             heap.add(due);
         }
-    }
-
-    private static String name(Due due) {
-        return due.at() + " "
-                + (due.message() == null ? due.run() : due.message().id());
     }
 }

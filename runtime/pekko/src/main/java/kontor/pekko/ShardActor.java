@@ -3,6 +3,7 @@ package kontor.pekko;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -121,7 +122,10 @@ final class ShardActor {
         switch (message) {
             case Routed.Command routed -> handle(routed.command());
             case Task(var action) -> action.run();
-            case Routed.Submit submit -> submit(submit);
+            case Routed.Submit(int _, var messages, var wait, var stamp, var replyTo) ->
+                submit(new ShardCommand.Submit(messages, wait.isPositive(), stamp, replyTo), wait);
+            case Routed.SubmitFresh(var fresh, var wait, var answer) ->
+                submit(new ShardCommand.Submit(List.of(fresh), wait.isPositive(), null, answer, true), wait);
             case Routed.Watch watch -> watch(watch);
             case Routed.Operate operate ->
                 handle(new ShardCommand.OperateRun(
@@ -148,12 +152,11 @@ final class ShardActor {
         }
     }
 
-    private void submit(Routed.Submit submit) {
-        var waits = submit.patience().isPositive();
-        if (waits) {
-            limit(submit.replyTo(), submit.patience());
+    private void submit(ShardCommand.Submit submit, Duration wait) {
+        if (submit.untilDone()) {
+            limit(submit.waiter(), wait);
         }
-        handle(new ShardCommand.Submit(submit.messages(), waits, submit.stamp(), submit.replyTo()));
+        handle(submit);
     }
 
     private void watch(Routed.Watch watch) {
@@ -308,7 +311,11 @@ final class ShardActor {
 
     @SuppressWarnings("unchecked")
     static void tell(Object waiter, Object answer) {
-        ((ActorRef<Object>) waiter).tell(answer);
+        if (waiter instanceof CompletableFuture<?> local) {
+            ((CompletableFuture<Object>) local).complete(answer);
+        } else {
+            ((ActorRef<Object>) waiter).tell(answer);
+        }
     }
 
     private void route(int to, ShardCommand command) {

@@ -27,6 +27,7 @@ import kontor.kernel.model.Problem;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.model.Translation;
+import kontor.kernel.text.InstantText;
 import kontor.kernel.where.Matching;
 import org.jspecify.annotations.Nullable;
 
@@ -232,7 +233,7 @@ public final class Entities {
         return Ids.hash(
                 before,
                 Long.toString(version),
-                time.toString(),
+                InstantText.of(time),
                 kind.word(),
                 Json.text(change),
                 asked.key().run(),

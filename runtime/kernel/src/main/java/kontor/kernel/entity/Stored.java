@@ -43,7 +43,9 @@ public record Stored(
 
     /** The caused messages that rules listen to: the shard starts their runs. */
     public List<Message> pending() {
-        return caused.stream().filter(Caused::pending).map(Caused::message).toList();
+        return caused.isEmpty()
+                ? List.of()
+                : caused.stream().filter(Caused::pending).map(Caused::message).toList();
     }
 
     /**

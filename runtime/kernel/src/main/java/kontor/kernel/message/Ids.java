@@ -11,7 +11,8 @@ public final class Ids {
     private static final char[] ALPHABET = "0123456789abcdefghjkmnpqrstvwxyz".toCharArray();
     private static final int OF_TIME = 9;
     private static final int OF_HASH = 14;
-    private static final ThreadLocal<MessageDigest> SHA256 = ThreadLocal.withInitial(Ids::sha256);
+    /** Only ever cloned: each run has a new thread, and asking the providers for each costs more than its hashes. */
+    private static final MessageDigest SHA256 = sha256();
 
     private Ids() {}
 
@@ -25,13 +26,13 @@ public final class Ids {
 
     /** SHA-256 of the parts, each ended by a zero byte so that no two lists collide. */
     public static byte[] digest(String... parts) {
-        var digest = SHA256.get();
-        digest.reset();
-        for (var part : parts) {
-            digest.update(part.getBytes(StandardCharsets.UTF_8));
-            digest.update((byte) 0);
+        try {
+            var digest = (MessageDigest) SHA256.clone();
+            var text = parts.length == 0 ? "" : String.join("\0", parts) + "\0";
+            return digest.digest(text.getBytes(StandardCharsets.UTF_8));
+        } catch (CloneNotSupportedException e) {
+            throw new IllegalStateException(e);
         }
-        return digest.digest();
     }
 
     /** A hash in 32 hexadecimal digits. */

@@ -2,6 +2,7 @@ package kontor.kernel.message;
 
 import java.util.HexFormat;
 import java.util.function.Predicate;
+import kontor.kernel.text.InstantText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,11 +90,7 @@ public record TraceContext(
         // businesses.
         var from = cause != null && cause.traceparent() != null
                 ? read(cause.traceparent(), cause.tracestate())
-                : root(
-                        "trace",
-                        message.source(),
-                        message.id(),
-                        message.accepted().toString());
+                : root("trace", message.source(), message.id(), InstantText.of(message.accepted()));
         return from.isRoot() ? new TraceContext(from.id, from.span, samples.test(from.id), from.state) : from;
     }
 

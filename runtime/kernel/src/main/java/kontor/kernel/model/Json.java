@@ -31,6 +31,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import kontor.kernel.message.Refusal;
@@ -171,6 +172,11 @@ public final class Json {
 
     /** Compact text. */
     public static String text(JsonNode node) {
+        return JsonText.of(node);
+    }
+
+    /** The same by Jackson's generator. */
+    static String generated(JsonNode node) {
         try {
             return MAPPER.writeValueAsString(node);
         } catch (JsonProcessingException e) {
@@ -180,6 +186,10 @@ public final class Json {
 
     /** Compact UTF-8. */
     public static byte[] bytes(JsonNode node) {
+        var text = text(node);
+        if (!HalfCharacters.in(text)) {
+            return text.getBytes(StandardCharsets.UTF_8);
+        }
         try {
             return MAPPER.writeValueAsBytes(node);
         } catch (JsonProcessingException e) {
@@ -189,7 +199,21 @@ public final class Json {
 
     /** A value as JSON. */
     public static JsonNode of(@Nullable Object value) {
-        return value == null ? NullNode.getInstance() : MAPPER.valueToTree(value);
+        if (value == null) {
+            return NullNode.getInstance();
+        }
+        // Jackson would write the value into a buffer and parse that.
+        var nodes = MAPPER.getNodeFactory();
+        if (value instanceof String text) {
+            return nodes.textNode(text);
+        }
+        if (value instanceof Long number) {
+            return nodes.numberNode(number.longValue());
+        }
+        if (value instanceof Integer number) {
+            return nodes.numberNode(number.intValue());
+        }
+        return value instanceof BigInteger number ? nodes.numberNode(number) : MAPPER.valueToTree(value);
     }
 
     /** JSON as a value of the type; null for JSON null. Refused (KON-1422) when it does not fit. */

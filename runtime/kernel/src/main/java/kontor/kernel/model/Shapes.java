@@ -35,13 +35,21 @@ import kontor.sdk.Verb;
 import kontor.sdk.Was;
 import org.jspecify.annotations.Nullable;
 
-/** Reads shapes off records by reflection, once at start. */
+/** Reads shapes off records by reflection, once for each. */
 public final class Shapes {
+    /** Rules ask for the shapes of connectors' answers at each call. The value lives in its class, so a release can be unloaded. */
+    private static final ClassValue<Shape.Struct> RECORDS = new ClassValue<>() {
+        @Override
+        protected Shape.Struct computeValue(Class<?> record) {
+            return struct(record, new HashSet<>());
+        }
+    };
+
     private Shapes() {}
 
     /** The shape of a record. */
     public static Shape.Struct struct(Class<?> record) {
-        return struct(record, new HashSet<>());
+        return RECORDS.get(record);
     }
 
     /** The shape of a class: of a record, or of a value in one. */

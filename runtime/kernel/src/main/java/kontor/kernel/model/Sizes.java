@@ -1,10 +1,22 @@
 package kontor.kernel.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BinaryNode;
+import com.fasterxml.jackson.databind.node.ContainerNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the bytes of JSON in UTF-8, without writing it. */
 public final class Sizes {
+    /** For each character of ASCII, how many bytes its escape has more than one. */
+    private static final byte[] ESCAPES = new byte[0x80];
+
+    static {
+        Arrays.fill(ESCAPES, 0, ' ', (byte) 5);
+        "\b\t\n\f\r\"\\".chars().forEach(c -> ESCAPES[c] = 1);
+    }
+
     private Sizes() {}
 
     /** The bytes of a value as compact text; 0 for none. */
@@ -12,10 +24,10 @@ public final class Sizes {
         if (node == null) {
             return 0;
         }
-        if (node.isTextual() || node.isBinary()) {
+        if (node instanceof TextNode || node instanceof BinaryNode) {
             return ofText(node.asText());
         }
-        if (!node.isContainerNode()) {
+        if (!(node instanceof ContainerNode)) {
             return (node.isBigDecimal() ? Json.text(node) : node.asText()).length();
         }
         long sum = 2L + Math.max(0, node.size() - 1);
@@ -35,12 +47,10 @@ public final class Sizes {
         long sum = text.length() + 2L;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            if (c >= 0x80) {
+            if (c < 0x80) {
+                sum += ESCAPES[c];
+            } else {
                 sum += c < 0x800 || Character.isSurrogate(c) ? 1 : 2;
-            } else if (c < ' ') {
-                sum += "\b\t\n\f\r".indexOf(c) < 0 ? 5 : 1;
-            } else if (c == '"' || c == '\\') {
-                sum++;
             }
         }
         return sum;

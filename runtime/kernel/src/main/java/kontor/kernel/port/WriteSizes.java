@@ -1,6 +1,7 @@
 package kontor.kernel.port;
 
 import java.util.List;
+import java.util.function.ToLongFunction;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
@@ -54,8 +55,7 @@ public final class WriteSizes {
                     case ShardEvent.Dispatched(var _, var _, var runs) -> runs(runs);
                     case ShardEvent.Posted(int _, long _, var envelope) -> envelope(envelope);
                     case ShardEvent.Delayed(var message, var _) -> message(message);
-                    case ShardEvent.Stepped(var _, var steps) ->
-                        steps.stream().mapToLong(WriteSizes::step).sum();
+                    case ShardEvent.Stepped(var _, var steps) -> sum(steps, WriteSizes::step);
                     case ShardEvent.Answered(var _, int _, var outcome, var _) -> outcome(outcome);
                     case ShardEvent.Moved(var run) -> run(run);
                     case ShardEvent.EachMoved(var _, int _, var state) -> state == null ? 0 : Sizes.of(state.where());
@@ -87,7 +87,15 @@ public final class WriteSizes {
     }
 
     private static long runs(List<RunRecord> runs) {
-        return runs.stream().mapToLong(WriteSizes::run).sum();
+        return sum(runs, WriteSizes::run);
+    }
+
+    private static <T> long sum(List<T> parts, ToLongFunction<T> size) {
+        long sum = 0;
+        for (var part : parts) {
+            sum += size.applyAsLong(part);
+        }
+        return sum;
     }
 
     private static long run(RunRecord run) {

@@ -198,7 +198,9 @@ public final class RowChanges<X extends Exception> {
 
     /** New runs as they stand at the end of the write. */
     private List<RunRecord> folded(List<RunRecord> started) {
-        return started.stream().map(run -> newRuns.getOrDefault(run.id(), run)).toList();
+        var folded = new ArrayList<>(started);
+        folded.replaceAll(run -> newRuns.getOrDefault(run.id(), run));
+        return folded;
     }
 
     private boolean hasRun(String id) throws X {

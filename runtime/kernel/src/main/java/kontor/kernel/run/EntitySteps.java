@@ -90,9 +90,17 @@ final class EntitySteps {
 
     JsonNode update(NounModel noun, String id, List<? extends Change<?>> changes, boolean create) {
         var fields = new ArrayList<FieldChange>();
-        changes.forEach(change -> fields.add(new FieldChange(change.field(), change.kind(), Json.of(change.value()))));
+        var request = Json.list();
+        for (var change : changes) {
+            var value = Json.of(change.value());
+            fields.add(new FieldChange(change.field(), change.kind(), value));
+            request.addObject()
+                    .put("field", change.field())
+                    .put("kind", Json.wireName(change.kind()))
+                    .set("value", value);
+        }
         var command = new EntityCommand.Update(fields, create);
-        return Values.done(step(create ? "upsert" : "update", noun, id, Json.of(fields), command));
+        return Values.done(step(create ? "upsert" : "update", noun, id, request, command));
     }
 
     void delete(NounModel noun, String id) {

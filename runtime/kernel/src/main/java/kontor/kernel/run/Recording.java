@@ -70,6 +70,9 @@ final class Recording {
     // A run that was undone and then retried begins anew behind that: its steps and ids are others.
     private void beginAt(int from) {
         next = from;
+        if (recorded.isEmpty()) {
+            return;
+        }
         recorded.values().stream()
                 .filter(step -> step.kind().equals(Undo.DONE) && step.index() >= from && step.index() < rows.nextEach())
                 .sorted(Comparator.comparingInt(StepRecord::index))

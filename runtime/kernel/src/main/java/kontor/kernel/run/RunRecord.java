@@ -257,6 +257,8 @@ public record RunRecord(
 
     /** Whether it is to be cancelled, and only has not met that yet. */
     public boolean isCancelling() {
-        return !state.ended() && operations.stream().anyMatch(one -> one.operation() == Operation.CANCEL);
+        return !operations.isEmpty()
+                && !state.ended()
+                && operations.stream().anyMatch(one -> one.operation() == Operation.CANCEL);
     }
 }

@@ -58,13 +58,16 @@ final class Inbox {
         var collecting = waiters.collect(submit.waiter(), submit.untilDone());
         var full = runs.size() >= settings.maxRuns();
         for (var given : submit.messages()) {
-            var seen = recent.get(given.identity());
+            var seen = submit.once() ? null : recent.get(given.identity());
             if (seen != null) {
                 collecting.refused(
                         seen.equals(given.hash()) ? new Result.Duplicate(given) : new Result.Conflict(given));
             } else if (full) {
                 collecting.refused(new Result.Full(given));
             } else {
+                if (!submit.once()) {
+                    recent.add(given.identity(), given.hash());
+                }
                 var accepted = accept(given, submit.stamp(), now, out);
                 collecting.taken(accepted.message(), accepted.runs());
                 out.boundary();
@@ -88,9 +91,6 @@ final class Inbox {
         var stamp = clock.stamp(now);
         var started = started(given.acceptedAt(stamp), now);
         var message = given.acceptedAt(sent == null || started.isEmpty() ? stamp : sent);
-        if (!message.source().equals(Message.RUNS)) {
-            recent.add(message.identity(), message.hash());
-        }
         var accepted = new ShardEvent.Accepted(message, started);
         out.event(accepted);
         begin(message, started, now, out);

@@ -40,6 +40,7 @@ final class Outbox {
     private final Set<String> backlogged = new HashSet<>();
     private final LogicalClock clock;
     private Consumer<Taking> taker = _ -> {};
+    private int size;
 
     /** An envelope that has come to its shard. */
     record Taking(Envelope envelope, Instant now, Out out) {}
@@ -59,10 +60,11 @@ final class Outbox {
     private void add(Outgoing outgoing) {
         waiting.computeIfAbsent(outgoing.to(), _ -> new ArrayDeque<>()).add(outgoing);
         posted.merge(outgoing.to(), outgoing.sequence(), Math::max);
+        size++;
     }
 
     int size() {
-        return waiting.values().stream().mapToInt(Deque::size).sum();
+        return size;
     }
 
     int shard() {
@@ -140,6 +142,7 @@ final class Outbox {
         var queue = waiting.get(by);
         while (queue != null && !queue.isEmpty() && queue.getFirst().sequence() <= sequence) {
             queue.removeFirst();
+            size--;
             delivered.put(by, sequence);
         }
         if (queue != null && queue.isEmpty()) {

@@ -20,12 +20,19 @@ public sealed interface ShardCommand {
      *
      * @param untilDone whether the answer comes once their runs have ended
      * @param stamp when their batch came, by the logical clock; null for a message on its own
+     * @param once whether nobody can submit their ids again before they are durable, so that the shard need not remember them
      */
     record Submit(
             List<Message> messages,
             boolean untilDone,
             @Nullable Instant stamp,
-            Object waiter) implements ShardCommand {
+            Object waiter,
+            boolean once) implements ShardCommand {
+        /** Messages that may be submitted again. */
+        public Submit(List<Message> messages, boolean untilDone, @Nullable Instant stamp, Object waiter) {
+            this(messages, untilDone, stamp, waiter, false);
+        }
+
         /** Messages that the shard stamps. */
         public Submit(List<Message> messages, boolean untilDone, Object waiter) {
             this(messages, untilDone, null, waiter);

@@ -63,6 +63,10 @@ final class Codec {
     }
 
     static @Nullable String outcome(@Nullable Outcome outcome) {
+        if (outcome instanceof Outcome.Done(var value)) {
+            // Nearly every step ends so.
+            return "{\"kind\":\"done\",\"value\":" + Json.text(value) + "}";
+        }
         return outcome == null ? null : write(outcome, Outcome.class);
     }
 
@@ -84,7 +88,8 @@ final class Codec {
 
     /** The id alone, as long as there is no more to say. */
     static String release(RunRelease release) {
-        return release.equals(RunRelease.of(release.id())) ? release.id() : write(release, RunRelease.class);
+        var plain = release.moves().isEmpty() && release.stays() == null && release.forced() == 0;
+        return plain ? release.id() : write(release, RunRelease.class);
     }
 
     static RunRelease release(@Nullable String text) {

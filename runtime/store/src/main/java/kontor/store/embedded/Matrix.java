@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Vectors of one length in memory, each of length 1, so that the cosine of two is their product. They lie one after the
- * other in blocks: a search reads through all of them. Not safe for several threads.
+ * Vectors of one length in memory, each of length 1, so that the cosine of two is their product. A block has one array
+ * for each dimension: the compiler vectorizes a loop over many rows' sums, but not one over a single sum. Not safe for several threads.
  */
 final class Matrix {
     /** Vectors of a block: 6 MiB at 384 numbers. */
     private static final int BLOCK = 4096;
 
     private final int length;
-    private final List<float[]> blocks = new ArrayList<>();
+    private final List<float[][]> blocks = new ArrayList<>();
     private final Map<Long, Integer> places = new HashMap<>();
     private long[] rows = new long[BLOCK];
     private int size;
@@ -39,9 +39,12 @@ final class Matrix {
             size++;
         }
         if (place / BLOCK == blocks.size()) {
-            blocks.add(new float[BLOCK * length]);
+            blocks.add(new float[length][BLOCK]);
         }
-        System.arraycopy(unit, 0, blocks.get(place / BLOCK), place % BLOCK * length, length);
+        var block = blocks.get(place / BLOCK);
+        for (int dimension = 0; dimension < length; dimension++) {
+            block[dimension][place % BLOCK] = unit[dimension];
+        }
     }
 
     /** Removes a row's vector; the last one takes its place. */
@@ -53,7 +56,10 @@ final class Matrix {
         size--;
         if (place < size) {
             var last = blocks.get(size / BLOCK);
-            System.arraycopy(last, size % BLOCK * length, blocks.get(place / BLOCK), place % BLOCK * length, length);
+            var block = blocks.get(place / BLOCK);
+            for (int dimension = 0; dimension < length; dimension++) {
+                block[dimension][place % BLOCK] = last[dimension][size % BLOCK];
+            }
             rows[place] = rows[size];
             places.put(rows[place], place);
         }
@@ -65,34 +71,25 @@ final class Matrix {
     /** How near each row is to a vector of length 1. */
     Scores scores(float[] unit) {
         var scores = new float[size];
+        var sums = new float[BLOCK];
         for (int first = 0; first < size; first += BLOCK) {
-            score(blocks.get(first / BLOCK), unit, scores, first, Math.min(BLOCK, size - first));
+            int count = Math.min(BLOCK, size - first);
+            Arrays.fill(sums, 0);
+            sum(blocks.get(first / BLOCK), unit, sums, count);
+            System.arraycopy(sums, 0, scores, first, count);
         }
         return new Scores(Arrays.copyOf(rows, size), scores);
     }
 
-    private void score(float[] block, float[] unit, float[] into, int first, int count) {
-        for (int i = 0; i < count; i++) {
-            into[first + i] = product(block, i * length, unit);
+    private static void sum(float[][] block, float[] unit, float[] sums, int count) {
+        for (int dimension = 0; dimension < unit.length; dimension++) {
+            add(block[dimension], unit[dimension], sums, count);
         }
     }
 
-    // Four sums, because each addition has to wait for the one before it.
-    private static float product(float[] block, int from, float[] unit) {
-        float a = 0;
-        float b = 0;
-        float c = 0;
-        float d = 0;
-        int i = 0;
-        for (; i + 3 < unit.length; i += 4) {
-            a += block[from + i] * unit[i];
-            b += block[from + i + 1] * unit[i + 1];
-            c += block[from + i + 2] * unit[i + 2];
-            d += block[from + i + 3] * unit[i + 3];
+    private static void add(float[] values, float factor, float[] sums, int count) {
+        for (int i = 0; i < count; i++) {
+            sums[i] += factor * values[i];
         }
-        for (; i < unit.length; i++) {
-            a += block[from + i] * unit[i];
-        }
-        return (a + b) + (c + d);
     }
 }

@@ -24,6 +24,9 @@ final class NounTable {
     private final List<Column> columns;
     private final String select;
     private final String insert;
+    private @Nullable Update lastUpdate;
+
+    private record Update(List<Column> columns, String sql) {}
 
     NounTable(int number, NounModel noun, String relation, List<Column> columns) {
         this.number = number;
@@ -89,6 +92,25 @@ final class NounTable {
 
     /** Updates version, head, time, deleted and hash of a row, and these columns. */
     String update(List<Column> changed) {
+        // Consecutive updates mostly change the same columns.
+        var last = lastUpdate;
+        if (last == null || !isSame(last.columns(), changed)) {
+            last = new Update(changed, updateOf(changed));
+            lastUpdate = last;
+        }
+        return last.sql();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A table has one object for each column.
+    private static boolean isSame(List<Column> some, List<Column> others) {
+        var same = some.size() == others.size();
+        for (int i = 0; same && i < some.size(); i++) {
+            same = some.get(i) == others.get(i);
+        }
+        return same;
+    }
+
+    private String updateOf(List<Column> changed) {
         var sql = new StringBuilder("UPDATE ")
                 .append(relation)
                 .append(" SET _version = ?, _head = ?, _updated = ?, _deleted = ?, _hash = ?");
@@ -113,7 +135,9 @@ final class NounTable {
 
     /** The columns of the fields that a change names. */
     List<Column> changed(ObjectNode change) {
-        return columns.stream().filter(column -> change.has(column.field())).toList();
+        var changed = new ArrayList<>(columns);
+        changed.removeIf(column -> !change.has(column.field()));
+        return changed;
     }
 
     /** The values of columns, with their keys. */

@@ -185,10 +185,13 @@ final class Nouns {
     }
 
     private static void index(Db db, String relation, Column column) throws SQLException {
-        var index = Column.quoted("k_by " + relation + " " + column.name());
+        // Earlier releases made this one, without the id.
+        db.exec("DROP INDEX IF EXISTS " + Column.quoted("k_by " + relation + " " + column.name()));
+        // Lists are ordered by id last. Without it in the index, each page would sort all rows that have the value.
+        var index = Column.quoted("k_by_then_id " + relation + " " + column.name());
         if (column.indexed() && column.kind() != Column.Kind.JSON) {
             db.exec("CREATE INDEX IF NOT EXISTS " + index + " ON " + Column.quoted(relation) + "(" + column.comparable()
-                    + ") WHERE _deleted = 0");
+                    + ", id) WHERE _deleted = 0");
         } else {
             db.exec("DROP INDEX IF EXISTS " + index);
         }

@@ -16,18 +16,26 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes runs and their steps. */
 final class RunTable {
-    private static final int REMEMBERED = 65_536;
+    /** The runs of a second or two: more would only outlive the young generation. */
+    private static final int REMEMBERED = 8_192;
+
     private final Db db;
     private final Map<String, Kept> recent = new LinkedHashMap<>(1024, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Kept> eldest) {
+            if (size() > REMEMBERED && eldest.getKey().compareTo(allKnownAfter) > 0) {
+                allKnownAfter = eldest.getKey();
+            }
             return size() > REMEMBERED;
         }
     };
     private final Map<String, Integer> opened = new HashMap<>();
     private long last;
+
+    /** Every run with a greater id is in {@code recent}. Ids begin with their time, so a new run needs no look-up. */
+    private String allKnownAfter = "";
 
     RunTable(Db db) throws SQLException {
         this.db = db;
@@ -54,14 +62,16 @@ final class RunTable {
     }
 
     void load() throws SQLException {
-        recent.clear();
+        forget();
         opened.clear();
         last = db.number("SELECT coalesce(max(run), 0) FROM k_run");
     }
 
     /** Forgets where runs are, after some were deleted. */
-    void forget() {
+    void forget() throws SQLException {
         recent.clear();
+        allKnownAfter = db.first("SELECT coalesce(max(id), '') FROM k_run", row -> row.getString(1))
+                .orElseThrow();
     }
 
     /** The row that the next run will have. */
@@ -130,8 +140,8 @@ final class RunTable {
 
     private Optional<Kept> find(String run) throws SQLException {
         var known = recent.get(run);
-        if (known != null) {
-            return Optional.of(known);
+        if (known != null || run.compareTo(allKnownAfter) > 0) {
+            return Optional.ofNullable(known);
         }
         var found = db.first(
                 "SELECT run, rule, state FROM k_run WHERE id = ?",
