@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A noun's table: the columns that every entity has, and one (or two) for each field. */
 final class NounTable {
-    private static final String KEPT = "_row, id, _version, _head, _created, _updated, _deleted, _hash";
+    /** The columns that every table has. */
+    static final String KEPT = "_row, id, _version, _head, _created, _updated, _deleted, _hash";
     /** Where the fields begin in {@link #select()}. */
     private static final int FIRST = 9;
 

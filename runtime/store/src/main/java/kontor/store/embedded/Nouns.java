@@ -1,5 +1,6 @@
 package kontor.store.embedded;
 
+import java.util.stream.Collectors;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -84,9 +85,16 @@ final class Nouns {
         var relation = found.isPresent() ? found.get().getValue() : relation(db, model.name());
         if (found.isEmpty()) {
             db.update("INSERT INTO k_noun(noun, name, relation) VALUES(?, ?, ?)", number, model.name(), relation);
-            create(db, relation);
         }
-        var columns = columns(db, number, model, relation);
+        var added = new ArrayList<String>();
+        var columns = columns(db, number, model, taken(db, relation), added);
+        if (found.isEmpty()) {
+            create(db, relation, added);
+        } else {
+            for (var definition : added) {
+                db.exec("ALTER TABLE " + Column.quoted(relation) + " ADD COLUMN " + definition);
+            }
+        }
         for (var column : columns) {
             index(db, relation, column);
         }
@@ -113,17 +121,20 @@ final class Nouns {
         return candidate;
     }
 
-    private static void create(Db db, String relation) throws SQLException {
+    // With all columns at once: SQLite parses the whole schema again after each ALTER TABLE.
+    private static void create(Db db, String relation, List<String> definitions) throws SQLException {
         var table = Column.quoted(relation);
         db.exec("CREATE TABLE " + table + "(_row INTEGER PRIMARY KEY, id TEXT NOT NULL, _version INTEGER NOT NULL,"
                 + " _head INTEGER NOT NULL, _created INTEGER, _updated INTEGER NOT NULL, _deleted INTEGER NOT NULL,"
-                + " _hash TEXT NOT NULL)");
+                + " _hash TEXT NOT NULL"
+                + definitions.stream().map(definition -> ", " + definition).collect(Collectors.joining()) + ")");
         db.exec("CREATE UNIQUE INDEX " + Column.quoted("k_id " + relation) + " ON " + table + "(id)");
         db.exec("CREATE INDEX " + Column.quoted("k_created " + relation) + " ON " + table
                 + "(_created) WHERE _deleted = 0");
     }
 
-    private List<Column> columns(Db db, int number, NounModel model, String relation) throws SQLException {
+    /** The columns of a noun's fields; the definitions of those that its table lacks go to {@code added}. */
+    private List<Column> columns(Db db, int number, NounModel model, Set<String> taken, List<String> added) throws SQLException {
         var kept = new HashMap<String, String[]>();
         db.list(
                 "SELECT field, kind, name FROM k_column WHERE noun = ?",
@@ -132,7 +143,6 @@ final class Nouns {
                     return row;
                 },
                 number);
-        var taken = taken(db, relation);
         var result = new ArrayList<Column>();
         for (var field : model.fields()) {
             var kind = Column.kind(field.shape());
@@ -142,7 +152,7 @@ final class Nouns {
             if (known != null && known[0].equals(kind.name() + suffix)) {
                 result.add(new Column(field.name(), field.shape(), kind, known[1], field.indexed()));
             } else {
-                result.add(add(db, relation, field, taken));
+                result.add(add(field, taken, added));
                 note(db, number, key, kind.name() + suffix, result.getLast().name());
                 if (known != null || !suffix.isEmpty()) {
                     Schema.put(db, "stale " + number, "yes");
@@ -166,20 +176,20 @@ final class Nouns {
                 db.list("SELECT lower(name) FROM pragma_table_info(?)", row -> row.getString(1), relation));
         // SQLite's own names of a row's number.
         taken.addAll(List.of("rowid", "oid", "_rowid_"));
+        taken.addAll(List.of(NounTable.KEPT.split(", ")));
         return taken;
     }
 
-    private static Column add(Db db, String relation, FieldShape field, Set<String> taken) throws SQLException {
+    private static Column add(FieldShape field, Set<String> taken, List<String> added) {
         var kind = Column.kind(field.shape());
         var name = field.name();
         for (int i = 2; !taken.add(name.toLowerCase(Locale.ROOT)); i++) {
             name = field.name() + "_" + i;
         }
         var column = new Column(field.name(), field.shape(), kind, name, field.indexed());
-        var table = Column.quoted(relation);
-        db.exec("ALTER TABLE " + table + " ADD COLUMN " + column.quoted() + " " + kind.type());
+        added.add(column.quoted() + " " + kind.type());
         if (kind == Column.Kind.KEYED) {
-            db.exec("ALTER TABLE " + table + " ADD COLUMN " + column.comparable());
+            added.add(column.comparable());
         }
         return column;
     }

@@ -29,6 +29,11 @@ final class CassandraStoreContractTest extends StoreContract implements PlainJou
         ((CassandraStore) store).close();
     }
 
+    @Override
+    public int samples(int usual) {
+        return "long".equals(System.getProperty("kontor.chaos")) ? usual : usual / 5;
+    }
+
     /** Here it is the store that says which epoch is on. */
     @Test
     @Override

@@ -166,7 +166,7 @@ public interface AggregateContract extends StoreUnderTest {
             }
         }
         writes.forEach(this::got);
-        for (int i = 0; i < 200; i++) {
+        for (int i = 0; i < samples(200); i++) {
             var filter = random.filter(2);
             var what = random.aggregation();
             var about = "seed " + seed + " (set -Dkontor.seed), figures " + i + ": " + what + " where " + filter;

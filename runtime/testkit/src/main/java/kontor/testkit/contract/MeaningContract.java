@@ -199,7 +199,7 @@ public interface MeaningContract extends StoreUnderTest {
             writes.add(store().embed("Thing", stored.id(), 1, vector));
         }
         writes.forEach(this::got);
-        for (int i = 0; i < 100; i++) {
+        for (int i = 0; i < samples(100); i++) {
             var filter = random.filter(2);
             var wanted = some(chance);
             int limit = 1 + chance.nextInt(40);

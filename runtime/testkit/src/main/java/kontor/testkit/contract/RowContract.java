@@ -205,7 +205,7 @@ public interface RowContract extends StoreUnderTest {
             }
         }
         writes.forEach(this::got);
-        for (int i = 0; i < 250; i++) {
+        for (int i = 0; i < samples(250); i++) {
             var filter = random.filter(3);
             var sort = random.sorts();
             var about = "seed " + seed + " (set -Dkontor.seed), query " + i + ": " + filter + " by " + sort;

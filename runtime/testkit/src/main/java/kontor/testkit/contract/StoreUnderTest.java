@@ -24,6 +24,11 @@ public interface StoreUnderTest {
     /** The store of this test, empty at its start, with the nouns of {@link StoreFixtures}. */
     Store store();
 
+    /** How many random questions a property asks. A store whose answers are slow asks fewer, with a new seed in each build. */
+    default int samples(int usual) {
+        return usual;
+    }
+
     /** What a stage completes with. */
     default <T> T got(CompletionStage<T> stage) {
         try {
