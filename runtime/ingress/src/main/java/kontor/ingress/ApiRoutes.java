@@ -39,7 +39,7 @@ final class ApiRoutes {
     List<Route> routes() {
         var about = new Route.About(
                 "A business's own endpoint: what its rule for API.called replies", List.of(), "AnyObject", 200, null);
-        return List.of(Route.of("*", "/api/{path...}", about, this::call));
+        return List.of(Route.of("*", "/api/{path...}", about, this::call).needs(Need.NO_CREDENTIAL));
     }
 
     private Reply call(Call call) {
@@ -77,7 +77,7 @@ final class ApiRoutes {
                         node.clock().instant(),
                         data,
                         "",
-                        call.by(),
+                        caller.account() == null ? null : "api:" + caller.account(),
                         call.traceparent()));
         return message.identifiedBy(content(data));
     }

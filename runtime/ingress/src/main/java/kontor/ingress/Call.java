@@ -8,6 +8,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import kontor.ingress.access.Principal;
+import kontor.kernel.access.Permission;
+import kontor.kernel.access.Rights;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.TraceContext;
 import kontor.kernel.model.Json;
@@ -38,6 +41,8 @@ final class Call {
     private final Body body;
     private Map<String, String> variables = Map.of();
     private @Nullable String by;
+    private @Nullable Principal principal;
+    private Rights rights = Rights.NONE;
     private String remote = "";
     private @Nullable Query query;
 
@@ -82,6 +87,44 @@ final class Call {
 
     void by(@Nullable String principal) {
         this.by = principal;
+    }
+
+    /** The authenticated caller; null on a route without credentials. */
+    @Nullable
+    Principal principal() {
+        return principal;
+    }
+
+    Rights rights() {
+        return rights;
+    }
+
+    void caller(@Nullable Principal caller, Rights given) {
+        this.principal = caller;
+        this.rights = given;
+        this.by = caller == null ? null : caller.name();
+    }
+
+    /** Refuses (KON-1650) a caller who lacks a permission. */
+    void require(Permission permission) {
+        if (!rights.has(permission)) {
+            throw forbidden(permission.toString());
+        }
+    }
+
+    KontorException forbidden(String missing) {
+        var roles = principal == null || principal.roles().isEmpty()
+                ? "no role"
+                : "roles: " + String.join(", ", principal.roles());
+        return new KontorException(
+                "KON-1650",
+                (by == null ? "the caller" : by) + " (" + roles + ") is not allowed to do this: it needs " + missing
+                        + "; ask an administrator for that permission");
+    }
+
+    /** The path's {@code {noun}}, empty where the route has none. */
+    String noun() {
+        return variables.getOrDefault("noun", "");
     }
 
     /** The address that the call comes from: that of the last proxy, where there is one. */

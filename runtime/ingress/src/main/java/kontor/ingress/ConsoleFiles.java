@@ -48,9 +48,10 @@ final class ConsoleFiles {
     List<Route> routes() {
         var about = new Route.About("The console", List.of(), null, 200, null);
         return List.of(
-                Route.of("GET", "/", about, _ -> reply("index.html", FOLDER + "index.html")),
-                Route.of("GET", "/console/{file}", about, this::own),
-                Route.of("GET", "/console/lib/{file}", about, this::library));
+                Route.of("GET", "/", about, _ -> reply("index.html", FOLDER + "index.html"))
+                        .needs(Need.NO_CREDENTIAL),
+                Route.of("GET", "/console/{file}", about, this::own).needs(Need.NO_CREDENTIAL),
+                Route.of("GET", "/console/lib/{file}", about, this::library).needs(Need.NO_CREDENTIAL));
     }
 
     private Reply own(Call call) {

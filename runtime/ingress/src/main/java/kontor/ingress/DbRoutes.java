@@ -1,9 +1,13 @@
 package kontor.ingress;
 
+import static kontor.kernel.access.Permission.Operation.READ;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.helidon.http.HeaderNames;
 import java.util.ArrayList;
 import java.util.List;
+import kontor.kernel.access.Permission;
+import kontor.kernel.access.Permission.Scope;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
@@ -25,29 +29,35 @@ final class DbRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.get("/db", "The nouns with their fields", "Nouns", this::nouns),
-                Route.get(
-                        "/db/{noun}", "Rows that match", "{noun}Rows", this::rows, "where", "sort", "limit", "cursor"),
-                Route.get("/db/{noun}/count", "How many rows match", "Count", this::count, "where"),
-                Route.get("/db/{noun}/{id}", "An entity, now or as it was", "{noun}Row", this::one, "version", "at"),
-                Route.get("/db/{noun}/id/{id}", "An entity, whatever its id", "{noun}Row", this::one, "version", "at"));
+                Route.get("/db", "The nouns with their fields", "Nouns", this::nouns)
+                        .needs(Need.READ_SOME_NOUN),
+                Route.get("/db/{noun}", "Rows that match", "{noun}Rows", this::rows, "where", "sort", "limit", "cursor")
+                        .needs(Need.noun(READ)),
+                Route.get("/db/{noun}/count", "How many rows match", "Count", this::count, "where")
+                        .needs(Need.noun(READ)),
+                Route.get("/db/{noun}/{id}", "An entity, now or as it was", "{noun}Row", this::one, "version", "at")
+                        .needs(Need.noun(READ)),
+                Route.get("/db/{noun}/id/{id}", "An entity, whatever its id", "{noun}Row", this::one, "version", "at")
+                        .needs(Need.noun(READ)));
     }
 
     // --- nouns
 
     private Reply nouns(Call call) {
-        var nouns = BuiltIns.nouns(node.model());
+        var nouns = BuiltIns.nouns(node.model()).stream()
+                .filter(noun -> call.rights().has(Permission.noun(READ, noun.name())))
+                .toList();
         var counts = nouns.stream()
                 .map(noun -> node.store().count(noun.name(), Filter.EVERY))
                 .toList();
         var items = new ArrayList<ObjectNode>();
         for (var noun : nouns) {
-            items.add(noun(noun).put("count", Stages.join(counts.get(items.size()))));
+            items.add(noun(noun, call).put("count", Stages.join(counts.get(items.size()))));
         }
         return Reply.json(200, Views.list(items, null, item -> item));
     }
 
-    private ObjectNode noun(NounModel noun) {
+    private ObjectNode noun(NounModel noun, Call call) {
         var view = Json.object()
                 .put("noun", noun.name())
                 .put("business", noun.business())
@@ -63,7 +73,8 @@ final class DbRoutes {
         node.model().verbs().stream()
                 .filter(VerbModel::external)
                 .map(VerbModel::name)
-                .filter(name -> name.startsWith(noun.name() + "."))
+                .filter(name ->
+                        name.startsWith(noun.name() + ".") && call.rights().knows(Scope.VERB, name))
                 .sorted()
                 .forEach(verbs::add);
         return view;

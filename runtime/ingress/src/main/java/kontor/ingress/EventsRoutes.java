@@ -35,49 +35,54 @@ final class EventsRoutes {
     List<Route> routes() {
         return List.of(
                 Route.of(
-                        "POST",
-                        "/events",
-                        new Route.About(
-                                "Takes a message, or several as a CloudEvents batch",
-                                List.of("Idempotency-Key", "Prefer", "traceparent"),
-                                "Event",
-                                202,
-                                "Accepted"),
-                        this::post),
+                                "POST",
+                                "/events",
+                                new Route.About(
+                                        "Takes a message, or several as a CloudEvents batch",
+                                        List.of("Idempotency-Key", "Prefer", "traceparent"),
+                                        "Event",
+                                        202,
+                                        "Accepted"),
+                                this::post)
+                        .needs(Need.SEND_SOME_VERB),
                 Route.get(
-                        "/events",
-                        "The message log, newest first",
-                        "Messages",
-                        this::list,
-                        "type",
-                        "since",
-                        "limit",
-                        "cursor"),
-                Route.get("/events/{id}", "A message with its runs and its cause", "Message", this::one, "source"));
+                                "/events",
+                                "The message log, newest first",
+                                "Messages",
+                                this::list,
+                                "type",
+                                "since",
+                                "limit",
+                                "cursor")
+                        .needs(Need.READ_SOME_MESSAGE),
+                Route.get("/events/{id}", "A message with its runs and its cause", "Message", this::one, "source")
+                        .needs(Need.READ_SOME_MESSAGE));
     }
 
     private Reply post(Call call) {
         var messages = new ArrayList<Message>();
-        var posted = in.read(call, event -> messages.add(admit(event)));
+        var posted = in.read(call, event -> messages.add(admit(call, event)));
         var wait = Prefer.waiting(call.headers());
         var longest = wait == null ? Duration.ZERO : wait;
         var reply = switch (posted.form()) {
-            case BATCH -> batch(messages, longest);
-            case SINGLE -> single(messages.getFirst(), longest, false);
-            case FRESH -> single(messages.getFirst(), longest, true);
+            case BATCH -> batch(call, messages, longest);
+            case SINGLE -> single(call, messages.getFirst(), longest, false);
+            case FRESH -> single(call, messages.getFirst(), longest, true);
         };
         return wait == null ? reply : reply.with(PREFERENCE_APPLIED, "wait=" + wait.toSeconds());
     }
 
-    private Reply single(Message message, Duration wait, boolean fresh) {
-        var admitted = node.waiters().submit(message, wait, fresh);
+    private Reply single(Call call, Message message, Duration wait, boolean fresh) {
+        var admitted =
+                Senders.answer(call, node.store(), message, node.waiters().submit(message, wait, fresh));
         var reply = !wait.isZero() && admitted.done()
                 ? Reply.json(200, Views.done(admitted))
                 : Reply.json(202, Views.accepted(admitted));
         return reply.with(Call.TRACEPARENT, admitted.traceparent());
     }
 
-    private Message admit(Inbound inbound) {
+    private Message admit(Call call, Inbound inbound) {
+        Senders.check(call, inbound);
         return Admission.admit(node.model(), inbound.type().equals(Tokens.CALLED) ? withoutToken(inbound) : inbound);
     }
 
@@ -96,9 +101,12 @@ final class EventsRoutes {
 
     // --- batch
 
-    private Reply batch(List<Message> messages, Duration wait) {
+    private Reply batch(Call call, List<Message> messages, Duration wait) {
         var distinct = Distinct.of(messages);
-        var admitted = messages.isEmpty() ? List.<Admitted>of() : submitted(distinct.messages, messages, wait);
+        var taken = messages.isEmpty() ? List.<Admitted>of() : submitted(distinct.messages, messages, wait);
+        var admitted = new ArrayList<Admitted>(taken.size());
+        taken.forEach(
+                one -> admitted.add(Senders.answer(call, node.store(), distinct.messages.get(admitted.size()), one)));
         var done = !wait.isZero() && admitted.stream().allMatch(Admitted::done);
         return Reply.json(done ? 200 : 202, answers(distinct.places, admitted, done));
     }
@@ -182,8 +190,11 @@ final class EventsRoutes {
 
     private Reply list(Call call) {
         var query = call.query();
-        var page = Stages.join(
-                node.store().messages(query.text("type"), query.instant("since"), query.limit(), query.text("cursor")));
+        var filter = new RoleFilter(node, call);
+        filter.requireType(query.text("type"));
+        var page = filter.page(
+                (limit, cursor) -> node.store().messages(query.text("type"), query.instant("since"), limit, cursor),
+                filter::sees);
         return Reply.json(200, Views.page(page, Views::message));
     }
 
@@ -195,6 +206,7 @@ final class EventsRoutes {
                 "KON-1404",
                 "there is no message '" + id + "'" + (source == null ? "" : " from " + source)
                         + "; it was never accepted, or is older than messages are kept"));
+        new RoleFilter(node, call).require(logged);
         return Reply.json(200, Views.message(logged));
     }
 

@@ -164,15 +164,18 @@ final class Exchange implements Filter {
             var query = prologue.query().rawValue();
             var call = new Call(prologue.method().text(), path, query, request.headers(), body);
             call.remote(request.remotePeer().host());
-            gate.check(call, request.authority(), call::remote);
-            return routed(call);
+            var match = router.find(call.method(), call.path());
+            var credential = !(match instanceof Router.Match.Found found)
+                    || found.route().need().credential();
+            gate.check(call, request.authority(), call::remote, credential);
+            return routed(call, match);
         } catch (RuntimeException e) {
             return new Answered(NO_ROUTE, Problems.of(e));
         }
     }
 
-    private Answered routed(Call call) {
-        return switch (router.find(call.method(), call.path())) {
+    private Answered routed(Call call, Router.Match match) {
+        return switch (match) {
             case Router.Match.Found(var route, var variables) -> {
                 call.variables(variables);
                 yield new Answered(route.pattern(), handled(route, call));
@@ -190,6 +193,7 @@ final class Exchange implements Filter {
 
     private static Reply handled(Route route, Call call) {
         try {
+            route.authorize(call);
             route.checkQuery(call);
             return Conditions.fresh(call, route.handler().handle(call));
         } catch (Exception e) {

@@ -3,11 +3,7 @@ package kontor.ingress;
 import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.Headers;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.util.HashMap;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -16,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Lets a request in or not: who asks, from where, and how often. */
 final class Gate {
-    private static final String BEARER = "bearer ";
+
     /** What everybody may read: whether the node lives, and the console's own files. {@code /api} has its own tokens. */
     private static final Set<String> WITHOUT_KEY = Set.of("health", "api", "console", "");
 
@@ -33,13 +29,17 @@ final class Gate {
             Pattern.compile("(localhost|[a-z0-9-]+\\.localhost|127(\\.\\d{1,3}){3}|\\[::1]|::1)");
 
     private final IngressSettings settings;
-    private final Map<String, byte[]> keys = new HashMap<>();
+    private final Access access;
     private final Rates rates;
 
     Gate(IngressSettings settings, Rates rates) {
+        this(settings, rates, new Access(settings));
+    }
+
+    Gate(IngressSettings settings, Rates rates, Access access) {
         this.settings = settings;
         this.rates = rates;
-        settings.keys().forEach((name, key) -> keys.put(name, key.getBytes(StandardCharsets.UTF_8)));
+        this.access = access;
     }
 
     /**
@@ -47,12 +47,19 @@ final class Gate {
      * the rate. Health is for everybody; {@code /api} has the business's own tokens.
      */
     void check(Call call, String authority, Supplier<String> remote) {
+        check(call, authority, remote, true);
+    }
+
+    /** The same; {@code credential} is false for a route that needs none. */
+    void check(Call call, String authority, Supplier<String> remote, boolean credential) {
         var area = call.path().getFirst();
-        if (settings.open()) {
+        var open = access.open();
+        if (open) {
             notForwarded(call.headers());
             onlyThisMachine(authority, call.header(HeaderNames.ORIGIN), call.header(FETCH_SITE));
-        } else if (!WITHOUT_KEY.contains(area)) {
-            call.by(principal(call.header(HeaderNames.AUTHORIZATION)));
+        }
+        if (credential && !WITHOUT_KEY.contains(area)) {
+            access.identify(call, open);
         }
         if (!OF_ANOTHER_COUNT.contains(area)) {
             rates.count(() -> call.by() == null ? remote.get() : call.by());
@@ -105,24 +112,5 @@ final class Gate {
         }
         int colon = lower.indexOf(':');
         return colon < 0 ? lower : lower.substring(0, colon);
-    }
-
-    private String principal(@Nullable String authorization) {
-        if (authorization == null || !authorization.toLowerCase(Locale.ROOT).startsWith(BEARER)) {
-            throw new KontorException("KON-1401", "a key is needed; send Authorization: Bearer <key>");
-        }
-        var given = authorization.substring(BEARER.length()).strip().getBytes(StandardCharsets.UTF_8);
-        String found = null;
-        // Every key is compared, in constant time, so that the time tells nothing about any of them.
-        for (var entry : keys.entrySet()) {
-            if (MessageDigest.isEqual(entry.getValue(), given)) {
-                found = entry.getKey();
-            }
-        }
-        if (found == null) {
-            throw new KontorException(
-                    "KON-1401", "the key is not one of this node's (KONTOR_HTTP_KEYS or http.keys-file)");
-        }
-        return found;
     }
 }

@@ -29,13 +29,16 @@ final class HealthRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.get("/health/alive", "Whether the process can answer", "Health", _ -> alive()),
-                Route.get("/health/ready", "Whether the node can take messages", "Health", _ -> ready()),
+                Route.get("/health/alive", "Whether the process can answer", "Health", _ -> alive())
+                        .needs(Need.NO_CREDENTIAL),
+                Route.get("/health/ready", "Whether the node can take messages", "Health", _ -> ready())
+                        .needs(Need.NO_CREDENTIAL),
                 Route.of(
-                        "GET",
-                        "/metrics",
-                        new Route.About("Figures in Prometheus' format", List.of(), null, 200, null),
-                        _ -> figures()));
+                                "GET",
+                                "/metrics",
+                                new Route.About("Figures in Prometheus' format", List.of(), null, 200, null),
+                                _ -> figures())
+                        .needs(Need.READ_NODE));
     }
 
     private static Reply alive() {

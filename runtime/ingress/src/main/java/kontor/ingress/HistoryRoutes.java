@@ -1,5 +1,7 @@
 package kontor.ingress;
 
+import static kontor.kernel.access.Permission.Operation.READ;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -34,17 +36,24 @@ final class HistoryRoutes {
         var routes = new ArrayList<Route>();
         for (var entity : List.of("/db/{noun}/id/{id}", "/db/{noun}/{id}")) {
             routes.add(Route.get(
-                    entity + "/history", "An entity's events in order", "History", this::history, "limit", "cursor"));
+                            entity + "/history",
+                            "An entity's events in order",
+                            "History",
+                            this::history,
+                            "limit",
+                            "cursor")
+                    .needs(Need.noun(READ)));
             routes.add(Route.of(
-                    "POST",
-                    entity + "/replay",
-                    new Route.About(
-                            "Folds an entity's history through today's code and compares",
-                            List.of(),
-                            null,
-                            200,
-                            "Replay"),
-                    this::replay));
+                            "POST",
+                            entity + "/replay",
+                            new Route.About(
+                                    "Folds an entity's history through today's code and compares",
+                                    List.of(),
+                                    null,
+                                    200,
+                                    "Replay"),
+                            this::replay)
+                    .needs(Need.noun(READ)));
         }
         return routes;
     }

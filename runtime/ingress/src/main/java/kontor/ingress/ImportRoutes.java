@@ -1,5 +1,8 @@
 package kontor.ingress;
 
+import static kontor.kernel.access.Permission.Operation.READ;
+import static kontor.kernel.access.Permission.Operation.WRITE;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
@@ -37,7 +40,8 @@ final class ImportRoutes {
                 "{noun}Import",
                 200,
                 "Imported");
-        return List.of(Route.of("POST", "/import/{noun}", about, this::take));
+        // The outcome "unchanged" tells what a row holds.
+        return List.of(Route.of("POST", "/import/{noun}", about, this::take).needs(Need.noun(READ, WRITE)));
     }
 
     private Reply take(Call call) {

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import kontor.ingress.access.Keys;
+import kontor.kernel.access.KeyRingStore;
 import kontor.kernel.lint.Flow;
 import kontor.kernel.lint.Flow.Does;
 import kontor.kernel.model.Json;
@@ -47,6 +49,8 @@ public final class Ingress implements AutoCloseable {
     private final Function<Deployed, Router> routers;
     private final Answers answers = new Answers();
     private final Tokens tokens;
+    private final Access access;
+    private final @Nullable OidcClient provider;
     private volatile List<String> problems = List.of();
 
     private Ingress(
@@ -57,20 +61,24 @@ public final class Ingress implements AutoCloseable {
             Queries forPeople,
             InstantSource clock,
             Embedder embedder,
-            NodeMeters meters) {
+            NodeMeters meters,
+            Keys keys) {
         this.settings = settings;
+        var oidc = settings.access().oidc();
+        this.provider = oidc == null ? null : new OidcClient(oidc, clock);
         this.metrics = new Metrics(meters);
         this.streams = new Streams(settings.limits().streams());
         var waiters = new Waiters(gateway, settings.limits().waiters());
         var ids = new NewIds(clock);
-        var jwt = settings.jwt();
+        var jwts = settings.jwt() == null ? null : new Jwts(settings.jwt(), clock);
+        this.access = new Access(settings, keys, jwts, clock);
         // Customers of the business call, too: they do not wait for what people ask.
-        this.tokens = new Tokens(store, jwt == null ? null : new Jwts(jwt, clock));
+        this.tokens = new Tokens(store, jwts);
         metrics.gauge("http.waiters", "Requests that wait for their runs", waiters::waiting);
         metrics.gauge("http.streams", "Event streams that are open", streams::count);
         metrics.gauge("http.in.flight", "Requests that are being answered", inFlight::count);
         var rates = new Rates(settings.limits().perSecond(), System::nanoTime);
-        var gate = new Gate(settings, rates);
+        var gate = new Gate(settings, rates, access);
         this.samples = new Samples(
                 () -> figures(gateway, store),
                 metrics.latencies(),
@@ -139,8 +147,21 @@ public final class Ingress implements AutoCloseable {
             InstantSource clock,
             Embedder embedder,
             NodeMeters meters) {
-        settings.check();
-        var ingress = new Ingress(settings, deployed, gateway, store, store.forPeople(), clock, embedder, meters);
+        return start(settings, deployed, gateway, store, clock, embedder, meters, new Keys(KeyRingStore.NONE, clock));
+    }
+
+    /** The same for a node that stores keys. */
+    public static Ingress start(
+            IngressSettings settings,
+            Deployed deployed,
+            Gateway gateway,
+            Store store,
+            InstantSource clock,
+            Embedder embedder,
+            NodeMeters meters,
+            Keys keys) {
+        settings.check(keys.ring().closed());
+        var ingress = new Ingress(settings, deployed, gateway, store, store.forPeople(), clock, embedder, meters, keys);
         try {
             ingress.server.start();
             // The server logs why it cannot listen, and returns.
@@ -184,7 +205,7 @@ public final class Ingress implements AutoCloseable {
         var versions = new Versions(node.store());
         var does = deployed.does();
         var routes = new ArrayList<Route>();
-        routes.addAll(new StreamRoutes(node, streams).routes());
+        routes.addAll(new StreamRoutes(node, streams, access).routes());
         routes.addAll(new EventsRoutes(node, tokens).routes());
         routes.addAll(new SearchRoutes(node::noun, node.store(), embedder).routes());
         routes.addAll(new DbRoutes(node, versions).routes());
@@ -203,17 +224,19 @@ public final class Ingress implements AutoCloseable {
         if (deployed.inventory() != null) {
             routes.addAll(new ReleaseRoutes(node, deployed.inventory(), () -> problems).routes());
         }
+        routes.addAll(new KeysRoutes(node, access, access.serve(deployed)).routes());
+        routes.addAll(new SignInRoutes(node, access.keys(), provider).routes());
         routes.addAll(new ConsoleFiles().routes());
         routes.addAll(new McpRoutes(node, routes).routes());
-        routes.add(description(node, routes));
+        routes.add(description(node, routes).needs(Need.ANY_CALLER));
         return routes;
     }
 
-    private static Route description(Node node, List<Route> routes) {
+    private Route description(Node node, List<Route> routes) {
         var about = new Route.About("This description", List.of(), null, 200, "AnyObject");
         var all = List.copyOf(routes);
         return Route.of("GET", "/openapi.json", about, call -> {
-            var api = new OpenApi(node.model(), node.settings().open());
+            var api = new OpenApi(node.model(), access.open(), call.rights());
             var document = api.document(all);
             if (!call.prefix().isEmpty()) {
                 document.putArray("servers").addObject().put("url", call.prefix());

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
+import kontor.ingress.access.AccessSettings;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param limits what a caller may ask for
  * @param jwt which JWTs stand for an account at {@code /api}, null for none
  * @param madeUp what a node for development makes up, as {@code payments}: every answer says so
+ * @param access roles, and the identity providers that give them
  */
 public record IngressSettings(
         String host,
@@ -23,13 +25,25 @@ public record IngressSettings(
         Map<String, String> keys,
         Limits limits,
         @Nullable JwtSettings jwt,
-        List<String> madeUp) {
+        List<String> madeUp,
+        AccessSettings access) {
     /** The fewest characters that a key may have. */
     public static final int SHORTEST_KEY = 16;
 
     public IngressSettings {
         keys = Map.copyOf(keys);
         madeUp = List.copyOf(madeUp);
+    }
+
+    /** With the built-in roles only. */
+    public IngressSettings(
+            String host,
+            int port,
+            Map<String, String> keys,
+            Limits limits,
+            @Nullable JwtSettings jwt,
+            List<String> madeUp) {
+        this(host, port, keys, limits, jwt, madeUp, AccessSettings.USUAL);
     }
 
     /** Making nothing up. */
@@ -44,7 +58,7 @@ public record IngressSettings(
 
     /** The same on another port. */
     public IngressSettings withPort(int other) {
-        return new IngressSettings(host, other, keys, limits, jwt, madeUp);
+        return new IngressSettings(host, other, keys, limits, jwt, madeUp, access);
     }
 
     /** Open to this machine only, with the limits of the contract. */
@@ -106,21 +120,27 @@ public record IngressSettings(
         public static final Limits DEFAULT = new Limits(64 * 1024, 4 * 1024 * 1024, 1_000, 32 * 1024, 10_000, 256, 0);
     }
 
-    /** Whether everybody on this machine may do everything. */
+    /** Whether everybody on this machine may do everything, unless the store has had an administrator's key. */
     public boolean open() {
-        return keys.isEmpty();
+        return keys.isEmpty() && !access.hasProvider();
     }
 
     /** Refuses (KON-1201) to be open to other machines, and keys that can be guessed; JWTs that are not safe (KON-1203). */
     void check() {
+        check(false);
+    }
+
+    /** The same; {@code closed} says that the store has had an administrator's key. */
+    void check(boolean closed) {
         if (jwt != null) {
             jwt.check();
         }
-        if (open() && !isLoopback()) {
+        if (open() && !closed && !isLoopback()) {
             throw new KontorException(
                     "KON-1201",
                     "the node is to listen on " + host + ", which other machines reach, but no key is"
-                            + " configured; configure a key (KONTOR_HTTP_KEYS or http.keys-file), or listen on 127.0.0.1");
+                            + " configured; configure a key (KONTOR_HTTP_KEYS or http.keys-file), make one with"
+                            + " ./kontor keys add NAME --role admin --data FOLDER, or listen on 127.0.0.1");
         }
         keys.forEach((name, key) -> {
             if (key.length() < SHORTEST_KEY) {

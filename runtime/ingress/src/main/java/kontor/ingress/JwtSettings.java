@@ -101,7 +101,7 @@ public record JwtSettings(String issuer, String audience, Keys keys, String acco
                 "http.jwt.keys-file has a secret among its keys; a shared secret goes into http.jwt.secret-file");
     }
 
-    private static boolean isTrusted(URI url) {
+    static boolean isTrusted(URI url) {
         if (url.getHost() == null) {
             return false;
         }

@@ -161,6 +161,18 @@ final class Jwts {
      */
     @Nullable
     String account(String token) {
+        var verified = claims(token);
+        return verified == null ? null : account(verified);
+    }
+
+    @Nullable
+    String account(JWTClaimsSet verified) {
+        return verified.getClaim(accountClaim) instanceof String account && !account.isBlank() ? account : null;
+    }
+
+    /** The claims of a valid token, null for any other; refused as {@link #account(String)} is. */
+    @Nullable
+    JWTClaimsSet claims(String token) {
         try {
             var jwt = SignedJWT.parse(token);
             // What no key would make valid is nothing to ask the issuer about.
@@ -168,8 +180,7 @@ final class Jwts {
             if (published != null && published.isMisnamed(jwt)) {
                 return null;
             }
-            var claim = processor.process(jwt, null).getClaim(accountClaim);
-            return claim instanceof String account && !account.isBlank() ? account : null;
+            return processor.process(jwt, null);
         } catch (KeySourceException e) {
             throw unreachable();
         } catch (ParseException | BadJOSEException | JOSEException e) {
@@ -177,7 +188,7 @@ final class Jwts {
         }
     }
 
-    private static @Nullable String nobody(Exception reason) {
+    private static @Nullable JWTClaimsSet nobody(Exception reason) {
         LOG.debug("a JWT is not taken: {}", reason.toString());
         return null;
     }

@@ -34,12 +34,12 @@ final class McpCalls {
     }
 
     /** Calls a tool for somebody; answers the result, which tells of an error where it was refused. */
-    ObjectNode call(McpTool tool, ObjectNode arguments, @Nullable String by) {
+    ObjectNode call(McpTool tool, ObjectNode arguments, Call outer) {
         var misfit = tool.onlyReads() ? misfit(tool, arguments) : null;
         if (misfit != null) {
             return failed(body(Problems.of(misfit)), UnaryOperator.identity());
         }
-        var reply = reply(tool.request().apply(arguments), by);
+        var reply = reply(tool.request().apply(arguments), outer);
         var body = body(reply);
         if (reply.status() >= LOWEST_ERROR) {
             return failed(body, tool.pointers());
@@ -49,19 +49,20 @@ final class McpCalls {
         return result(refused ? said(body.path("error"), List.of()) : Json.text(body), body, refused);
     }
 
-    private Reply reply(Request request, @Nullable String by) {
+    private Reply reply(Request request, Call outer) {
         try {
-            return routed(request, by);
+            return routed(request, outer);
         } catch (Exception e) {
             return Problems.of(e);
         }
     }
 
-    private Reply routed(Request request, @Nullable String by) throws Exception {
+    private Reply routed(Request request, Call outer) throws Exception {
         var call = call(request);
-        call.by(by);
+        call.caller(outer.principal(), outer.rights());
         if (router.find(call.method(), call.path()) instanceof Router.Match.Found(var route, var variables)) {
             call.variables(variables);
+            route.authorize(call);
             return route.handler().handle(call);
         }
         return Problems.of("KON-1404", "there is nothing at /" + String.join("/", call.path()));

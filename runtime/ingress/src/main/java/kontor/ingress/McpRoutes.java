@@ -47,7 +47,7 @@ final class McpRoutes {
                 "JsonRpc",
                 200,
                 "JsonRpcAnswer");
-        return List.of(Route.of("POST", "/mcp", about, this::post));
+        return List.of(Route.of("POST", "/mcp", about, this::post).needs(Need.ANY_CALLER));
     }
 
     private Reply post(Call call) {
@@ -90,7 +90,7 @@ final class McpRoutes {
         return switch (message.method()) {
             case "initialize" -> initialized(message);
             case "ping" -> Json.object();
-            case "tools/list" -> list(message);
+            case "tools/list" -> list(message, call);
             case McpVersions.CALL -> called(message, call);
             // Clients of this era take a status of 404 for the loss of their session.
             default -> throw unknownMethod(200, message.method());
@@ -100,7 +100,7 @@ final class McpRoutes {
     private ObjectNode stateless(JsonRpc message, Call call) {
         var result = switch (message.method()) {
             case "server/discover" -> cacheable(discovered());
-            case "tools/list" -> cacheable(list(message));
+            case "tools/list" -> cacheable(list(message, call));
             case McpVersions.CALL -> called(message, call);
             default -> throw unknownMethod(404, message.method());
         };
@@ -158,8 +158,8 @@ final class McpRoutes {
 
     // --- tools
 
-    private ObjectNode list(JsonRpc message) {
-        var all = tools.all();
+    private ObjectNode list(JsonRpc message, Call call) {
+        var all = tools.offered(call.rights());
         int from = cursor(message, all.size());
         int until = Math.min(from + PAGE, all.size());
         var result = Json.object();
@@ -185,17 +185,18 @@ final class McpRoutes {
         var name = message.params().path("name").asText();
         var tool = tools.find(name);
         if (tool == null) {
+            var names = tools.offered(call.rights()).stream().map(McpTool::name).toList();
             throw new Refused(
                     200,
                     JsonRpc.INVALID_PARAMS,
                     "KON-1454",
-                    "there is no tool '" + name + "'; " + Nearest.hint(name, tools.names(), "tools/list lists them"));
+                    "there is no tool '" + name + "'; " + Nearest.hint(name, names, "tools/list lists them"));
         }
         var arguments = message.params().get("arguments");
         if (arguments != null && !arguments.isObject()) {
             throw badParams("expected arguments to be an object");
         }
-        return calls.call(tool, arguments == null ? Json.object() : (ObjectNode) arguments, call.by());
+        return calls.call(tool, arguments == null ? Json.object() : (ObjectNode) arguments, call);
     }
 
     private static Refused badParams(String detail) {

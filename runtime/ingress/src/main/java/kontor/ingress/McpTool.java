@@ -7,7 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import kontor.kernel.access.Rights;
 import kontor.kernel.model.Json;
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +19,13 @@ import org.jspecify.annotations.Nullable;
  * @param description what clients are told of it: name, title, description, {@code inputSchema}, annotations
  * @param request the call that it stands for
  * @param pointers from a pointer into that call to one into the arguments
+ * @param offered whether a caller with these rights is told of it
  */
-record McpTool(ObjectNode description, Function<ObjectNode, Request> request, UnaryOperator<String> pointers) {
+record McpTool(
+        ObjectNode description,
+        Function<ObjectNode, Request> request,
+        UnaryOperator<String> pointers,
+        Predicate<Rights> offered) {
     String name() {
         return description.path("name").asText();
     }

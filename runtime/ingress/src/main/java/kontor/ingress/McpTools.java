@@ -1,5 +1,8 @@
 package kontor.ingress;
 
+import static kontor.kernel.access.Permission.Operation.READ;
+import static kontor.kernel.access.Permission.Operation.WRITE;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,6 +13,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import kontor.ingress.McpTool.Request;
+import kontor.kernel.access.Permission;
+import kontor.kernel.access.Rights;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.JsonSchema;
 import kontor.kernel.model.Meaning;
@@ -47,6 +52,13 @@ final class McpTools {
         return List.copyOf(byName.values());
     }
 
+    /** The tools that a caller may use. */
+    List<McpTool> offered(Rights rights) {
+        return byName.values().stream()
+                .filter(tool -> tool.offered().test(rights))
+                .toList();
+    }
+
     @Nullable
     McpTool find(String name) {
         return byName.get(name);
@@ -69,7 +81,11 @@ final class McpTools {
                                 "An id for this message: the same again is answered as the first time, and done only once"));
         var description =
                 described(McpNames.of("send", verb.name()), verb.name(), about(model, verb), schema, hints(false));
-        return new McpTool(description, arguments -> event(verb, id, arguments), pointer -> ofEvent(pointer, id));
+        return new McpTool(
+                description,
+                arguments -> event(verb, id, arguments),
+                pointer -> ofEvent(pointer, id),
+                rights -> rights.has(Permission.verb(WRITE, verb.name())));
     }
 
     // A payload may have a field of that name itself.
@@ -164,7 +180,7 @@ final class McpTools {
         // A condition's pointers are relative to it where it is a parameter, as are those of a body.
         UnaryOperator<String> pointers = does.equals("list") ? pointer -> "/where" + pointer : UnaryOperator.identity();
         var description = described(McpNames.of(does, wire), wire + ", " + does, about, schema, hints(true));
-        return new McpTool(description, request, pointers);
+        return new McpTool(description, request, pointers, rights -> rights.has(Permission.noun(READ, wire)));
     }
 
     private static McpTool runs() {
@@ -181,7 +197,8 @@ final class McpTools {
         return new McpTool(
                 described("runs", "Runs", "Runs of rules, newest first, without their steps.", schema, hints(true)),
                 given -> Request.get(List.of("runs"), given, "state", "rule", "limit", "cursor"),
-                UnaryOperator.identity());
+                UnaryOperator.identity(),
+                rights -> Need.SEE_SOME_BUSINESS.isMetBy(rights, ""));
     }
 
     private static McpTool run() {
@@ -189,7 +206,8 @@ final class McpTools {
         return new McpTool(
                 described("run", "Run", "One run with every step, its error and its cause.", schema, hints(true)),
                 given -> Request.get(List.of("runs", given.path("id").asText()), given),
-                UnaryOperator.identity());
+                UnaryOperator.identity(),
+                rights -> Need.SEE_SOME_BUSINESS.isMetBy(rights, ""));
     }
 
     // --- descriptions

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import kontor.kernel.access.Rights;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
@@ -72,8 +73,15 @@ final class OpenApi {
 
     private final Model model;
     private final boolean open;
+    private final Rights rights;
 
     OpenApi(Model model, boolean open) {
+        this(model, open, Rights.ALL);
+    }
+
+    /** A description of the calls that these rights allow. */
+    OpenApi(Model model, boolean open, Rights rights) {
+        this.rights = rights;
         this.model = model;
         this.open = open;
     }
@@ -87,11 +95,13 @@ final class OpenApi {
         var paths = document.putObject("paths");
         for (var route : routes) {
             for (var noun : nouns(route)) {
-                path(paths, route, noun);
+                if (route.need().isMetBy(rights, noun)) {
+                    path(paths, route, noun);
+                }
             }
         }
         var components = document.putObject("components");
-        components.set("schemas", new OpenApiSchemas(model).all());
+        components.set("schemas", new OpenApiSchemas(model, rights).all());
         components
                 .putObject("securitySchemes")
                 .putObject("key")

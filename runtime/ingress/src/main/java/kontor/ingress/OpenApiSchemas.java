@@ -1,6 +1,12 @@
 package kontor.ingress;
 
+import static kontor.kernel.access.Permission.Operation.READ;
+import static kontor.kernel.access.Permission.Operation.WRITE;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import kontor.kernel.access.Permission;
+import kontor.kernel.access.Permission.Scope;
+import kontor.kernel.access.Rights;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
@@ -13,9 +19,11 @@ final class OpenApiSchemas {
     private static final String NOUN = "{noun}";
 
     private final Model model;
+    private final Rights rights;
     private final ObjectNode all = Json.object();
 
-    OpenApiSchemas(Model model) {
+    OpenApiSchemas(Model model, Rights rights) {
+        this.rights = rights;
         this.model = model;
     }
 
@@ -25,13 +33,20 @@ final class OpenApiSchemas {
     }
 
     ObjectNode all() {
-        BuiltIns.nouns(model).forEach(this::noun);
-        BuiltIns.verbs(model).stream().filter(VerbModel::external).forEach(this::verb);
+        BuiltIns.nouns(model).stream()
+                .filter(noun -> rights.knows(Scope.NOUN, noun.name()))
+                .forEach(this::noun);
+        BuiltIns.verbs(model).stream().filter(this::maySend).forEach(this::verb);
         events();
         messages();
         runs();
         rest();
+        keys();
         return all;
+    }
+
+    private boolean maySend(VerbModel verb) {
+        return verb.external() && rights.has(Permission.verb(WRITE, verb.name()));
     }
 
     private void own(String name, String members) {
@@ -60,7 +75,11 @@ final class OpenApiSchemas {
                 .<ObjectNode>set("createdAt", time())
                 .<ObjectNode>set("updatedAt", time())
                 .set("state", Schemas.ref(name));
-        require(row, "id", "version", "createdAt", "updatedAt", "state");
+        require(row, "id", "version", "createdAt", "updatedAt");
+        // A write is answered without the state where the caller may not read it.
+        if (rights.has(Permission.noun(READ, name))) {
+            require(row, "state");
+        }
         all.set(name + ".Row", row);
         all.set(name + ".Rows", list(Schemas.ref(name + ".Row")));
         var found = row.deepCopy();
@@ -129,12 +148,12 @@ final class OpenApiSchemas {
         var choices = event.putArray("oneOf");
         var discriminator = event.putObject("discriminator").put("propertyName", "type");
         var mapping = discriminator.putObject("mapping");
-        BuiltIns.verbs(model).stream().filter(VerbModel::external).forEach(verb -> {
+        BuiltIns.verbs(model).stream().filter(this::maySend).forEach(verb -> {
             var ref = Schemas.ref(OWN + "Event." + verb.name());
             choices.add(ref);
             mapping.put(verb.name(), ref.path("$ref").asText());
         });
-        all.set(OWN + "Event", event);
+        all.set(OWN + "Event", choices.isEmpty() ? Schemas.typed("object") : event);
         own("CloudEvent", """
                 {"type":"object","required":["specversion","id","source","type"],"properties":{
                 "specversion":{"type":"string","const":"1.0"},"id":{"type":"string"},"source":{"type":"string"},
@@ -290,6 +309,32 @@ final class OpenApiSchemas {
                 "result":{"type":"object"},"error":{"type":"object","properties":{"code":{"type":"integer"},
                 "message":{"type":"string"},"data":{"type":"object"}}}}}""");
         own("AnyObject", "{\"type\":\"object\"}");
+    }
+
+    private void keys() {
+        own("Key", """
+                {"type":"object","required":["name","kind","state","roles"],"properties":{"name":{"type":"string"},
+                "kind":{"enum":["key","configured","person"]},"state":{"enum":["active","expired","revoked"]},
+                "roles":{"type":"array","items":{"type":"string"}},
+                "key":{"type":"string","description":"The secret, only when it is made"},
+                "open":{"type":"boolean","description":"Whether the node still answers this machine without a key"},
+                "createdAt":{"type":"string"},"expiresAt":{"type":["string","null"]},"graceUntil":{"type":["string","null"]},
+                "operations":{"type":"array","items":{"$ref":"#Operation"}}}}""");
+        all.set(OWN + "Keys", list(Schemas.ref(OWN + "Key")));
+        own("NewKey", """
+                {"type":"object","required":["name","roles"],"properties":{"name":{"type":"string"},
+                "roles":{"type":"array","items":{"type":"string"}},"expiresAt":{"type":"string","format":"date-time"}}}""");
+        own("Rotation", """
+                {"type":"object","properties":{
+                "graceSeconds":{"type":"integer","description":"How long the old secret still works"}}}""");
+        own("Role", """
+                {"type":"object","properties":{"role":{"type":"string"},
+                "permissions":{"type":"array","items":{"type":"string"}}}}""");
+        all.set(OWN + "Roles", list(Schemas.ref(OWN + "Role")));
+        own("Caller", """
+                {"type":"object","properties":{"name":{"type":["string","null"]},"kind":{"type":"string"},
+                "expiresAt":{"type":["string","null"]},"roles":{"type":"array","items":{"type":"string"}},
+                "permissions":{"type":"array","items":{"type":"string"}},"areas":{"type":"array","items":{"type":"string"}}}}""");
     }
 
     private void overview() {

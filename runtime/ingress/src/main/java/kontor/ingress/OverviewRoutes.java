@@ -25,17 +25,22 @@ final class OverviewRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.get(
-                        "/rules", "Every rule: what it listens to, what it does, its open runs", "Rules", _ -> rules()),
-                Route.get("/figures", "This node's figures over the last hour", "Figures", this::figures, "after"),
-                Route.get("/cluster", "The nodes, their shards and the store", "Cluster", _ -> cluster()));
+                Route.get("/rules", "Every rule: what it listens to, what it does, its open runs", "Rules", this::rules)
+                        .needs(Need.SEE_SOME_BUSINESS),
+                Route.get("/figures", "This node's figures over the last hour", "Figures", this::figures, "after")
+                        .needs(Need.READ_NODE),
+                Route.get("/cluster", "The nodes, their shards and the store", "Cluster", _ -> cluster())
+                        .needs(Need.READ_NODE));
     }
 
-    private Reply rules() {
+    private Reply rules(Call call) {
+        var filter = new RoleFilter(node, call);
         var open = Stages.join(node.store().openRuns());
         var items = new ArrayList<ObjectNode>();
         for (var rule : BuiltIns.rules(node.model())) {
-            items.add(rule(rule, open));
+            if (filter.seesRule(rule.name())) {
+                items.add(rule(rule, open));
+            }
         }
         return Reply.json(200, Views.list(items, null, item -> item));
     }

@@ -21,31 +21,36 @@ final class ReleaseRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.get("/releases", "The releases that are kept, newest first", "Releases", _ -> releases()),
+                Route.get("/releases", "The releases that are kept, newest first", "Releases", _ -> releases())
+                        .needs(Need.READ_ALL),
                 Route.get(
-                        "/inventory",
-                        "The store's releases, nouns and open runs, for kontor check",
-                        "AnyObject",
-                        _ -> overview()),
+                                "/inventory",
+                                "The store's releases, nouns and open runs, for kontor check",
+                                "AnyObject",
+                                _ -> overview())
+                        .needs(Need.READ_ALL),
                 Route.get(
-                        "/inventory/releases/{id}",
-                        "The nouns, verbs and rules of a release",
-                        "AnyObject",
-                        call -> json(inventory.manifest(call.variable("id")))),
+                                "/inventory/releases/{id}",
+                                "The nouns, verbs and rules of a release",
+                                "AnyObject",
+                                call -> json(inventory.manifest(call.variable("id"))))
+                        .needs(Need.READ_ALL),
                 Route.get(
-                        "/inventory/runs/{id}",
-                        "The open runs of a rule, as they are recorded",
-                        "AnyObject",
-                        call -> json(
-                                inventory.runs(call.variable("id"), call.query().text("cursor"))),
-                        "cursor"),
+                                "/inventory/runs/{id}",
+                                "The open runs of a rule, as they are recorded",
+                                "AnyObject",
+                                call -> json(inventory.runs(
+                                        call.variable("id"), call.query().text("cursor"))),
+                                "cursor")
+                        .needs(Need.READ_ALL),
                 Route.get(
-                        "/inventory/rows/{id}",
-                        "The rows of a table, as they are stored",
-                        "AnyObject",
-                        call -> json(
-                                inventory.rows(call.variable("id"), call.query().text("cursor"))),
-                        "cursor"));
+                                "/inventory/rows/{id}",
+                                "The rows of a table, as they are stored",
+                                "AnyObject",
+                                call -> json(inventory.rows(
+                                        call.variable("id"), call.query().text("cursor"))),
+                                "cursor")
+                        .needs(Need.READ_ALL));
     }
 
     private static Reply json(Object value) {

@@ -11,8 +11,27 @@ import org.jspecify.annotations.Nullable;
  * @param pattern the path, as {@code /db/{noun}/{id}}; {@code {rest...}} at the end takes all that follows
  * @param about what it does, and its documentation
  * @param handler what carries it out
+ * @param need the permission that a caller must have
  */
-record Route(String method, String pattern, About about, Handler handler) {
+record Route(String method, String pattern, About about, Handler handler, Need need) {
+    /** A route for administrators, unless {@link #needs} says otherwise. */
+    Route(String method, String pattern, About about, Handler handler) {
+        this(method, pattern, about, handler, Need.ADMINISTER);
+    }
+
+    /** The same route for callers with another permission. */
+    Route needs(Need other) {
+        return new Route(method, pattern, about, handler, other);
+    }
+
+    /** Refuses (KON-1650) a caller who lacks the permission. */
+    void authorize(Call call) {
+        var missing = need.missing(call.rights(), call.noun());
+        if (missing != null) {
+            throw call.forbidden(missing);
+        }
+    }
+
     /** Carries out a call. */
     @FunctionalInterface
     interface Handler {

@@ -1,12 +1,18 @@
 package kontor.ingress;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import kontor.kernel.access.Permission;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Gateway.Operation;
+import kontor.kernel.port.Store.Counted;
 import kontor.kernel.port.Store.LoggedMessage;
+import kontor.kernel.port.Store.RunWithSteps;
 import kontor.kernel.run.RunState;
 import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /runs}: what runs, slept, failed; and operating it. */
 final class RunsRoutes {
@@ -29,17 +35,20 @@ final class RunsRoutes {
     List<Route> routes() {
         return List.of(
                 Route.get(
-                        "/runs",
-                        "Runs, newest first",
-                        "Runs",
-                        this::list,
-                        "state",
-                        "rule",
-                        "release",
-                        "limit",
-                        "cursor"),
-                Route.get("/runs/states", "How many runs are in each state", "RunStates", this::states, "rule"),
-                Route.get("/runs/{id}", "A run with every step", "Run", this::one),
+                                "/runs",
+                                "Runs, newest first",
+                                "Runs",
+                                this::list,
+                                "state",
+                                "rule",
+                                "release",
+                                "limit",
+                                "cursor")
+                        .needs(Need.SEE_SOME_BUSINESS),
+                Route.get("/runs/states", "How many runs are in each state", "RunStates", this::states, "rule")
+                        .needs(Need.SEE_SOME_BUSINESS),
+                Route.get("/runs/{id}", "A run with every step", "Run", this::one)
+                        .needs(Need.SEE_SOME_BUSINESS),
                 operation("retry", "Tries a failed run again", Operation.RETRY),
                 operation("cancel", "Cancels a run at its next step, or dismisses a failed one", Operation.CANCEL),
                 operation("wake", "Ends a run's sleep, or its wait with a timeout, now", Operation.WAKE));
@@ -47,21 +56,25 @@ final class RunsRoutes {
 
     private Route operation(String word, String summary, Operation operation) {
         return Route.of(
-                "POST",
-                "/runs/{id}/" + word,
-                new Route.About(
-                        summary,
-                        operation == Operation.RETRY
-                                ? List.of("Idempotency-Key", "retry:newest")
-                                : List.of("Idempotency-Key"),
-                        null,
-                        200,
-                        "RunState"),
-                call -> answers.once(call, one -> operate(one, operation)));
+                        "POST",
+                        "/runs/{id}/" + word,
+                        new Route.About(
+                                summary,
+                                operation == Operation.RETRY
+                                        ? List.of("Idempotency-Key", "retry:newest")
+                                        : List.of("Idempotency-Key"),
+                                null,
+                                200,
+                                "RunState"),
+                        call -> answers.once(call, one -> operate(one, operation)))
+                .needs(Need.OPERATE_SOME_BUSINESS);
     }
 
     private Reply operate(Call call, Operation operation) {
         var id = call.variable("id");
+        if (!call.rights().hasAll(Permission.Operation.OPERATE)) {
+            new RoleFilter(node, call).requireOperating(found(id).run().rule());
+        }
         var newest = call.query().choice("newest", Flag.class) == Flag.TRUE;
         var state = Stages.join(node.gateway().operate(id, newest ? Operation.NEWEST : operation, call.by()));
         return Reply.json(200, Json.object().put("id", id).put("state", state.word()));
@@ -71,38 +84,64 @@ final class RunsRoutes {
         var query = call.query();
         var state = query.choice("state", RunState.class);
         var release = query.text("release");
-        var page = Stages.join(
-                release == null
-                        ? node.store().runs(state, query.text("rule"), query.limit(), query.text("cursor"))
-                        : node.store().runsOf(release, state, query.text("rule"), query.limit(), query.text("cursor")));
-        return Reply.json(200, Views.page(page, Views::run));
+        var rule = query.text("rule");
+        var filter = new RoleFilter(node, call);
+        filter.requireRule(rule);
+        var page = filter.page(
+                (limit, cursor) -> release == null
+                        ? node.store().runs(state, rule, limit, cursor)
+                        : node.store().runsOf(release, state, rule, limit, cursor),
+                run -> filter.seesRule(run.rule()));
+        return Reply.json(200, Views.page(page, run -> filter.run(run, Views.run(run))));
     }
 
     private Reply states(Call call) {
-        var rule = call.query().text("rule");
+        var rules = countedRules(call);
         var counts = Stream.of(RunState.values())
-                .map(state -> node.store().countRuns(state, rule, MOST_COUNTED))
+                .map(state -> rules.stream()
+                        .map(rule -> node.store().countRuns(state, rule, MOST_COUNTED))
+                        .toList())
                 .toList();
         return Reply.json(200, Views.list(List.of(RunState.values()), null, state -> {
-            var counted = Stages.join(counts.get(state.ordinal()));
+            var counted = counts.get(state.ordinal()).stream().map(Stages::join).toList();
+            long count = counted.stream().mapToLong(Counted::count).sum();
             return Json.object()
                     .put("state", state.word())
-                    .put("count", counted.count())
-                    .put("more", counted.more());
+                    .put("count", Math.min(count, MOST_COUNTED))
+                    .put("more", count > MOST_COUNTED || counted.stream().anyMatch(Counted::more));
         }));
+    }
+
+    /** The rules whose runs are counted; null stands for all. */
+    private List<@Nullable String> countedRules(Call call) {
+        var rule = call.query().text("rule");
+        var filter = new RoleFilter(node, call);
+        filter.requireRule(rule);
+        return rule != null || filter.seesAllRules()
+                ? Collections.<@Nullable String>singletonList(rule)
+                : Collections.<@Nullable String>unmodifiableList(node.model().rules().stream()
+                        .map(RuleModel::name)
+                        .filter(filter::seesRule)
+                        .toList());
+    }
+
+    private RunWithSteps found(String id) {
+        return Stages.join(node.store().run(id))
+                .orElseThrow(
+                        () -> new KontorException("KON-1404", "there is no run '" + id + "'; GET /runs lists them"));
     }
 
     private Reply one(Call call) {
         var id = call.variable("id");
-        var found = Stages.join(node.store().run(id))
-                .orElseThrow(
-                        () -> new KontorException("KON-1404", "there is no run '" + id + "'; GET /runs lists them"));
+        var found = found(id);
+        var filter = new RoleFilter(node, call);
+        filter.requireRule(found.run().rule());
         var message = Stages.join(
                 node.store().message(found.run().source(), found.run().message()));
         var view = Views.run(found, message.map(LoggedMessage::message).orElse(null));
         if (!found.run().state().ended()) {
             Stages.join(node.store().openEach(id)).ifPresent(each -> view.set("each", Views.each(each)));
         }
-        return Reply.json(200, view);
+        return Reply.json(200, filter.run(found.run(), found.steps(), view));
     }
 }

@@ -26,15 +26,17 @@ final class SchedulesRoutes {
     List<Route> routes() {
         return List.of(
                 Route.get(
-                        "/schedules",
-                        "Every schedule: its next tick, its last ticks and their runs",
-                        "Schedules",
-                        this::list),
+                                "/schedules",
+                                "Every schedule: its next tick, its last ticks and their runs",
+                                "Schedules",
+                                this::list)
+                        .needs(Need.SEE_SOME_BUSINESS),
                 Route.get(
-                        "/schedules/{rule}",
-                        "One schedule",
-                        "Schedule",
-                        call -> Reply.json(200, view(known(call), rows()))),
+                                "/schedules/{rule}",
+                                "One schedule",
+                                "Schedule",
+                                call -> Reply.json(200, view(known(call), rows())))
+                        .needs(Need.SEE_SOME_BUSINESS),
                 operation("run", "Runs a schedule's rule now", 202, "Accepted", this::run),
                 operation("pause", "Pauses a schedule", 200, "Schedule", call -> pause(call, true)),
                 operation("resume", "Resumes a schedule", 200, "Schedule", call -> pause(call, false)));
@@ -42,15 +44,22 @@ final class SchedulesRoutes {
 
     private Route operation(String word, String summary, int status, String answer, Route.Handler handler) {
         return Route.of(
-                "POST",
-                "/schedules/{rule}/" + word,
-                new Route.About(summary, List.of("Idempotency-Key"), null, status, answer),
-                call -> answers.once(call, handler));
+                        "POST",
+                        "/schedules/{rule}/" + word,
+                        new Route.About(summary, List.of("Idempotency-Key"), null, status, answer),
+                        call -> {
+                            new RoleFilter(node, call).requireOperating(call.variable("rule"));
+                            return answers.once(call, handler);
+                        })
+                .needs(Need.OPERATE_SOME_BUSINESS);
     }
 
     private Reply list(Call call) {
         var rows = rows();
-        var schedules = Stages.join(node.gateway().schedules());
+        var filter = new RoleFilter(node, call);
+        var schedules = Stages.join(node.gateway().schedules()).stream()
+                .filter(one -> filter.seesRule(one.rule()))
+                .toList();
         return Reply.json(200, Views.list(schedules, null, one -> view(one, rows)));
     }
 
@@ -86,6 +95,7 @@ final class SchedulesRoutes {
 
     private ScheduleView known(Call call) {
         var rule = call.variable("rule");
+        new RoleFilter(node, call).requireRule(rule);
         var schedules = Stages.join(node.gateway().schedules());
         return schedules.stream()
                 .filter(one -> node.model().lineage().part(rule).names().contains(one.rule()))

@@ -1,5 +1,7 @@
 package kontor.ingress;
 
+import static kontor.kernel.access.Permission.Operation.READ;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +46,8 @@ final class SearchRoutes {
     List<Route> routes() {
         var about = new Route.About(
                 "Rows nearest in meaning to a text or an embedding", List.of(), "Search", 200, "{noun}Found");
-        return List.of(Route.of("POST", "/db/{noun}/search", about, this::search));
+        return List.of(
+                Route.of("POST", "/db/{noun}/search", about, this::search).needs(Need.noun(READ)));
     }
 
     /** What is searched for; one of text and vector is there. */

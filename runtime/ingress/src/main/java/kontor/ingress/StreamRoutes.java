@@ -16,26 +16,30 @@ final class StreamRoutes {
 
     private final Node node;
     private final Streams streams;
+    private final Access access;
 
-    StreamRoutes(Node node, Streams streams) {
+    StreamRoutes(Node node, Streams streams, Access access) {
         this.node = node;
         this.streams = streams;
+        this.access = access;
     }
 
     List<Route> routes() {
         return List.of(Route.get(
-                "/events/stream",
-                "The messages from now on, or after Last-Event-ID, as server-sent events",
-                "Message",
-                this::stream,
-                "type",
-                "newest",
-                "lastEventId",
-                "Last-Event-ID"));
+                        "/events/stream",
+                        "The messages from now on, or after Last-Event-ID, as server-sent events",
+                        "Message",
+                        this::stream,
+                        "type",
+                        "newest",
+                        "lastEventId",
+                        "Last-Event-ID")
+                .needs(Need.READ_SOME_MESSAGE));
     }
 
     private Reply stream(Call call) {
         var type = call.query().text("type");
+        new RoleFilter(node, call).requireType(type);
         var newest = call.query().number("newest", 1);
         if (newest != null && newest > Stream.PAGE) {
             throw new KontorException(
@@ -49,8 +53,8 @@ final class StreamRoutes {
         }
         streams.reserve();
         Streams.Body body = newest == null
-                ? stream -> follow(stream, from, type)
-                : stream -> watch(stream, from, type, newest.intValue());
+                ? stream -> follow(call, stream, from, type)
+                : stream -> watch(call, stream, from, type, newest.intValue());
         return Reply.flow("text/event-stream", out -> streams.run(out, body))
                 .with(HeaderNames.CACHE_CONTROL, "no-cache")
                 .with(BUFFERING, "no");
@@ -78,14 +82,19 @@ final class StreamRoutes {
      * Reads the log again and again from where it has come. The gateway only wakes it, so a slow reader costs no memory
      * and nothing is missed between the past and the present.
      */
-    private void follow(Stream stream, long from, @Nullable String type) throws IOException {
+    private void follow(Call call, Stream stream, long from, @Nullable String type) throws IOException {
+        var filter = new RoleFilter(node, call);
         listening(stream, () -> {
             long position = from;
             while (stream.open()) {
                 var page = Stages.join(node.store().messagesAfter(position, Stream.PAGE));
+                // After the read, so that nothing accepted after a revocation is sent.
+                if (!access.isStillValid(call)) {
+                    return;
+                }
                 for (var logged : page) {
                     position = logged.position();
-                    if (type == null || type.equals(logged.message().type())) {
+                    if ((type == null || type.equals(logged.message().type())) && filter.sees(logged)) {
                         stream.send(EventIds.of(logged), Views.message(logged));
                     }
                 }
@@ -101,11 +110,15 @@ final class StreamRoutes {
      * For somebody who watches: looks at most a few times a second, and passes over all but the newest. What is read and
      * sent does not grow with what comes in.
      */
-    private void watch(Stream stream, long from, @Nullable String type, int newest) throws IOException {
+    private void watch(Call call, Stream stream, long from, @Nullable String type, int newest) throws IOException {
+        var filter = new RoleFilter(node, call);
         listening(stream, () -> {
             long position = from;
             while (stream.open()) {
                 var page = Stages.join(node.store().messages(type, null, newest, null));
+                if (!access.isStillValid(call)) {
+                    return;
+                }
                 long seen = position;
                 var fresh = page.items().stream()
                         .filter(logged -> logged.position() > seen)
@@ -117,7 +130,9 @@ final class StreamRoutes {
                 }
                 for (var logged : fresh) {
                     position = logged.position();
-                    stream.send(EventIds.of(logged), Views.message(logged));
+                    if (filter.sees(logged)) {
+                        stream.send(EventIds.of(logged), Views.message(logged));
+                    }
                 }
                 stream.flush();
                 stream.pause();

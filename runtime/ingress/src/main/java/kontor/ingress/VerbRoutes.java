@@ -1,8 +1,11 @@
 package kontor.ingress;
 
+import static kontor.kernel.access.Permission.Operation.WRITE;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import kontor.kernel.access.Permission;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Admission.Inbound;
 import kontor.kernel.message.Outcome;
@@ -46,7 +49,8 @@ final class VerbRoutes {
                 "AnyObject",
                 200,
                 "Done");
-        return Route.of("POST", pattern, about, call -> send(call, verb, subject));
+        return Route.of("POST", pattern, about, call -> send(call, verb, subject))
+                .needs(Need.of(Permission.verb(WRITE, verb.name())));
     }
 
     private Reply send(Call call, VerbModel verb, String subject) {

@@ -1,10 +1,14 @@
 package kontor.ingress;
 
+import static kontor.kernel.access.Permission.Operation.READ;
+import static kontor.kernel.access.Permission.Operation.WRITE;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.helidon.http.HeaderNames;
 import java.util.ArrayList;
 import java.util.List;
+import kontor.kernel.access.Permission;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.HttpWrite;
@@ -41,7 +45,8 @@ final class WriteRoutes {
             String method, String pattern, String summary, @Nullable String body, int status, Route.Handler handler) {
         var answer = status == 204 ? null : "{noun}Row";
         var parameters = List.of("Idempotency-Key", "If-Match", "Prefer", "traceparent");
-        return Route.of(method, pattern, new Route.About(summary, parameters, body, status, answer), handler);
+        return Route.of(method, pattern, new Route.About(summary, parameters, body, status, answer), handler)
+                .needs(Need.noun(WRITE));
     }
 
     // --- the three writes
@@ -158,7 +163,11 @@ final class WriteRoutes {
             if (status == 204) {
                 return Reply.empty(204);
             }
-            var row = DbRoutes.row(status, id, written(value.path("version").asLong()));
+            var entity = written(value.path("version").asLong());
+            var row = call.rights().has(Permission.noun(READ, noun.name()))
+                    ? DbRoutes.row(status, id, entity)
+                    : Reply.json(status, Views.row(id, entity).without("state"))
+                            .with(HeaderNames.ETAG, "\"" + entity.version() + "\"");
             return status == 201
                     ? row.with(
                             HeaderNames.LOCATION,

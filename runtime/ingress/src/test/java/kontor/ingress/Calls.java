@@ -4,6 +4,8 @@ import io.helidon.http.HeaderNames;
 import io.helidon.http.WritableHeaders;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import kontor.ingress.access.Principal;
+import kontor.kernel.access.Rights;
 
 /** Requests for tests of what reads them. */
 final class Calls {
@@ -28,7 +30,9 @@ final class Calls {
             given.add(HeaderNames.create(parts[0]), parts[1]);
         }
         var bytes = body.getBytes(StandardCharsets.UTF_8);
-        return new Call(
+        var call = new Call(
                 method, Paths.split(path), query, given, most -> Arrays.copyOf(bytes, Math.min(most, bytes.length)));
+        call.caller(Principal.LOCAL, Rights.ALL);
+        return call;
     }
 }

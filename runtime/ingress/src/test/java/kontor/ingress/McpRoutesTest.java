@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.helidon.http.HeaderNames;
 import java.util.ArrayList;
 import java.util.List;
+import kontor.ingress.access.Principal;
+import kontor.kernel.access.Rights;
 import kontor.kernel.builtin.BuiltIn;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Json;
@@ -70,7 +72,7 @@ class McpRoutesTest {
         var all = new ArrayList<>(List.of(headers));
         all.add(JSON);
         var call = Calls.post("/mcp", body.replace('\'', '"'), all.toArray(String[]::new));
-        call.by("ops");
+        call.caller(Principal.configured("ops"), Rights.ALL);
         try {
             return routes.routes().getFirst().handler().handle(call);
         } catch (RuntimeException e) {

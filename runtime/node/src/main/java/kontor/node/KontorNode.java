@@ -17,6 +17,7 @@ import kontor.connectors.ai.AiConnector;
 import kontor.connectors.ai.MiniLm;
 import kontor.ingress.Ingress;
 import kontor.ingress.NodeMeters;
+import kontor.ingress.access.Keys;
 import kontor.kernel.port.Connector;
 import kontor.kernel.port.Embedder;
 import kontor.kernel.port.Spans;
@@ -46,6 +47,7 @@ public final class KontorNode implements AutoCloseable {
     private final ScheduledExecutorService housekeeping;
     private final Spans spans;
     private final Deployments deployments;
+    private final Keys keys;
     private boolean closed;
 
     private KontorNode(
@@ -55,7 +57,9 @@ public final class KontorNode implements AutoCloseable {
             Vendors vendors,
             Ingress ingress,
             Deployments deployments,
-            Spans spans) {
+            Spans spans,
+            Keys keys) {
+        this.keys = keys;
         this.deployments = deployments;
         this.spans = spans;
         this.config = config;
@@ -74,7 +78,6 @@ public final class KontorNode implements AutoCloseable {
      * KON-4401 (the language models).
      */
     public static KontorNode start(NodeConfig config, Businesses businesses) throws InterruptedException {
-        config.refuseOpenProduction();
         Carriers.watch();
         var spans = OtlpSpans.open(config.tracing());
         try {
@@ -94,6 +97,7 @@ public final class KontorNode implements AutoCloseable {
         Vendors vendors = null;
         PekkoNode pekko = null;
         try {
+            var keys = JournalKeyRing.keysOfNode(config, store);
             var embedder = new MiniLm();
             vendors = Vendors.open(config);
             deployments = new Deployments(config, store, candidate);
@@ -112,11 +116,12 @@ public final class KontorNode implements AutoCloseable {
                                 + pekko.gateway().notReady() + "; see the log");
             }
             var deployed = deployments.deployed();
-            var ingress =
-                    Ingress.start(config.http(), deployed, pekko.gateway(), store, PekkoNode.CLOCK, embedder, meters);
+            var ingress = Ingress.start(
+                    config.http(), deployed, pekko.gateway(), store, PekkoNode.CLOCK, embedder, meters, keys);
             deployments.listen(deployed, ingress::serve);
             ingress.keepFigures(config.data(), cluster == null ? null : cluster.host() + "-" + cluster.port());
-            return new KontorNode(config, store, pekko, vendors, ingress, deployments, spans);
+            return new KontorNode(
+                    config, store, pekko, vendors, ingress, deployments, spans, cluster == null ? keys : keys.follow());
         } catch (RuntimeException | InterruptedException e) {
             if (pekko != null) {
                 pekko.close();
@@ -212,6 +217,7 @@ public final class KontorNode implements AutoCloseable {
         closed = true;
         LOG.info("stopping: no more messages are taken");
         ingress.close();
+        keys.close();
         try {
             // A node that is lost can finish nothing.
             if (!lost().toCompletableFuture().isDone() && !pekko.awaitQuiet(config.shutdown())) {

@@ -46,6 +46,8 @@ async function answer(response, read = parse) {
   } catch {
     body = { detail: text.slice(0, 300) };
   }
+  // A key was revoked, or a session has ended: the page asks again.
+  if (response.status === 401 && key()) dispatchEvent(new Event("kontor:unauthenticated"));
   if (!response.ok) throw new Problem(response.status, body || {});
   return body;
 }
@@ -138,6 +140,7 @@ export function follow({ type, newest, onEvents, onState, onGap }) {
       const failure = await read(signal).catch((e) => e);
       if (signal.aborted) return;
       if (failure?.status === 401) return onState("needs a key");
+      if (failure?.status === 403) return onState("not allowed");
       if (failure?.status === 404) {
         // The last one seen is kept no longer: what came since is passed over.
         last = null;

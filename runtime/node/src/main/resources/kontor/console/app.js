@@ -1,8 +1,10 @@
 // The console: one page, routed by the part of the address after '#'.
 
-import { h, render } from "./lib/preact.js";
+import { Fragment, h, render } from "./lib/preact.js";
 import { useEffect, useState } from "./lib/hooks.js";
-import { get, key, madeUp, setKey } from "./api.js";
+import { madeUp } from "./api.js";
+import { Caller, Gate, may } from "./access.js";
+import { Keys } from "./keys.js";
 import { Overview } from "./overview.js";
 import { Rules } from "./rules.js";
 import { EventList, EventPage } from "./events.js";
@@ -14,19 +16,30 @@ import { Deliveries } from "./deliveries.js";
 import { Tasks } from "./tasks.js";
 import { EditProblems, Releases } from "./releases.js";
 import { NodePage } from "./node.js";
+import { Page } from "./ui.js";
 
+// Path, title, and the area of /auth/me that a caller needs for it; administer where none is named.
 const places = [
-  ["", "Overview"],
-  ["rules", "Rules"],
-  ["events", "Events"],
-  ["runs", "Runs"],
-  ["schedules", "Schedules"],
-  ["db", "Entities"],
-  ["deliveries", "Deliveries"],
-  ["tasks", "Tasks"],
-  ["releases", "Releases"],
-  ["node", "Node"],
+  ["", "Overview", "everything"],
+  ["rules", "Rules", "runs"],
+  ["events", "Events", "messages send"],
+  ["runs", "Runs", "runs"],
+  ["schedules", "Schedules", "runs"],
+  ["db", "Entities", "entities"],
+  ["deliveries", "Deliveries", "deliveries"],
+  ["tasks", "Tasks", "tasks"],
+  ["releases", "Releases", "everything"],
+  ["node", "Node", "node"],
+  ["keys", "Keys"],
 ];
+
+const offered = () => places.filter(([, , areas = "administer"]) => areas.split(" ").some(may));
+
+/** The first page of a caller who may not see the overview: the pages that it may see. */
+function Start() {
+  const pages = offered().map(([path, title]) => h("li", null, h("a", { href: `#/${path}` }, title)));
+  return h(Page, { title: "Your pages" }, pages.length ? h("ul", null, pages) : h("p", null, "Your roles open no page of the console."));
+}
 
 // What is not encoded as it should be is taken as it is.
 function decoded(part) {
@@ -48,7 +61,7 @@ function page({ parts, query }) {
   const id = rest.join("/");
   switch (area) {
     case undefined:
-      return h(Overview);
+      return may("everything") ? h(Overview) : h(Start);
     case "rules":
       return h(Rules, { query });
     case "events":
@@ -70,39 +83,11 @@ function page({ parts, query }) {
       return h(Releases);
     case "node":
       return h(NodePage);
+    case "keys":
+      return h(Keys);
     default:
       return h("p", { class: "pad" }, "There is no such page. ", h("a", { href: "#/" }, "Overview"));
   }
-}
-
-/** Asks for a key when the node wants one. */
-function Gate({ children }) {
-  const [open, setOpen] = useState(null);
-  const [error, setError] = useState("");
-  const knock = () =>
-    get("/schedules")
-      .then(() => setOpen(true))
-      .catch((e) => {
-        setOpen(e.status !== 401);
-        setError(key() && e.status === 401 ? e.message : "");
-      });
-  useEffect(() => void knock(), []);
-  if (open === null) return h("p", { class: "pad" }, "Loading …");
-  if (open) return children;
-  const enter = (event) => {
-    event.preventDefault();
-    setKey(new FormData(event.target).get("key"));
-    knock();
-  };
-  return h(
-    "form",
-    { class: "gate", onSubmit: enter },
-    h("h1", null, "Kontor"),
-    h("label", null, "Key", h("input", { name: "key", type: "password", autocomplete: "off", required: true, autofocus: true })),
-    h("button", { class: "primary" }, "Enter"),
-    h("p", { class: "faint" }, "One of the node's keys (KONTOR_HTTP_KEYS or http.keys-file). It stays in this tab."),
-    error ? h("p", { class: "failure", role: "alert" }, error) : null,
-  );
 }
 
 /** Says so where the node is for development: nobody may take what it makes up for real. */
@@ -123,20 +108,20 @@ function App() {
   }, []);
   const area = place.parts[0] || "";
   return h(
-    Gate,
+    Fragment,
     null,
     h("a", { class: "skip", href: "#main", onClick: (e) => (e.preventDefault(), document.getElementById("main").focus()) }, "Skip to content"),
     h(
       "nav",
       { class: "places", "aria-label": "Console" },
       h("a", { class: "brand", href: "#/" }, h("img", { src: "console/icon.svg", alt: "", width: 22, height: 22 }), "Kontor"),
-      places.map(([path, title]) => h("a", { href: `#/${path}`, "aria-current": area === path ? "page" : undefined }, title)),
-      key() ? h("button", { class: "plain", onClick: () => (setKey(""), location.reload()) }, "Leave") : null,
+      offered().map(([path, title]) => h("a", { href: `#/${path}`, "aria-current": area === path ? "page" : undefined }, title)),
+      h(Caller),
     ),
     h(Development),
-    h(EditProblems),
+    may("everything") ? h(EditProblems) : null,
     h("main", { id: "main", tabindex: -1 }, page(place)),
   );
 }
 
-render(h(App), document.getElementById("app"));
+render(h(Gate, null, h(App)), document.getElementById("app"));

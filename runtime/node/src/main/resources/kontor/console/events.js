@@ -3,6 +3,7 @@ import { get, post, encode } from "./api.js";
 import { Failure, Json, Page, State, Table, Time, h, link, options, useLoad, usePages } from "./ui.js";
 import { Gap, eventColumns, eventRow, merge, useStream } from "./overview.js";
 import { parse, text } from "./exact.js";
+import { may } from "./access.js";
 import { Fields, blank } from "./form.js";
 
 const EVENT = "kontor.Event.";
@@ -93,7 +94,7 @@ export function EventList({ query }) {
   const shown = live && !pages.cursor ? merge(events, data?.items || []) : data?.items || [];
   return h(
     Page,
-    { title: "Events", actions: [h("button", { class: "primary", onClick: () => setSending(true) }, "Send an event …")] },
+    { title: "Events", actions: may("send") ? [h("button", { class: "primary", onClick: () => setSending(true) }, "Send an event …")] : null },
     h(Send, { open: sending, onClose: () => setSending(false), first: query.send }),
     h(
       "div",
@@ -104,7 +105,7 @@ export function EventList({ query }) {
       h(Gap, { gap: live && gap }),
     ),
     h(Failure, { error }),
-    h(Table, { columns: eventColumns, rows: shown.slice(0, 100).map(eventRow), empty: !data ? "Loading …" : type ? `No ${type} yet.` : ["No events yet. ", h("button", { class: "plain link", onClick: () => setSending(true) }, "Send one"), "."] }),
+    h(Table, { columns: eventColumns, rows: shown.slice(0, 100).map(eventRow), empty: !data ? (error ? "" : "Loading …") : type ? `No ${type} yet.` : ["No events yet. ", h("button", { class: "plain link", onClick: () => setSending(true) }, "Send one"), "."] }),
     pages.pager(data?.cursor),
   );
 }

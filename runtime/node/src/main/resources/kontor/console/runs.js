@@ -96,7 +96,9 @@ function Step({ step, from, length }) {
         h("span", { class: "track" }, h("i", { class: step.endedAt ? (refused ? "refused" : "") : "open", style: { left, width } })),
         h("span", { class: "faint" }, step.endedAt ? span(end - start) : "under way", step.attempts > 1 ? ` ×${step.attempts}` : ""),
       ),
-      h("div", { class: "pair" }, h("div", null, h("span", { class: "faint" }, "Request"), h(Json, { value: step.request })), h("div", null, h("span", { class: "faint" }, "Result"), h(Json, { value: step.result ?? step.error ?? null }))),
+      step.hidden
+        ? h("p", { class: "faint" }, "Request and result need the permission ", h("code", null, step.hidden), ".")
+        : h("div", { class: "pair" }, h("div", null, h("span", { class: "faint" }, "Request"), h(Json, { value: step.request })), h("div", null, h("span", { class: "faint" }, "Result"), h(Json, { value: step.result ?? step.error ?? null }))),
     ),
   );
 }
@@ -115,6 +117,7 @@ export function RunPage({ id }) {
     ["State", h(State, { state: run.state })],
     ["Event", h("a", { href: link.event(run.event) }, run.type)],
     ["About", run.subject],
+    ["Data", run.hidden ? ["needs the permission ", h("code", null, run.hidden)] : null],
     ["Row", run.row],
     ["Began", h(Time, { at: run.startedAt })],
     ["Ended", run.endedAt ? [h(Time, { at: run.endedAt }), ` after ${span(new Date(run.endedAt) - new Date(run.startedAt))}`] : null],

@@ -27,7 +27,10 @@ public final class TestNode implements AutoCloseable {
         this.folder = folder;
         this.ownFolder = ownFolder;
         try {
-            var config = NodeConfig.load(null, environment).withData(folder).withPort(0);
+            var file = environment.get("KONTOR_CONF");
+            var config = NodeConfig.load(file == null ? null : Path.of(file), environment)
+                    .withData(folder)
+                    .withPort(0);
             this.node = KontorNode.start(config, Businesses.of(businesses));
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);

@@ -33,6 +33,7 @@ public final class Commands {
                 new EventsCommand(),
                 new ExportCommand(),
                 new ImportCommand(),
+                new KeysCommand(),
                 new BackupCommand(),
                 new RebuildCommand(),
                 new SchemaCommand(),

@@ -93,6 +93,10 @@ final class Doctor {
     }
 
     private static Check access(NodeConfig config) {
+        var stored = config.http().open() ? KeyChecks.stored(config) : KeyChecks.provider(config);
+        if (stored != null) {
+            return stored;
+        }
         try {
             config.refuseOpenProduction();
         } catch (KontorException e) {

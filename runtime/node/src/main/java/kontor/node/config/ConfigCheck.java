@@ -96,6 +96,8 @@ final class ConfigCheck {
     private void inner(String at, ConfigValue value, ConfigObject known) {
         if (!(value instanceof ConfigObject object)) {
             problem("kontor." + at, value, "has a value; expected keys, as kontor." + at + " { … }");
+        } else if (at.equals(AccessPart.ROLES)) {
+            problems.addAll(AccessPart.problems(object));
         } else if (at.equals(CREDENTIALS)) {
             object.forEach((name, entry) -> named(at, name, entry, OF_CREDENTIALS));
         } else if (NAMED.contains(at)) {

@@ -24,6 +24,7 @@ final class HttpPart {
                         limits.getInt("streams"),
                         limits.getInt("per-second")),
                 JwtPart.read(source),
-                madeUp);
+                madeUp,
+                AccessPart.read(source));
     }
 }

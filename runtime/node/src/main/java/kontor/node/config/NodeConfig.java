@@ -152,7 +152,7 @@ public record NodeConfig(
                     "KON-1231",
                     "in production a node needs keys, also on " + http.host()
                             + ", where a proxy would let everybody in; set KONTOR_HTTP_KEYS=\"name=$(openssl rand -hex 32)\""
-                            + " or http.keys-file");
+                            + " or http.keys-file, or make a key with ./kontor keys add NAME --role admin --data FOLDER");
         }
     }
 

@@ -36,6 +36,7 @@ class ConsoleReachTest {
             "db/Account",
             "deliveries",
             "tasks",
+            "keys",
             "node");
 
     /** The contrast of an element's text with what is behind it, as WCAG 2 has it: 1 to 21. */

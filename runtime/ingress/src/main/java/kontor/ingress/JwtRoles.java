@@ -1,0 +1,60 @@
+package kontor.ingress;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import kontor.ingress.access.Principal;
+import kontor.kernel.access.Roles;
+import org.jspecify.annotations.Nullable;
+
+/** JSON Web Tokens with a claim of roles, as credentials for the node's own API. A signature is verified once a minute. */
+final class JwtRoles {
+    private static final Duration TRUSTED = Duration.ofMinutes(1);
+    private static final int MOST_CACHED = 10_000;
+
+    private final Jwts jwts;
+    private final String claim;
+    private final Roles roles;
+    private final InstantSource clock;
+    private final Map<String, Verification> byHash = new ConcurrentHashMap<>();
+
+    private record Verification(Principal principal, Instant until) {}
+
+    JwtRoles(Jwts jwts, String claim, Roles roles, InstantSource clock) {
+        this.jwts = jwts;
+        this.claim = claim;
+        this.roles = roles;
+        this.clock = clock;
+    }
+
+    /** The token's subject with its roles; null where the token is invalid or lacks the claim. */
+    @Nullable
+    Principal principal(String token) {
+        var hash = Tokens.hash(token);
+        var now = clock.instant();
+        var known = byHash.get(hash);
+        if (known != null && now.isBefore(known.until())) {
+            return known.principal();
+        }
+        var verified = jwts.claims(token);
+        var name = verified == null ? null : jwts.account(verified);
+        if (verified == null || name == null) {
+            return null;
+        }
+        var claims = new Claims(verified.getClaims());
+        if (!claims.has(claim) || !Claims.isName(name)) {
+            return null;
+        }
+        var expires = verified.getExpirationTime().toInstant();
+        // The prefix keeps a token from passing for a key in histories, and from sharing its idempotency keys.
+        var principal = new Principal("jwt:" + name, Principal.Kind.JWT, roles.known(claims.words(claim)), expires);
+        if (byHash.size() >= MOST_CACHED) {
+            byHash.clear();
+        }
+        var later = now.plus(TRUSTED);
+        byHash.put(hash, new Verification(principal, expires.isBefore(later) ? expires : later));
+        return principal;
+    }
+}

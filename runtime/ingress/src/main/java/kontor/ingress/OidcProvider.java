@@ -1,0 +1,150 @@
+package kontor.ingress;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import kontor.ingress.access.OidcSettings;
+import kontor.kernel.model.Json;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The connection to an OpenID Connect provider: its discovery document, and bounded calls of its endpoints. */
+final class OidcProvider {
+    private static final Logger LOG = LoggerFactory.getLogger(OidcProvider.class);
+    private static final Duration FRESH = Duration.ofHours(1);
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration SKEW = Duration.ofSeconds(60);
+    private static final int LARGEST_ANSWER = 256 * 1024;
+    private static final Set<String> ALGORITHMS =
+            Set.of("RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512");
+
+    /** Anybody can begin a sign-in, so the calls that they cause are bounded. */
+    private static final int MOST_CALLS = 32;
+
+    private final OidcSettings settings;
+    private final InstantSource clock;
+    private final Semaphore free = new Semaphore(MOST_CALLS);
+    private volatile @Nullable Endpoints endpoints;
+
+    /**
+     * The content of the discovery document.
+     *
+     * @param idTokens verifies the provider's ID tokens for this client
+     * @param secretInBody whether the provider takes the client's secret only in the form
+     */
+    record Endpoints(
+            URI authorization, URI token, @Nullable URI userInfo, Jwts idTokens, boolean secretInBody, Instant until) {}
+
+    /** An answer in JSON. */
+    record Answer(int status, JsonNode body) {}
+
+    OidcProvider(OidcSettings settings, InstantSource clock) {
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    /** The endpoints, read at the first sign-in: a node starts while its provider is away. Refused with KON-1663. */
+    Endpoints endpoints() {
+        var known = endpoints;
+        if (known == null || clock.instant().isAfter(known.until())) {
+            known = discover();
+            endpoints = known;
+        }
+        return known;
+    }
+
+    private Endpoints discover() {
+        var issuer = withoutSlash(settings.issuer().toString());
+        var answer = call(HttpRequest.newBuilder(URI.create(issuer + "/.well-known/openid-configuration")));
+        var document = answer.body();
+        if (answer.status() != 200) {
+            throw unusable("its discovery document is answered with the status " + answer.status());
+        }
+        var named = document.path("issuer").asText();
+        if (!withoutSlash(named).equals(issuer)) {
+            throw unusable("its discovery document names the issuer " + document.get("issuer"));
+        }
+        var keys = new JwtSettings.Keys.Published(address(document, "jwks_uri"), ALGORITHMS);
+        var methods = document.path("token_endpoint_auth_methods_supported")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
+        return new Endpoints(
+                address(document, "authorization_endpoint"),
+                address(document, "token_endpoint"),
+                document.hasNonNull("userinfo_endpoint") ? address(document, "userinfo_endpoint") : null,
+                new Jwts(new JwtSettings(named, settings.clientId(), keys, "sub", SKEW), clock),
+                methods.contains("client_secret_post") && !methods.contains("client_secret_basic"),
+                clock.instant().plus(FRESH));
+    }
+
+    private static String withoutSlash(String url) {
+        return url.replaceFirst("/$", "");
+    }
+
+    private URI address(JsonNode document, String member) {
+        try {
+            var url = new URI(document.path(member).asText());
+            if (JwtSettings.isTrusted(url)) {
+                return url;
+            }
+        } catch (URISyntaxException e) {
+            // Reported below.
+        }
+        throw unusable("its " + member + " is " + document.get(member) + ", not an https address");
+    }
+
+    /** Calls an endpoint. Redirects are not followed: the request may carry the client's secret. */
+    Answer call(HttpRequest.Builder request) {
+        if (!free.tryAcquire()) {
+            throw new KontorException("KON-1663", "too many sign-ins are in progress; try again in a moment");
+        }
+        var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        try {
+            var response = http.sendAsync(
+                            request.header("Accept", Reply.JSON).build(),
+                            BodyHandlers.limiting(BodyHandlers.ofByteArray(), LARGEST_ANSWER))
+                    .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            return new Answer(response.statusCode(), json(response.body()));
+        } catch (ExecutionException e) {
+            throw unusable("it cannot be reached (" + e.getCause() + ")");
+        } catch (TimeoutException e) {
+            throw unusable("it did not answer within " + PATIENCE.toSeconds() + " s");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw unusable("the node is stopping");
+        } finally {
+            http.shutdownNow();
+            free.release();
+        }
+    }
+
+    private static JsonNode json(byte[] bytes) {
+        try {
+            return Json.parseWhole(bytes);
+        } catch (KontorException e) {
+            return Json.object();
+        }
+    }
+
+    KontorException unusable(String reason) {
+        LOG.warn("the identity provider {} cannot be used: {}", settings.issuer(), reason);
+        return new KontorException(
+                "KON-1663",
+                "the identity provider " + settings.issuer() + " cannot be used: " + reason
+                        + "; try again, or check http.oidc");
+    }
+}

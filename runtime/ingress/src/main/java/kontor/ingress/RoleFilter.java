@@ -1,0 +1,136 @@
+package kontor.ingress;
+
+import static kontor.kernel.access.Permission.Operation.OPERATE;
+import static kontor.kernel.access.Permission.Operation.READ;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import kontor.kernel.access.Requirements;
+import kontor.kernel.port.Store.LoggedMessage;
+import kontor.kernel.port.Store.Page;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.StepRecord;
+import org.jspecify.annotations.Nullable;
+
+/** Limits messages, runs and steps to those that the caller of one request may see. */
+final class RoleFilter {
+    /** Reads of the store for one page. A page that is still short has a cursor. */
+    private static final int MOST_READS = 20;
+
+    private final Call call;
+    private final Requirements requirements;
+
+    RoleFilter(Node node, Call call) {
+        this.call = call;
+        this.requirements = new Requirements(node.model());
+    }
+
+    /** A list of the store. */
+    @FunctionalInterface
+    interface Pages<T> {
+        CompletionStage<Page<T>> read(int limit, @Nullable String cursor);
+    }
+
+    /** The page that the call asks for, filled from further pages where items are left out. */
+    <T> Page<T> page(Pages<T> pages, Predicate<T> visible) {
+        int limit = call.query().limit();
+        var cursor = call.query().text("cursor");
+        if (call.rights().hasAll(READ)) {
+            return Stages.join(pages.read(limit, cursor));
+        }
+        var items = new ArrayList<T>();
+        for (int i = 0; i < MOST_READS; i++) {
+            int wanted = limit - items.size();
+            var page = Stages.join(pages.read(wanted, cursor));
+            page.items().stream().filter(visible).forEach(items::add);
+            cursor = page.cursor();
+            // The store cuts a page short where its items are large.
+            if (cursor == null
+                    || items.size() == limit
+                    || (!items.isEmpty() && page.items().size() < wanted)) {
+                break;
+            }
+        }
+        return new Page<>(items, cursor);
+    }
+
+    // --- messages
+
+    boolean sees(LoggedMessage logged) {
+        return call.rights().hasAll(READ) || call.rights().has(requirements.toRead(logged.message()));
+    }
+
+    void require(LoggedMessage logged) {
+        call.require(requirements.toRead(logged.message()));
+    }
+
+    /** Refuses a type that the caller may not read; null stands for all visible ones. */
+    void requireType(@Nullable String type) {
+        if (type != null) {
+            call.require(requirements.toRead(type));
+        }
+    }
+
+    // --- rules and their runs
+
+    boolean seesAllRules() {
+        return call.rights().hasAll(READ) || call.rights().hasAll(OPERATE);
+    }
+
+    boolean seesRule(String rule) {
+        return readsRule(rule) || call.rights().has(requirements.onRule(OPERATE, rule));
+    }
+
+    private boolean readsRule(String rule) {
+        return call.rights().has(requirements.onRule(READ, rule));
+    }
+
+    /** Refuses a rule that the caller may neither read nor operate; null stands for all visible ones. */
+    void requireRule(@Nullable String rule) {
+        if (rule != null && !seesRule(rule)) {
+            call.require(requirements.onRule(READ, rule));
+        }
+    }
+
+    void requireOperating(String rule) {
+        call.require(requirements.onRule(OPERATE, rule));
+    }
+
+    /** Takes the business's data out of a run's view where the caller may only operate it. */
+    ObjectNode run(RunRecord run, ObjectNode view) {
+        if (!readsRule(run.rule())) {
+            view.putNull("subject").putNull("row").putNull("result");
+            view.put("hidden", requirements.onRule(READ, run.rule()).toString());
+            if (view.has("stays")) {
+                view.putNull("stays");
+            }
+            hideDetail(view);
+        }
+        return view;
+    }
+
+    /** The same, and of each step whose noun or verb the caller may not read. */
+    ObjectNode run(RunRecord run, List<StepRecord> steps, ObjectNode view) {
+        for (int i = 0; i < steps.size(); i++) {
+            var step = steps.get(i);
+            var needed = readsRule(run.rule())
+                    ? requirements.toRead(step, run.rule())
+                    : requirements.onRule(READ, run.rule());
+            if (!call.rights().has(needed)) {
+                var shown = (ObjectNode) view.path("steps").path(i);
+                shown.put("target", step.target().split("/", 2)[0]).put("hidden", needed.toString());
+                hideDetail(shown.putNull("request").putNull("result"));
+            }
+        }
+        return run(run, view);
+    }
+
+    private static void hideDetail(ObjectNode view) {
+        if (view.path("error") instanceof ObjectNode error) {
+            error.put("detail", "hidden; it needs " + view.path("hidden").asText());
+        }
+    }
+}

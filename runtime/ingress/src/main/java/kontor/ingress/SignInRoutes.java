@@ -1,0 +1,145 @@
+package kontor.ingress;
+
+import static kontor.kernel.access.Permission.Operation.READ;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.helidon.http.HeaderNames;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import kontor.ingress.access.Keys;
+import kontor.ingress.access.Principal;
+import kontor.kernel.access.Permission;
+import kontor.kernel.message.Refusal;
+import kontor.kernel.model.Json;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code /auth}: the caller's own identity, and the console's sign-in. The browser keeps the state and the PKCE verifier between
+ * the two steps, so any node of a cluster can answer either. No cookie is set, so no other site can act for a person.
+ */
+final class SignInRoutes {
+    private static final int LARGEST_BODY = 16 * 1024;
+
+    /** The areas that the console offers only to callers who may use them. */
+    private static final Map<String, Need> AREAS = Map.of(
+            "administer", Need.ADMINISTER,
+            "everything", Need.READ_ALL,
+            "node", Need.READ_NODE,
+            "entities", Need.READ_SOME_NOUN,
+            "messages", Need.READ_SOME_MESSAGE,
+            "send", Need.SEND_SOME_VERB,
+            "runs", Need.SEE_SOME_BUSINESS,
+            "operate", Need.OPERATE_SOME_BUSINESS,
+            "tasks", Need.of(Permission.noun(READ, "Task")),
+            "deliveries", Need.of(Permission.noun(READ, "Delivery")));
+
+    private final Node node;
+    private final Keys keys;
+    private final @Nullable OidcClient provider;
+
+    SignInRoutes(Node node, Keys keys, @Nullable OidcClient provider) {
+        this.node = node;
+        this.keys = keys;
+        this.provider = provider;
+    }
+
+    List<Route> routes() {
+        return List.of(
+                Route.get("/auth", "Whether people can sign in", "AnyObject", _ -> ways())
+                        .needs(Need.NO_CREDENTIAL),
+                Route.get("/auth/me", "The caller, with its roles and permissions", "Caller", this::me)
+                        .needs(Need.ANY_CALLER),
+                post("/auth/start", "Begins a sign-in with OpenID Connect", this::start)
+                        .needs(Need.NO_CREDENTIAL),
+                post("/auth/finish", "Exchanges the provider's code for a session", this::finish)
+                        .needs(Need.NO_CREDENTIAL),
+                post("/auth/sign-out", "Ends the caller's session", this::signOut)
+                        .needs(Need.ANY_CALLER));
+    }
+
+    private static Route post(String pattern, String summary, Route.Handler handler) {
+        return Route.of("POST", pattern, new Route.About(summary, List.of(), "AnyObject", 200, "AnyObject"), handler);
+    }
+
+    private Reply ways() {
+        return reply(Json.object().put("signIn", provider != null));
+    }
+
+    private Reply me(Call call) {
+        var caller = Objects.requireNonNull(call.principal());
+        var view = Json.object()
+                .put("name", caller.name())
+                .put("kind", caller.kind().name().toLowerCase(Locale.ROOT))
+                .put("expiresAt", Views.time(caller.expiresAt()));
+        caller.roles().forEach(view.putArray("roles")::add);
+        var permissions = view.putArray("permissions");
+        node.settings().access().roles().permissions(caller.roles()).forEach(one -> permissions.add(one.toString()));
+        AREAS.keySet().stream()
+                .filter(area -> AREAS.getOrDefault(area, Need.ADMINISTER).isMetBy(call.rights(), ""))
+                .sorted()
+                .forEach(view.putArray("areas")::add);
+        return reply(view);
+    }
+
+    private Reply start(Call call) {
+        var start = provider().start(Attributes.required(body(call), "redirect", ""));
+        return reply(Json.object()
+                .put("url", start.url())
+                .put("state", start.state())
+                .put("verifier", start.verifier())
+                .put("redirect", start.redirect()));
+    }
+
+    private Reply finish(Call call) {
+        var client = provider();
+        var body = body(call);
+        var person = client.finish(
+                Attributes.required(body, "code", ""),
+                Attributes.required(body, "verifier", ""),
+                Attributes.required(body, "redirect", ""));
+        var roles = node.settings()
+                .access()
+                .roles()
+                .ofPerson(person.verified() ? person.name() : null, person.roles(), person.groups());
+        if (roles.isEmpty()) {
+            throw new KontorException(
+                    "KON-1662",
+                    person.name() + " has signed in, but has no role here; ask an administrator for one (a role at the"
+                            + " identity provider, or groups or people in http.roles)");
+        }
+        // No stored key has an @ or a colon in its name, so no person passes for one in histories.
+        var name =
+                person.name().contains("@") && !person.name().contains(":") ? person.name() : "user:" + person.name();
+        return reply(Json.object().put("name", name).put("key", keys.signIn(name, roles, client.session())));
+    }
+
+    private Reply signOut(Call call) {
+        var token = Access.token(call);
+        var person = Objects.requireNonNull(call.principal()).kind() == Principal.Kind.PERSON;
+        if (person && token != null) {
+            keys.signOut(token);
+        }
+        return reply(Json.object().put("signedOut", person));
+    }
+
+    private OidcClient provider() {
+        if (provider == null) {
+            throw new KontorException("KON-1404", "this node has no identity provider (http.oidc); use a key");
+        }
+        return provider;
+    }
+
+    private static ObjectNode body(Call call) {
+        if (call.json(LARGEST_BODY) instanceof ObjectNode body) {
+            return body;
+        }
+        throw Refusal.at("KON-1422", "", "expected an object");
+    }
+
+    private static Reply reply(ObjectNode body) {
+        return Reply.json(200, body).with(HeaderNames.CACHE_CONTROL, "no-store");
+    }
+}

@@ -1,0 +1,161 @@
+package kontor.ingress.access;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import kontor.kernel.access.KeyRing;
+import kontor.kernel.access.Permission;
+import kontor.kernel.access.Roles;
+import kontor.kernel.access.StoredKey;
+import kontor.kernel.access.StoredKey.Change;
+import kontor.kernel.message.Wire;
+import kontor.kernel.model.Json;
+import kontor.kernel.text.TimeText;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/** Adds, lists, rotates and revokes keys, for {@code /keys} and for {@code kontor keys} on a store. Results are the API's JSON. */
+public final class KeyAdmin {
+    private static final int MOST_ROLES = 100;
+    private static final Duration LONGEST_GRACE = Duration.ofDays(30);
+
+    /** Half of what one write of a store takes: sessions and revocations always have room. */
+    private static final int LARGEST = 1024 * 1024;
+
+    private final Keys keys;
+    private final Roles roles;
+    private final Set<String> configured;
+
+    /** An administration; {@code configured} are the names of the keys in the configuration. */
+    public KeyAdmin(Keys keys, Roles roles, Set<String> configured) {
+        this.keys = keys;
+        this.roles = roles;
+        this.configured = configured;
+    }
+
+    /** Makes a key. The answer has its secret as {@code key}, which is never shown again. */
+    public ObjectNode add(String name, List<String> wanted, @Nullable Instant expiresAt, @Nullable String by) {
+        refuseConfigured(name);
+        if (wanted.isEmpty() || wanted.size() > MOST_ROLES) {
+            throw new KontorException(
+                    "KON-1651",
+                    "a key has 1 to " + MOST_ROLES + " roles, as reader or write:Customer.signup; this one has "
+                            + wanted.size());
+        }
+        var change = new Change("add", by, keys.now());
+        if (expiresAt != null && !expiresAt.isAfter(change.at())) {
+            throw new KontorException(
+                    "KON-1653",
+                    "the key would expire at " + TimeText.of(expiresAt) + "; expected a time in the future");
+        }
+        var given = wanted.stream().map(roles::require).distinct().toList();
+        var administers = roles.permissions(given).contains(Permission.ADMINISTER);
+        var secret = Keys.newSecret();
+        var ring = keys.change(before -> {
+            var next = bounded(before.add(name, given, Keys.hash(secret), expiresAt, change));
+            return administers ? next.close() : next;
+        });
+        return view(ring, name).put("key", secret);
+    }
+
+    private static KeyRing bounded(KeyRing ring) {
+        if (Wire.write(new KeyRing(false, ring.keys(), List.of()), KeyRing.class).length > LARGEST) {
+            throw new KontorException(
+                    "KON-1654",
+                    "the keys and their roles would take more than 1 MiB; name long lists of permissions in http.roles");
+        }
+        return ring;
+    }
+
+    /** Gives a key a new secret; the old one works for the grace period. */
+    public ObjectNode rotate(String name, Duration grace, @Nullable String by) {
+        if (grace.isNegative() || grace.compareTo(LONGEST_GRACE) > 0) {
+            throw new KontorException(
+                    "KON-1653", "the grace period is " + grace.toSeconds() + " s; expected 0 to 30 days");
+        }
+        refuseOnlyConfigured(name);
+        var secret = Keys.newSecret();
+        var change = new Change("rotate", by, keys.now());
+        return view(keys.change(ring -> ring.rotate(name, Keys.hash(secret), grace, change)), name)
+                .put("key", secret);
+    }
+
+    /** Revokes a key, or signs a person out everywhere. */
+    public ObjectNode revoke(String name, @Nullable String by) {
+        var change = new Change("revoke", by, keys.now());
+        if (keys.newest().sessions().stream().noneMatch(one -> one.name().equals(name))) {
+            refuseOnlyConfigured(name);
+        }
+        var ring = keys.change(before -> before.revoke(name, change));
+        return ring.key(name) == null ? item(name, "person", "revoked", List.of()) : view(ring, name);
+    }
+
+    // A stored key whose name was configured later can still be revoked.
+    private void refuseOnlyConfigured(String name) {
+        if (keys.newest().key(name) == null) {
+            refuseConfigured(name);
+        }
+    }
+
+    private void refuseConfigured(String name) {
+        if (configured.contains(name)) {
+            throw new KontorException(
+                    "KON-1652",
+                    "'" + name + "' is a key of the configuration; change it in KONTOR_HTTP_KEYS or http.keys-file, and"
+                            + " restart");
+        }
+    }
+
+    /** All configured keys, stored keys and people who are signed in; no secret and no hash. */
+    public ObjectNode list() {
+        var ring = keys.newest();
+        var list = Json.object();
+        var items = list.putArray("items");
+        configured.stream().sorted().forEach(name -> items.add(item(name, "configured", "active", List.of("admin"))));
+        ring.keys().stream().sorted(Comparator.comparing(StoredKey::name)).forEach(key -> items.add(view(key)));
+        var people = new TreeMap<String, KeyRing.Session>();
+        ring.sessions().stream()
+                .filter(session -> session.expiresAt().isAfter(keys.now()))
+                .forEach(session -> people.put(session.name(), session));
+        people.forEach((name, session) -> items.add(item(name, "person", "active", session.roles())
+                .put("createdAt", TimeText.of(session.startedAt()))
+                .put("expiresAt", TimeText.of(session.expiresAt()))));
+        return list.putNull("cursor");
+    }
+
+    private ObjectNode view(KeyRing ring, String name) {
+        return view(Objects.requireNonNull(ring.key(name)));
+    }
+
+    private ObjectNode view(StoredKey key) {
+        var now = keys.now();
+        var grace = key.secrets().isEmpty() ? null : key.secrets().getFirst().until();
+        var view = item(key.name(), "key", key.state(now), key.roles())
+                .put("createdAt", time(key.changes().getFirst().at()))
+                .put("expiresAt", time(key.expiresAt()))
+                .put("graceUntil", grace == null || !grace.isAfter(now) ? null : time(grace));
+        var operations = view.putArray("operations");
+        key.changes()
+                .forEach(one -> operations
+                        .addObject()
+                        .put("operation", one.operation())
+                        .put("by", one.by())
+                        .put("at", time(one.at())));
+        return view;
+    }
+
+    private static ObjectNode item(String name, String kind, String state, List<String> roles) {
+        var item = Json.object().put("name", name).put("kind", kind).put("state", state);
+        roles.forEach(item.putArray("roles")::add);
+        return item;
+    }
+
+    private static @Nullable String time(@Nullable Instant instant) {
+        return instant == null ? null : TimeText.of(instant);
+    }
+}

@@ -1,0 +1,149 @@
+package kontor.kernel.access;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kontor.kernel.access.StoredKey.Change;
+import kontor.kernel.access.StoredKey.Secret;
+import kontor.kernel.model.Nearest;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All stored keys and console sessions. Every change returns a new ring.
+ *
+ * @param closed whether an administrator's key was ever made. It stays so, because a revocation must never open a node
+ * @param keys least recently changed first
+ * @param sessions oldest first
+ */
+public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessions) {
+    public static final KeyRing EMPTY = new KeyRing(false, List.of(), List.of());
+
+    public static final int MOST_KEYS = 1_000;
+    public static final int MOST_SESSIONS = 2_000;
+    static final int MOST_SESSIONS_OF_ONE = 20;
+
+    /** Without {@code @} and {@code :}, which the names of people and tokens have. */
+    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._-]{0,63}");
+
+    /**
+     * A person's sign-in to the console.
+     *
+     * @param hash the SHA-256 of its token, hexadecimal
+     */
+    public record Session(String name, List<String> roles, String hash, Instant startedAt, Instant expiresAt) {}
+
+    public @Nullable StoredKey key(String name) {
+        return keys.stream().filter(key -> key.name().equals(name)).findFirst().orElse(null);
+    }
+
+    /**
+     * Adds a key. The name of a revoked or expired key can be used again.
+     *
+     * <p>Refused with KON-1653 (the name), KON-1652 (it is taken), KON-1654 (too many keys).
+     */
+    public KeyRing add(String name, List<String> roles, String hash, @Nullable Instant expiresAt, Change change) {
+        if (!NAME.matcher(name).matches() || name.equals("anonymous")) {
+            throw new KontorException(
+                    "KON-1653",
+                    "a key's name has 1 to 64 letters, digits, dots, - and _, begins with a letter or digit, and is not"
+                            + " 'anonymous'; expected one as billing-export");
+        }
+        var before = key(name);
+        if (before != null && before.isActive(change.at())) {
+            throw new KontorException(
+                    "KON-1652", "there is a key '" + name + "' already; rotate it, revoke it, or choose another name");
+        }
+        var changes = before == null ? List.of(change) : before.changesWith(change);
+        var key = new StoredKey(name, List.copyOf(roles), List.of(new Secret(hash, null)), expiresAt, changes);
+        return (before == null ? withRoom(change.at()) : this).with(key);
+    }
+
+    private KeyRing withRoom(Instant now) {
+        if (keys.size() < MOST_KEYS) {
+            return this;
+        }
+        var oldest = keys.stream()
+                .filter(key -> !key.isActive(now))
+                .findFirst()
+                .orElseThrow(() -> new KontorException(
+                        "KON-1654",
+                        "there are " + MOST_KEYS + " active keys, which is the limit; revoke one, or use JSON Web"
+                                + " Tokens with roles"));
+        return new KeyRing(
+                closed, keys.stream().filter(key -> !key.equals(oldest)).toList(), sessions);
+    }
+
+    /** Gives a key a new secret. The current one works for the grace period; an earlier one ends now. */
+    public KeyRing rotate(String name, String hash, Duration grace, Change change) {
+        var key = required(name);
+        if (!key.isActive(change.at())) {
+            throw new KontorException(
+                    "KON-1652", "the key '" + name + "' is " + key.state(change.at()) + "; add it again instead");
+        }
+        var fresh = new Secret(hash, null);
+        var old = new Secret(key.secrets().getLast().hash(), change.at().plus(grace));
+        return with(key.with(grace.isPositive() ? List.of(old, fresh) : List.of(fresh), change));
+    }
+
+    /** Revokes a key, or ends all sessions of a person. Refused with KON-1404 where there is neither. */
+    public KeyRing revoke(String name, Change change) {
+        var others = sessions.stream()
+                .filter(session -> !Roles.isSame(session.name(), name))
+                .toList();
+        if (others.size() < sessions.size()) {
+            return new KeyRing(closed, keys, others);
+        }
+        var key = required(name);
+        return key.secrets().isEmpty() ? this : with(key.with(List.of(), change));
+    }
+
+    private StoredKey required(String name) {
+        var key = key(name);
+        if (key == null) {
+            var known = Stream.concat(
+                    keys.stream().map(StoredKey::name),
+                    sessions.stream().map(Session::name).distinct());
+            throw new KontorException(
+                    "KON-1404",
+                    "there is no key '" + name + "'; "
+                            + Nearest.hint(name, known.toList(), "./kontor keys list shows all"));
+        }
+        return key;
+    }
+
+    private KeyRing with(StoredKey key) {
+        var others = keys.stream().filter(one -> !one.name().equals(key.name()));
+        return new KeyRing(closed, Stream.concat(others, Stream.of(key)).toList(), sessions);
+    }
+
+    /** The same ring, closed for good. */
+    public KeyRing close() {
+        return new KeyRing(true, keys, sessions);
+    }
+
+    /** Adds a session. Expired sessions are dropped, and the oldest where the person or the ring has too many. */
+    public KeyRing signIn(Session session) {
+        var live = new ArrayList<>(sessions);
+        live.removeIf(one -> !one.expiresAt().isAfter(session.startedAt()));
+        var own = live.stream().filter(one -> one.name().equals(session.name())).toList();
+        if (own.size() >= MOST_SESSIONS_OF_ONE) {
+            live.remove(own.getFirst());
+        } else if (live.size() >= MOST_SESSIONS) {
+            live.removeFirst();
+        }
+        live.add(session);
+        return new KeyRing(closed, keys, List.copyOf(live));
+    }
+
+    /** Ends the session whose token has this hash. */
+    public KeyRing signOut(String hash) {
+        return new KeyRing(
+                closed,
+                keys,
+                sessions.stream().filter(one -> !one.hash().equals(hash)).toList());
+    }
+}

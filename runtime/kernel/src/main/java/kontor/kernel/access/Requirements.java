@@ -1,0 +1,63 @@
+package kontor.kernel.access;
+
+import static kontor.kernel.access.Permission.Operation.READ;
+
+import java.util.Set;
+import kontor.kernel.access.Permission.Operation;
+import kontor.kernel.message.HttpWrite;
+import kontor.kernel.message.Message;
+import kontor.kernel.model.Meaning;
+import kontor.kernel.model.Model;
+import kontor.kernel.run.EmbedRule;
+import kontor.kernel.run.StepRecord;
+import kontor.kernel.run.WriteRule;
+
+/** The permission that a stored message, a run or a step requires. Anything unknown requires the operation on everything. */
+public final class Requirements {
+    private static final Permission READ_ALL = Permission.all(READ);
+
+    /** Kinds of steps that hold no entity and no message. */
+    private static final Set<String> OF_THE_RULE = Set.of("call", "sleep", "calendar", "id");
+
+    private final Model model;
+
+    public Requirements(Model model) {
+        this.model = model;
+    }
+
+    /** To read a message: its verb, the noun whose entity it carries, or the business whose tick it is. */
+    public Permission toRead(Message message) {
+        if (message.type().equals(HttpWrite.TYPE) || message.type().equals(Meaning.TYPE)) {
+            return Permission.noun(READ, message.data().path("noun").asText());
+        }
+        return message.source().equals(Message.SCHEDULES) ? onRule(READ, message.subject()) : toRead(message.type());
+    }
+
+    /** To read all messages of a type. */
+    public Permission toRead(String type) {
+        var verb = model.verb(type);
+        if (verb != null && verb.external()) {
+            return Permission.verb(READ, verb.name());
+        }
+        var noun = verb == null ? null : model.noun(type.split("\\.", 2)[0]);
+        return noun == null ? READ_ALL : Permission.noun(READ, noun.name());
+    }
+
+    /** To read or operate the runs and the schedule of a rule. */
+    public Permission onRule(Operation operation, String name) {
+        var rule = model.rule(name);
+        // These two work on entities of every noun.
+        return rule == null || name.equals(WriteRule.NAME) || name.equals(EmbedRule.NAME)
+                ? Permission.all(operation)
+                : Permission.business(operation, rule.business());
+    }
+
+    /** To read the request and the result of a step, in a run of this rule. */
+    public Permission toRead(StepRecord step, String rule) {
+        if (OF_THE_RULE.contains(step.kind())) {
+            return onRule(READ, rule);
+        }
+        var noun = model.noun(step.target().split("/", 2)[0]);
+        return noun == null ? toRead(step.target()) : Permission.noun(READ, noun.name());
+    }
+}

@@ -1,0 +1,55 @@
+package kontor.kernel.access;
+
+import java.util.EnumSet;
+import java.util.Set;
+import kontor.kernel.access.Permission.Operation;
+import kontor.kernel.access.Permission.Scope;
+
+/** The permissions of one caller, resolved to single nouns, verbs and businesses. A check is at most one look-up in a set. */
+public final class Rights {
+    /** The rights of an administrator. */
+    public static final Rights ALL = new Rights(Set.of(Permission.ADMINISTER));
+
+    /** The rights of an unknown caller. */
+    public static final Rights NONE = new Rights(Set.of());
+
+    /** Writing these makes credentials for a business's API, or acts as one of its accounts. */
+    private static final Set<String> CREDENTIALS = Set.of("ApiKey", "API.generateKey", "API.called");
+
+    private final Set<Permission> permissions;
+    private final Set<Operation> onEverything = EnumSet.noneOf(Operation.class);
+    private final boolean administers;
+
+    Rights(Set<Permission> permissions) {
+        this.permissions = Set.copyOf(permissions);
+        this.administers = permissions.contains(Permission.ADMINISTER);
+        permissions.stream().filter(one -> one.scope() == Scope.ALL).forEach(one -> onEverything.add(one.operation()));
+    }
+
+    /** Whether only a permission that names this target gives it, and no wildcard. */
+    static boolean mustBeNamed(Permission permission) {
+        return permission.operation() != Operation.READ && CREDENTIALS.contains(permission.name());
+    }
+
+    public boolean has(Permission wanted) {
+        return administers
+                || (onEverything.contains(wanted.operation()) && !mustBeNamed(wanted))
+                || permissions.contains(wanted);
+    }
+
+    /** Whether an operation is allowed on every target. */
+    public boolean hasAll(Operation operation) {
+        return administers || onEverything.contains(operation);
+    }
+
+    /** Whether an operation is allowed on at least one target of a kind. */
+    public boolean hasSome(Operation operation, Scope scope) {
+        return hasAll(operation)
+                || permissions.stream().anyMatch(one -> one.operation() == operation && one.scope() == scope);
+    }
+
+    /** Whether the caller may read or write a target, and so may know its fields. */
+    public boolean knows(Scope scope, String name) {
+        return has(new Permission(Operation.READ, scope, name)) || has(new Permission(Operation.WRITE, scope, name));
+    }
+}

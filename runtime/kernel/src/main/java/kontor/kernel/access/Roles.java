@@ -1,0 +1,124 @@
+package kontor.kernel.access;
+
+import static kontor.kernel.access.Permission.Operation.OPERATE;
+import static kontor.kernel.access.Permission.Operation.READ;
+import static kontor.kernel.access.Permission.Operation.WRITE;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kontor.kernel.model.Nearest;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The roles of a node: the built-in ones and those of its configuration. A single permission serves as a role, too.
+ *
+ * @param configured the roles of {@code http.roles}
+ */
+public record Roles(List<Role> configured) {
+    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}_-]{0,63}");
+    private static final List<Role> BUILT_IN = List.of(
+            Role.of("admin", Permission.ADMINISTER),
+            Role.of("operator", Permission.all(READ), Permission.all(OPERATE)),
+            Role.of("writer", Permission.all(READ), Permission.all(WRITE)),
+            Role.of("reader", Permission.all(READ)),
+            Role.of("monitor", Permission.READ_NODE));
+
+    /** The built-in roles alone. */
+    public static final Roles USUAL = new Roles(List.of());
+
+    /** Refused with KON-1651 where a name is invalid or taken. */
+    public Roles {
+        configured = List.copyOf(configured);
+        for (var role : configured) {
+            var name = role.name();
+            if (!NAME.matcher(name).matches()) {
+                throw new KontorException(
+                        "KON-1651", "'" + name + "' is no name for a role; expected up to 64 letters, digits, - and _");
+            }
+            if (Permission.isMeant(name)
+                    || BUILT_IN.stream().anyMatch(own -> own.name().equalsIgnoreCase(name))) {
+                throw new KontorException("KON-1651", "the role '" + name + "' is built in; choose another name");
+            }
+        }
+    }
+
+    /** All named roles, the built-in ones first. */
+    public List<Role> all() {
+        return Stream.concat(BUILT_IN.stream(), configured.stream()).toList();
+    }
+
+    private @Nullable Role named(String name) {
+        return all().stream()
+                .filter(role -> role.name().equals(name))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** A role as it is stored; refused with KON-1651 where it is neither a named role nor a permission. */
+    public String require(String given) {
+        var role = given.strip();
+        if (named(role) != null) {
+            return role;
+        }
+        if (Permission.isMeant(role) || role.contains(":")) {
+            return Permission.parse(role).toString();
+        }
+        var names = all().stream().map(Role::name).toList();
+        var shown = NAME.matcher(role).matches() ? "'" + role + "'" : "of this name";
+        throw new KontorException(
+                "KON-1651",
+                "there is no role " + shown + "; "
+                        + Nearest.hint(
+                                role,
+                                names,
+                                "expected one of " + String.join(", ", names) + ", or a permission as read:Account"));
+    }
+
+    /** The permissions of some roles. An unknown role gives none: tokens name roles of other applications, too. */
+    public List<Permission> permissions(Collection<String> roles) {
+        return roles.stream().flatMap(this::permissions).distinct().toList();
+    }
+
+    private Stream<Permission> permissions(String role) {
+        var named = named(role);
+        if (named != null) {
+            return named.permissions().stream();
+        }
+        try {
+            return Permission.isMeant(role) ? Stream.of(Permission.parse(role)) : Stream.empty();
+        } catch (KontorException e) {
+            return Stream.empty();
+        }
+    }
+
+    /** The roles among the values of a token's claim. */
+    public List<String> known(Collection<String> claimed) {
+        return claimed.stream()
+                .filter(role -> permissions(role).findAny().isPresent())
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * The roles of a person who signs in.
+     *
+     * @param person the person's name, null where the provider does not vouch for it
+     */
+    public List<String> ofPerson(@Nullable String person, List<String> claimed, List<String> groups) {
+        var assigned = configured.stream()
+                .filter(role -> role.groups().stream().anyMatch(groups::contains)
+                        || (person != null && role.people().stream().anyMatch(one -> isSame(one, person))))
+                .map(Role::name);
+        return known(Stream.concat(claimed.stream(), assigned).toList());
+    }
+
+    /** Whether two names are one person's. Only ASCII is folded: the Kelvin sign in an address must not pass for a K. */
+    static boolean isSame(String one, String other) {
+        var ascii = (one + other).chars().allMatch(character -> character < 0x80);
+        return ascii ? one.toLowerCase(Locale.ROOT).equals(other.toLowerCase(Locale.ROOT)) : one.equals(other);
+    }
+}

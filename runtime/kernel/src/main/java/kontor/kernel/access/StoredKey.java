@@ -1,0 +1,60 @@
+package kontor.kernel.access;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A key that {@code kontor keys} has made. The secret itself is stored nowhere.
+ *
+ * @param secrets the current secret last; none after a revocation
+ * @param expiresAt the key's end, null for none
+ * @param changes the first and the latest changes, oldest first
+ */
+public record StoredKey(
+        String name,
+        List<String> roles,
+        List<Secret> secrets,
+        @Nullable Instant expiresAt,
+        List<Change> changes) {
+    private static final int MOST_CHANGES = 10;
+
+    /**
+     * One secret of a key.
+     *
+     * @param hash its SHA-256, hexadecimal
+     * @param until the end of its grace period after a rotation, null for the current one
+     */
+    public record Secret(String hash, @Nullable Instant until) {}
+
+    /**
+     * An entry of a key's history.
+     *
+     * @param operation {@code add}, {@code rotate} or {@code revoke}
+     * @param by the caller, null where nobody is known
+     */
+    public record Change(String operation, @Nullable String by, Instant at) {}
+
+    /** {@code active}, {@code expired} or {@code revoked}. */
+    public String state(Instant now) {
+        return secrets.isEmpty() ? "revoked" : isActive(now) ? "active" : "expired";
+    }
+
+    public boolean isActive(Instant now) {
+        return !secrets.isEmpty() && (expiresAt == null || now.isBefore(expiresAt));
+    }
+
+    StoredKey with(List<Secret> next, Change change) {
+        return new StoredKey(name, roles, next, expiresAt, changesWith(change));
+    }
+
+    List<Change> changesWith(Change change) {
+        var all = new ArrayList<>(changes);
+        all.add(change);
+        if (all.size() > MOST_CHANGES) {
+            all.remove(1);
+        }
+        return List.copyOf(all);
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Roles, permissions and stored keys, without clock or I/O. Begin with {@link kontor.kernel.access.Permission}; {@link
+ * kontor.kernel.access.Policy} turns a caller's roles into {@link kontor.kernel.access.Rights}.
+ */
+@NullMarked
+package kontor.kernel.access;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,253 @@
+package kontor.node.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import kontor.ingress.access.KeyAdmin;
+import kontor.kernel.model.Json;
+import kontor.kernel.port.Meters;
+import kontor.node.JournalKeyRing;
+import kontor.node.OpenStore;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
+
+/** Adds, lists, rotates and revokes keys, through a node or directly in the store. */
+@Command(
+        name = "keys",
+        description = {
+            "Add, list, rotate and revoke keys; no restart is needed. A secret is printed once.",
+            "",
+            "It asks a running node, or with --data or --conf works on the store: for the first key, or after the last"
+                    + " administrator's key is lost. The first key with the role admin closes an open node."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ./kontor keys add ada --role admin",
+            "  ./kontor keys add shop --role write:Customer.signup read:Account --expires 90d",
+            "  ./kontor keys rotate shop --grace 1h",
+            "  ./kontor keys revoke shop",
+            "  ./kontor keys add ada --role admin --data /var/lib/kontor   (while the node is stopped)"
+        })
+final class KeysCommand extends NodeCommand {
+    enum Action {
+        ADD,
+        LIST,
+        ROTATE,
+        REVOKE;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** Reads a length of time, as {@code 90d}. */
+    static final class Length implements ITypeConverter<Duration> {
+        private static final Pattern FORM = Pattern.compile("(\\d{1,6}) ?(s|m|h|d)(ec|econd|in|inute|our|ay)?s?");
+        private static final Map<String, ChronoUnit> UNITS =
+                Map.of("s", ChronoUnit.SECONDS, "m", ChronoUnit.MINUTES, "h", ChronoUnit.HOURS, "d", ChronoUnit.DAYS);
+
+        @Override
+        public Duration convert(String value) {
+            var text = value.strip().toLowerCase(Locale.ROOT);
+            var form = FORM.matcher(text);
+            if (!form.matches() || text.endsWith("ms")) {
+                throw new TypeConversionException(
+                        "expected a length of time as 30s, 15m, 12h or 90d; got '" + value + "'");
+            }
+            return Duration.of(Long.parseLong(form.group(1)), UNITS.getOrDefault(form.group(2), ChronoUnit.SECONDS));
+        }
+    }
+
+    @Mixin
+    private final FolderOptions folder = new FolderOptions();
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "ACTION",
+            description = "add, list, rotate or revoke; list unless told.")
+    private Action action = Action.LIST;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "NAME",
+            description = "The key; for revoke also a person who is signed in.")
+    private String name = "";
+
+    @Option(
+            names = "--role",
+            arity = "1..*",
+            split = ",",
+            paramLabel = "ROLE",
+            description = "With add: admin, operator, writer, reader, monitor, a role of http.roles, or a permission as"
+                    + " read:Account.")
+    private List<String> roles = new ArrayList<>();
+
+    @Option(
+            names = "--expires",
+            paramLabel = "TIME",
+            converter = Length.class,
+            description = "With add: the key ends after this time, as 90d.")
+    private @Nullable Duration expires;
+
+    @Option(
+            names = "--grace",
+            paramLabel = "TIME",
+            converter = Length.class,
+            description = "With rotate: the old secret works for this time, as 1h; else it ends at once.")
+    private @Nullable Duration grace;
+
+    @Override
+    int run(NodeClient client) {
+        checkUsage();
+        var answer = !hasUrl() && (folder.hasData() || folder.hasConf()) ? inStore() : throughNode(client);
+        if (action == Action.LIST) {
+            list(answer.path("items"));
+        } else if (json()) {
+            line(answer);
+        } else if (action == Action.REVOKE) {
+            out().println(Text.of(answer, "name")
+                    + (Text.of(answer, "kind").equals("person") ? " is signed out" : " is revoked"));
+        } else {
+            secret(answer);
+        }
+        return Exit.OK;
+    }
+
+    private void checkUsage() {
+        if (hasUrl() && folder.hasData()) {
+            throw usage("--url and --data name two stores; give one of them");
+        }
+        if (name.isEmpty() != (action == Action.LIST)) {
+            throw usage(
+                    name.isEmpty() ? "which key? Give its name, as: keys " + action + " NAME" : "list takes no name");
+        }
+        if (action == Action.ADD && roles.isEmpty()) {
+            throw usage("which roles? Give at least one, as --role reader");
+        }
+        if (action != Action.ADD && (!roles.isEmpty() || expires != null)) {
+            throw usage("--role and --expires go with add; to change them, revoke the key and add it again");
+        }
+        if (action != Action.ROTATE && grace != null) {
+            throw usage("--grace goes with rotate");
+        }
+    }
+
+    private JsonNode throughNode(NodeClient client) {
+        var body = Json.object();
+        return switch (action) {
+            case LIST -> client.get(Address.of("keys"));
+            case ADD -> {
+                var end = end();
+                body.put("name", name).put("expiresAt", end == null ? null : end.toString());
+                roles.forEach(body.putArray("roles")::add);
+                yield client.post(Address.of("keys"), body, Map.of(), Duration.ZERO)
+                        .body();
+            }
+            case ROTATE -> {
+                body.put("graceSeconds", Math.min(grace().toSeconds(), Integer.MAX_VALUE));
+                yield client.post(Address.of("keys", name, "rotate"), body, Map.of(), Duration.ZERO)
+                        .body();
+            }
+            case REVOKE -> client.post(Address.of("keys", name, "revoke"));
+        };
+    }
+
+    private JsonNode inStore() {
+        var config = folder.config();
+        if (action != Action.ADD
+                && config.cassandra() == null
+                && !Files.exists(config.data().resolve("kontor.db"))) {
+            throw new KontorException(
+                    "KON-1404",
+                    "there is no store in " + config.data().toAbsolutePath()
+                            + "; name the node's data folder with --data");
+        }
+        var by = "local:" + System.getProperty("user.name");
+        try (var store = OpenStore.withoutNouns(config, Meters.NONE)) {
+            var keys = JournalKeyRing.keys(store);
+            var admin = new KeyAdmin(
+                    keys, config.http().access().roles(), config.http().keys().keySet());
+            return switch (action) {
+                case LIST -> admin.list();
+                case ADD ->
+                    admin.add(name, roles, end(), by)
+                            .put("open", config.http().open() && !keys.ring().closed());
+                case ROTATE -> admin.rotate(name, grace(), by);
+                case REVOKE -> admin.revoke(name, by);
+            };
+        }
+    }
+
+    private @Nullable Instant end() {
+        return expires == null ? null : Instant.now().plus(expires).truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    private Duration grace() {
+        return grace == null ? Duration.ZERO : grace;
+    }
+
+    // The secret alone is on standard output, for KONTOR_KEY=$(./kontor keys add …).
+    private void secret(JsonNode key) {
+        out().println(Text.of(key, "key"));
+        out().flush();
+        err().println("This is the key of " + Text.of(key, "name") + " (" + rolesOf(key)
+                + "). Store it now: it is not shown again.");
+        if (action == Action.ROTATE) {
+            var until = key.get("graceUntil");
+            err().println(
+                            until == null || until.isNull()
+                                    ? "The old secret has ended."
+                                    : "The old secret works until " + Times.exact(until) + " UTC.");
+        }
+        if (key.path("open").asBoolean()) {
+            err().println("The node answers this machine without a key until it has a key with the role admin.");
+        }
+    }
+
+    private void list(JsonNode items) {
+        if (json()) {
+            items.forEach(this::line);
+            return;
+        }
+        if (items.isEmpty()) {
+            err().println("no keys; ./kontor keys add NAME --role admin makes the first");
+            return;
+        }
+        var now = Instant.now();
+        var table = new Table("NAME", "KIND", "STATE", "ROLES", "CHANGED", "BY", "EXPIRES").keep("NAME");
+        for (var item : items) {
+            var last = item.path("operations").path(item.path("operations").size() - 1);
+            table.row(
+                    Text.of(item, "name"),
+                    Text.of(item, "kind"),
+                    Text.of(item, "state"),
+                    rolesOf(item),
+                    Times.relative(last.has("at") ? last.get("at") : item.get("createdAt"), now),
+                    Text.of(last, "by"),
+                    Times.relative(item.get("expiresAt"), now));
+        }
+        print(table);
+    }
+
+    private static String rolesOf(JsonNode key) {
+        return key.path("roles").valueStream().map(Text::of).collect(Collectors.joining(", "));
+    }
+}

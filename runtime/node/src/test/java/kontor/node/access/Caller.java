@@ -1,0 +1,127 @@
+package kontor.node.access;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import kontor.kernel.model.Json;
+import kontor.node.cli.Commands;
+import picocli.CommandLine;
+
+/** The holder of a key, or of none where it is empty. JSON is written with single quotes. */
+public record Caller(String url, String key) {
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    /** An HTTP status or an exit code, with the text that came with it. */
+    public record Answer(int status, String text) {
+        public JsonNode json() {
+            return Json.parse(text);
+        }
+
+        public String at(String pointer) {
+            return json().at(pointer).asText();
+        }
+
+        /** One member of each item of a list. */
+        public List<String> each(String member) {
+            return json().path("items")
+                    .valueStream()
+                    .map(item -> item.path(member).asText())
+                    .toList();
+        }
+    }
+
+    @CommandLine.Command(name = "kontor")
+    private static final class Root {}
+
+    public Answer get(String path) {
+        return send("GET", path, "");
+    }
+
+    public Answer post(String path, String body, String... headers) {
+        return send("POST", path, body, headers);
+    }
+
+    /** Headers are names and values in turn. */
+    public Answer send(String method, String path, String body, String... headers) {
+        var response = exchange(method, path, body, BodyHandlers.ofString(), headers);
+        return new Answer(response.statusCode(), response.body());
+    }
+
+    /** The lines of a stream, as they come. */
+    public Stream<String> lines(String path) {
+        return exchange("GET", path, "", BodyHandlers.ofLines()).body();
+    }
+
+    private <T> HttpResponse<T> exchange(
+            String method, String path, String body, BodyHandler<T> handler, String... headers) {
+        var request = HttpRequest.newBuilder(URI.create(url + path))
+                .version(HttpClient.Version.HTTP_1_1)
+                .header("Content-Type", "application/json")
+                .method(method, BodyPublishers.ofString(body.replace('\'', '"')));
+        if (!key.isEmpty()) {
+            request.header("Authorization", "Bearer " + key);
+        }
+        for (int i = 0; i < headers.length; i += 2) {
+            request.setHeader(headers[i], headers[i + 1]);
+        }
+        try {
+            return HTTP.send(request.build(), handler);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    public JsonNode mcp(String method, String params) {
+        return post("/mcp", "{'jsonrpc':'2.0','id':1,'method':'%s','params':%s}".formatted(method, params))
+                .json();
+    }
+
+    /** Runs a command that calls the node. */
+    public Answer command(String... arguments) {
+        return run(Stream.concat(Stream.of(arguments), Stream.of("--url", url, "--key", key))
+                .toArray(String[]::new));
+    }
+
+    /** Runs a command; the text is its output, or its errors where it fails. */
+    public static Answer run(String... arguments) {
+        var out = new StringWriter();
+        var err = new StringWriter();
+        int exit = Commands.addTo(new CommandLine(new Root()))
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err, true))
+                .execute(arguments);
+        return new Answer(exit, (exit == 0 ? out : err).toString().strip());
+    }
+
+    public Caller with(String other) {
+        return new Caller(url, other);
+    }
+
+    /** Waits until something holds. */
+    public static void await(BooleanSupplier condition) {
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() > end) {
+                throw new AssertionError("it did not happen within " + PATIENCE);
+            }
+            LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Roles, stored keys and sign-in, tried on a node as its callers use it. */
+@NullMarked
+package kontor.node.access;
+
+import org.jspecify.annotations.NullMarked;
