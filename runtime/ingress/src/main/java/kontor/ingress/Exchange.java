@@ -165,9 +165,11 @@ final class Exchange implements Filter {
             var call = new Call(prologue.method().text(), path, query, request.headers(), body);
             call.remote(request.remotePeer().host());
             var match = router.find(call.method(), call.path());
-            var credential = !(match instanceof Router.Match.Found found)
-                    || found.route().need().credential();
-            gate.check(call, request.authority(), call::remote, credential);
+            gate.check(
+                    call,
+                    request.authority(),
+                    call::remote,
+                    match instanceof Router.Match.Found found ? found.route() : null);
             return routed(call, match);
         } catch (RuntimeException e) {
             return new Answered(NO_ROUTE, Problems.of(e));

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Lets a request in or not: who asks, from where, and how often. */
 final class Gate {
 
-    /** What everybody may read: whether the node lives, and the console's own files. {@code /api} has its own tokens. */
+    /** The areas in which a path without a route is 404 or 405 for everybody, not 401. */
     private static final Set<String> WITHOUT_KEY = Set.of("health", "api", "console", "");
 
     /** What is not counted for its caller here: health is free, and calls of {@code /api} count for their account. */
@@ -47,18 +47,18 @@ final class Gate {
      * the rate. Health is for everybody; {@code /api} has the business's own tokens.
      */
     void check(Call call, String authority, Supplier<String> remote) {
-        check(call, authority, remote, true);
+        check(call, authority, remote, null);
     }
 
-    /** The same; {@code credential} is false for a route that needs none. */
-    void check(Call call, String authority, Supplier<String> remote, boolean credential) {
+    /** The same for a call that has a route, which decides whether a credential is needed. */
+    void check(Call call, String authority, Supplier<String> remote, @Nullable Route route) {
         var area = call.path().getFirst();
         var open = access.open();
         if (open) {
             notForwarded(call.headers());
             onlyThisMachine(authority, call.header(HeaderNames.ORIGIN), call.header(FETCH_SITE));
         }
-        if (credential && !WITHOUT_KEY.contains(area)) {
+        if (route == null ? !WITHOUT_KEY.contains(area) : route.need().credential()) {
             access.identify(call, open);
         }
         if (!OF_ANOTHER_COUNT.contains(area)) {

@@ -6,20 +6,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import kontor.ingress.access.Principal;
 import kontor.kernel.access.Permission;
 import kontor.kernel.access.Policy;
 import kontor.kernel.access.Roles;
 import kontor.kernel.builtin.BuiltIn;
+import kontor.kernel.model.Deployment;
+import kontor.kernel.model.Lineage;
+import kontor.kernel.model.Model;
 import kontor.kernel.model.ModelBuilder;
 import kontor.sdk.builtin.VocabularyIndex;
 import org.junit.jupiter.api.Test;
 
 class NeedTest {
-    private static final Policy POLICY = new Policy(
-            Roles.USUAL,
-            ModelBuilder.build(List.of(new VocabularyIndex()), List.of(BuiltIn.class), _ -> ""),
-            _ -> List.of());
+    private static final Model MODEL =
+            ModelBuilder.build(List.of(new VocabularyIndex()), List.of(BuiltIn.class), _ -> "");
+    private static final Policy POLICY = new Policy(Roles.USUAL, MODEL, _ -> List.of());
 
     private final Route undeclared = Route.get("/db/{noun}/new", "", "", _ -> Reply.empty(204));
 
@@ -55,6 +58,15 @@ class NeedTest {
                     .as(target)
                     .isTrue();
         }
+    }
+
+    @Test
+    void aPermissionFollowsARenamedNounAndItsVerbs() {
+        var renamed = new Lineage(List.of(""), null, List.of(new Lineage(List.of("Chore", "Task"), null, List.of())));
+        var model = MODEL.in(new Deployment("", 0, renamed, Map.of(), Set.of()));
+        var rights =
+                new Policy(Roles.USUAL, model, _ -> List.of()).rights(List.of("read:Chore", "write:Chore.complete"));
+        assertThat(List.of("read:Task", "write:Task.complete")).allMatch(one -> rights.has(Permission.parse(one)));
     }
 
     @Test

@@ -136,7 +136,7 @@ public final class Policy {
                                 ? name + " has no entities; its verbs are " + name + ".*"
                                 : missing("noun", name, model.nouns().stream().map(NounModel::name));
             case VERB ->
-                model.verb(name) instanceof VerbModel verb && verb.external()
+                isExternal(model.verb(name))
                         ? null
                         : missing(
                                 "verb",
@@ -148,6 +148,10 @@ public final class Policy {
             case BUSINESS ->
                 model.businesses().contains(name) ? null : missing("business", name, model.businesses().stream());
         };
+    }
+
+    private static boolean isExternal(@Nullable VerbModel verb) {
+        return verb != null && verb.external();
     }
 
     private static String missing(String kind, String name, Stream<String> known) {

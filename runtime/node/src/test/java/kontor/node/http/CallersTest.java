@@ -171,6 +171,7 @@ class CallersTest {
         node.get("/api/v1/echo", "Authorization: Bearer " + token, "Idempotency-Key: " + id);
         var stored = node.get("/events/" + id + "?source=%2Fapi");
         assertThat(stored.at("/data/account")).isEqualTo(account);
+        assertThat(stored.at("/cause/by")).isEqualTo("api:" + account);
         assertThat(stored.at("/data/token")).matches("[0-9a-f]{64}");
         assertThat(stored.text()).doesNotContain(token).doesNotContain(token.substring(token.lastIndexOf('.') + 1));
     }

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import kontor.node.access.Caller;
 import kontor.node.history.Entry.Sent;
 import kontor.node.history.HistoryReader;
 import kontor.node.history.Ledger;
@@ -101,7 +103,30 @@ class ClusterChaosIT {
 
     @AfterEach
     void clientsRest() {
-        load.stop();
+        if (load != null) {
+            load.stop();
+        }
+    }
+
+    @Test
+    @Order(0)
+    void aKeyWorksOnEveryNodeAtOnceAndIsRevokedOnAll() {
+        var nodes = IntStream.range(0, NODES)
+                .mapToObj(i -> new Caller(cluster.node(i).url().toString(), ""))
+                .toList();
+        // From all nodes at one time, and more than the store keeps versions. Readers' keys leave the nodes open.
+        var keys = IntStream.range(0, 21)
+                .parallel()
+                .mapToObj(i -> nodes.get(i % NODES)
+                        .post("/keys", "{'name':'k" + i + "','roles':['reader']}")
+                        .at("/key"))
+                .toList();
+        for (var node : nodes) {
+            assertThat(keys).map(key -> node.with(key).get("/keys").status()).containsOnly(403);
+        }
+        assertThat(nodes.getLast().post("/keys/k0/revoke", "").status()).isEqualTo(200);
+        nodes.forEach(node ->
+                Caller.await(() -> node.with(keys.getFirst()).get("/auth/me").status() == 401));
     }
 
     @Test
