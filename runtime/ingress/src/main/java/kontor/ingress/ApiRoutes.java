@@ -65,7 +65,14 @@ final class ApiRoutes {
                 .put("path", path);
         data.set("query", Json.of(call.query().joined()));
         data.set("headers", kept.of(call.headers()));
-        data.set("body", body(call));
+        var bytes = call.body(Admission.MAX_DATA + node.settings().limits().envelope());
+        data.set("body", body(call, bytes));
+        if (bytes.length > 0 && !RawBodies.add(data, bytes) && data.get("body").isNull()) {
+            throw new KontorException(
+                    "KON-1413",
+                    "the body has " + bytes.length + " bytes that are no text; in Base64 at most " + Admission.MAX_DATA
+                            + " are taken");
+        }
         var key = call.idempotencyKey();
         var message = Admission.admit(
                 node.model(),
@@ -84,13 +91,17 @@ final class ApiRoutes {
 
     // A retry may come with a renewed token, and proxies number requests: neither makes another call of it.
     private static String content(ObjectNode data) {
-        return Ids.hash(Tokens.CALLED, Json.text(data.deepCopy().without(List.of("token", "headers"))));
+        var ignored =
+                data.get("body").isNull() ? List.of("token", "headers") : List.of("token", "headers", RawBodies.RAW);
+        return Ids.hash(Tokens.CALLED, Json.text(data.deepCopy().without(ignored)));
     }
 
-    private JsonNode body(Call call) {
+    private static JsonNode body(Call call, byte[] raw) {
         var media = MediaTypes.of(call);
-        var bytes = media.utf8(
-                call.body(Admission.MAX_DATA + node.settings().limits().envelope()));
+        if (media.isBinary(raw)) {
+            return Json.of(null);
+        }
+        var bytes = media.utf8(raw);
         if (bytes.length == 0) {
             return Json.of(null);
         }

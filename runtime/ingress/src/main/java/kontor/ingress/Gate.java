@@ -53,6 +53,11 @@ final class Gate {
     /** The same for a call that has a route, which decides whether a credential is needed. */
     void check(Call call, String authority, Supplier<String> remote, @Nullable Route route) {
         var area = call.path().getFirst();
+        if (area.equals(WebhookRoutes.AREA)) {
+            // The route checks the signature, so a provider may also come through a tunnel to an open node.
+            rates.count(remote);
+            return;
+        }
         var open = access.open();
         if (open) {
             notForwarded(call.headers());

@@ -219,6 +219,7 @@ public final class Ingress implements AutoCloseable {
                         node,
                         new Callers(tokens, rates, rule -> does.apply(rule).contains(Flow.ACCOUNT)))
                 .routes());
+        routes.addAll(new WebhookRoutes(node, deployed.webhooks().incoming()).routes());
         routes.addAll(new HealthRoutes(node, inFlight, metrics).routes());
         routes.addAll(new OverviewRoutes(node, samples, does).routes());
         if (deployed.inventory() != null) {

@@ -7,6 +7,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import kontor.sdk.KontorException;
+import kontor.sdk.RawBody;
 
 /**
  * The media type of a request's body.
@@ -44,6 +45,16 @@ record MediaTypes(String type, String charset) {
     /** Whether a body of this type is JSON; one without a type is taken as JSON. */
     boolean isJson() {
         return type.isEmpty() || type.equals(Reply.JSON) || type.endsWith("+json");
+    }
+
+    /** Whether a body is no text, by its type and by its bytes. */
+    boolean isBinary(byte[] body) {
+        var text = isJson()
+                || !charset.equals("utf-8")
+                || type.startsWith("text/")
+                || type.endsWith("xml")
+                || type.endsWith("urlencoded");
+        return !text && RawBody.of(body).encoding() != RawBody.Encoding.TEXT;
     }
 
     /** Refuses (KON-1415) what is not JSON. */

@@ -55,7 +55,8 @@ record Route(String method, String pattern, About about, Handler handler, Need n
             @Nullable String answer) {}
 
     /** The areas whose addresses take any query: probes and browsers add one, and a business has its own. */
-    private static final Set<String> ANY_QUERY = Set.of("", "api", "console", "health", "metrics", "openapi.json");
+    private static final Set<String> ANY_QUERY =
+            Set.of("", "api", "console", "health", "metrics", "openapi.json", "webhooks");
 
     /** Refuses a query parameter that this call does not have. */
     void checkQuery(Call call) {

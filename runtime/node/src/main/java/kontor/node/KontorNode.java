@@ -101,6 +101,7 @@ public final class KontorNode implements AutoCloseable {
             var embedder = new MiniLm();
             vendors = Vendors.open(config);
             deployments = new Deployments(config, store, candidate);
+            var webhooks = new NodeWebhooks(config.connectors().webhooks());
             pekko = PekkoNode.start(
                     deployments.live(),
                     store,
@@ -115,10 +116,10 @@ public final class KontorNode implements AutoCloseable {
                         "the node is not ready after " + START.toSeconds() + " s: "
                                 + pekko.gateway().notReady() + "; see the log");
             }
-            var deployed = deployments.deployed();
+            var deployed = webhooks.addTo(deployments.deployed());
             var ingress = Ingress.start(
                     config.http(), deployed, pekko.gateway(), store, PekkoNode.CLOCK, embedder, meters, keys);
-            deployments.listen(deployed, ingress::serve);
+            deployments.listen(deployed, next -> ingress.serve(webhooks.addTo(next)));
             ingress.keepFigures(config.data(), cluster == null ? null : cluster.host() + "-" + cluster.port());
             return new KontorNode(
                     config, store, pekko, vendors, ingress, deployments, spans, cluster == null ? keys : keys.follow());

@@ -19,6 +19,7 @@ import kontor.sdk.words.Awaitable;
 import kontor.sdk.words.Command;
 import kontor.sdk.words.Condition;
 import kontor.sdk.words.Event;
+import kontor.sdk.words.From;
 import kontor.sdk.words.Noun;
 import kontor.sdk.words.Schedule;
 import kontor.sdk.words.Trigger;
@@ -51,6 +52,11 @@ public final class Do {
     /** Reacts to an event. */
     public static <P> Rule.On<P> on(Event<P> event, Body<P> body) {
         return Collector.made(Rule.On.listening(event, body));
+    }
+
+    /** Reacts to the events of one sender: {@code on($.Webhook.received.from("stripe"), hook -> ...)}. */
+    public static <P> Rule.On<P> on(From<P> from, Body<P> body) {
+        return Collector.made(Rule.On.listening(from, body));
     }
 
     /** Carries out an action; only one rule may. */

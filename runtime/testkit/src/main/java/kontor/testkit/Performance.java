@@ -19,6 +19,7 @@ import kontor.kernel.model.Fit;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Meaning;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.WebhookWords;
 import kontor.kernel.port.Store;
 import kontor.kernel.shard.Effect.Result;
 import kontor.testkit.memory.MemoryStore;
@@ -127,7 +128,10 @@ final class Performance {
         var id = "story-" + (submissions.size() + 1);
         var inbound =
                 new Admission.Inbound(id, Message.EVENTS, type, null, node.now(), Json.of(payload), "/" + type, null);
-        submissions.add(node.submit(Admission.admit(model, inbound)));
+        // A story may play a provider's webhook, which nobody can post to a node.
+        var internal = WebhookWords.isInternal(payload.getClass());
+        submissions.add(
+                node.submit(internal ? Admission.admitInternal(model, inbound) : Admission.admit(model, inbound)));
     }
 
     private static void check(Submission submission) {

@@ -57,6 +57,8 @@ final class VocabularyReader {
         var builtin = elements.getPackageElement(Sdk.BUILTIN);
         if (builtin != null && !vocabulary.getQualifiedName().contentEquals(Sdk.BUILTIN)) {
             nounsOf(builtin).forEach(noun -> taken.put(marks.wireName(noun), Sdk.BUILTIN + "." + noun.getSimpleName()));
+            // Businesses had these names before they were built in, and keep them.
+            taken.keySet().removeIf(name -> name.startsWith("Webhook"));
         }
         return taken;
     }

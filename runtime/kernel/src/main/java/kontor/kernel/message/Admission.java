@@ -9,6 +9,8 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.model.VerbModel;
+import kontor.kernel.model.WebhookWords;
+import kontor.kernel.webhook.IncomingWebhook;
 import org.jspecify.annotations.Nullable;
 
 /** Checks what comes from outside and makes a message of it: pure, nothing is stored. */
@@ -66,6 +68,19 @@ public final class Admission {
         if (verb == null) {
             throw unknown(model, inbound.type());
         }
+        if (WebhookWords.isInternal(verb.shape().type())) {
+            throw refused(
+                    "KON-1424",
+                    "/type",
+                    inbound.type() + " is sent by the node alone; see the routes of webhooks in GET /openapi.json");
+        }
+        if (inbound.source().startsWith(IncomingWebhook.SOURCE)) {
+            throw refused(
+                    "KON-1603",
+                    "/source",
+                    "sources that begin with " + IncomingWebhook.SOURCE
+                            + " belong to verified webhooks; use another one");
+        }
         if (!verb.external()) {
             throw refused(
                     "KON-1424",
@@ -80,6 +95,19 @@ public final class Admission {
                     verb.name() + " is " + article(verb) + ", and no rule of a loaded business"
                             + " carries it out; load the business that does (--business path/to/business.jar)");
         }
+        return fitted(verb, inbound);
+    }
+
+    /** The same for a verb that only the node sends, such as a webhook that it has verified. */
+    public static Message admitInternal(Model model, Inbound inbound) {
+        var verb = model.verb(inbound.type());
+        if (verb == null) {
+            throw unknown(model, inbound.type());
+        }
+        return fitted(verb, inbound);
+    }
+
+    private static Message fitted(VerbModel verb, Inbound inbound) {
         checkId(inbound.id(), "/id");
         if (inbound.subject() != null) {
             checkId(inbound.subject(), "/subject");

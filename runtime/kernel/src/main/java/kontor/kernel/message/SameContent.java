@@ -1,5 +1,7 @@
 package kontor.kernel.message;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import kontor.kernel.model.Equivalence;
 
 /**
@@ -12,6 +14,17 @@ public final class SameContent {
     /** Whether they have the same type, subject and data. Their hashes are equal only where they are written alike, too. */
     public static boolean test(Message a, Message b) {
         return a.hash().equals(b.hash())
-                || a.type().equals(b.type()) && a.subject().equals(b.subject()) && Equivalence.test(a.data(), b.data());
+                || a.type().equals(b.type())
+                        && a.subject().equals(b.subject())
+                        && Equivalence.test(meaning(a), meaning(b));
+    }
+
+    // The exact bytes of a call differ wherever it is written in another way.
+    private static JsonNode meaning(Message message) {
+        return message.type().equals("API.called")
+                        && message.data() instanceof ObjectNode data
+                        && data.hasNonNull("body")
+                ? data.deepCopy().without("raw")
+                : message.data();
     }
 }

@@ -31,9 +31,11 @@ public final class ModelBuilder {
     private final Map<String, List<Trigger<?>>> triggers = new LinkedHashMap<>();
     private final List<String> businesses = new ArrayList<>();
     private final Function<Object, String> fingerprint;
+    private final WebhookWords webhooks;
     private Lineage lineage = Lineage.NONE;
 
-    private ModelBuilder(Function<Object, String> fingerprint) {
+    private ModelBuilder(Function<Object, String> fingerprint, WebhookWords webhooks) {
+        this.webhooks = webhooks;
         this.fingerprint = fingerprint;
     }
 
@@ -48,7 +50,7 @@ public final class ModelBuilder {
             Collection<Index> indexes,
             Collection<? extends Class<? extends Business>> classes,
             Function<Object, String> fingerprint) {
-        var builder = new ModelBuilder(fingerprint);
+        var builder = new ModelBuilder(fingerprint, new WebhookWords(indexes));
         indexes.forEach(builder::vocabulary);
         builder.meanings();
         builder.httpWrites();
@@ -63,7 +65,7 @@ public final class ModelBuilder {
     private void vocabulary(Index index) {
         var origin = index.getClass().getPackageName();
         index.nouns().forEach(noun -> noun(noun, origin));
-        index.verbs().forEach(this::verb);
+        index.verbs().stream().filter(webhooks::keeps).forEach(this::verb);
     }
 
     private void noun(Noun<?> noun, String origin) {
@@ -94,8 +96,14 @@ public final class ModelBuilder {
         var reply = verb instanceof Command<?, ?> command && command.reply().isRecord()
                 ? Shapes.struct(command.reply())
                 : null;
+        var external = !WebhookWords.isInternal(verb.payload());
         var model = new VerbModel(
-                verb.name(), kind, Shapes.struct(verb.payload()), subject(verb.name(), verb.payload()), reply, true);
+                verb.name(),
+                kind,
+                Shapes.struct(verb.payload()),
+                subject(verb.name(), verb.payload()),
+                reply,
+                external);
         lineage = lineage.with(lineageOf(model, verb.payload()));
         if (verbs.put(verb.name(), model) != null) {
             throw new KontorException(

@@ -10,6 +10,7 @@ import kontor.kernel.schedule.Cron;
 import kontor.sdk.KontorException;
 import kontor.sdk.Rule;
 import kontor.sdk.words.AnyOf;
+import kontor.sdk.words.From;
 import kontor.sdk.words.Source;
 import kontor.sdk.words.Trigger;
 import kontor.sdk.words.Verb;
@@ -23,11 +24,16 @@ final class RuleBodies {
         var listens = switch (rule.source()) {
             case AnyOf<?> any -> new Listens.ToAny(any.noun());
             case Verb<?> verb -> new Listens.To(verb.name(), rule.answers());
+            case From<?> from -> new Listens.To(from.name(), false);
             case Trigger<?> trigger -> new Listens.To(trigger.name(), false);
         };
         var test = rule.when();
         When when = message -> test == null || test.test(payload(rule.source(), message));
+        var sender = rule.source() instanceof From<?> from ? from.sender() : null;
         Body body = message -> {
+            if (sender != null && !SenderFilter.isFrom(sender, message)) {
+                return Json.of(null);
+            }
             P payload = payload(rule.source(), message);
             if (test != null && !test.test(payload)) {
                 return Json.of(null);
@@ -40,7 +46,7 @@ final class RuleBodies {
                 listens,
                 new Options(rule.retry(), rule.timeout(), rule.isParallel(), rule.isInOrder()),
                 fingerprint,
-                lenient(when),
+                sender == null ? lenient(when) : new SenderFilter(sender, lenient(when)),
                 body);
     }
 
@@ -90,6 +96,7 @@ final class RuleBodies {
     private static <P> P payload(Source<P> source, Message message) {
         return switch (source) {
             case Verb<P> verb -> decoded(message, verb.payload());
+            case From<P> from -> decoded(message, from.event().payload());
             case Trigger<P> trigger -> decoded(message, trigger.noun().type());
             case AnyOf<?> _ ->
                 (P) new kontor.sdk.Message<>(

@@ -100,6 +100,8 @@ final class ConfigCheck {
             problems.addAll(AccessPart.problems(object));
         } else if (at.equals(CREDENTIALS)) {
             object.forEach((name, entry) -> named(at, name, entry, OF_CREDENTIALS));
+        } else if (at.equals("webhooks")) {
+            object.forEach((name, entry) -> named(at, name, entry, WebhookPart.KEYS));
         } else if (NAMED.contains(at)) {
             var keys = known.values().stream()
                     .flatMap(entry -> ((ConfigObject) entry).keySet().stream())

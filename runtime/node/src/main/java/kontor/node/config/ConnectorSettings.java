@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param stripe the account at Stripe, null for none: in development a sandbox stands in, in production payments stay due
  * @param shippo the account at Shippo, null for none: in development a sandbox stands in, in production calls are refused
  * @param fetch how far {@code api.fetch} reaches
+ * @param webhooks the webhooks of providers and for subscribers
  */
 public record ConnectorSettings(
         @Nullable MailSettings mail,
@@ -32,7 +33,20 @@ public record ConnectorSettings(
         AiSettings ai,
         @Nullable StripeSettings stripe,
         @Nullable ShippoSettings shippo,
-        FetchSettings fetch) {
+        FetchSettings fetch,
+        WebhookSettings webhooks) {
+    /** With the defaults for webhooks. */
+    public ConnectorSettings(
+            @Nullable MailSettings mail,
+            @Nullable SlackSettings slack,
+            @Nullable Path templates,
+            AiSettings ai,
+            @Nullable StripeSettings stripe,
+            @Nullable ShippoSettings shippo,
+            FetchSettings fetch) {
+        this(mail, slack, templates, ai, stripe, shippo, fetch, WebhookSettings.NONE);
+    }
+
     static ConnectorSettings read(Source source, Environment environment) {
         var stripe = VendorParts.stripe(source);
         var shippo = VendorParts.shippo(source);
@@ -44,7 +58,8 @@ public record ConnectorSettings(
                 AiPart.read(source, environment),
                 stripe,
                 shippo,
-                FetchPart.read(source));
+                FetchPart.read(source),
+                WebhookPart.read(source));
     }
 
     /** What a node in this environment makes up, because nobody is configured who does it. */

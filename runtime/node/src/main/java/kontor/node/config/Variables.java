@@ -53,6 +53,11 @@ final class Variables {
                 known.add(one.atKey("one").getString("one.variable"));
             }
         });
+        config.getObject("webhooks").values().forEach(one -> {
+            if (one.atKey("one").hasPath("one.secret-variable")) {
+                known.add(one.atKey("one").getString("one.secret-variable"));
+            }
+        });
         var remarks = new ArrayList<String>();
         for (var name : new TreeSet<>(environment.keySet())) {
             if (name.toUpperCase(Locale.ROOT).startsWith(PREFIX)

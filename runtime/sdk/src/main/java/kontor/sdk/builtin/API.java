@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import kontor.sdk.Allowance;
 import kontor.sdk.Noun;
+import kontor.sdk.RawBody;
 import kontor.sdk.Secret;
 import kontor.sdk.Subject;
 import kontor.sdk.Verb;
@@ -24,6 +25,7 @@ public interface API {
      * @param query the query parameters
      * @param headers the request headers, without credentials
      * @param body the request body
+     * @param raw its exact bytes; null without a body, and where they do not fit the message next to it
      */
     @Verb(value = "called", reply = Response.class)
     record Called(
@@ -34,7 +36,26 @@ public interface API {
             @Nullable String path,
             @Nullable Map<String, String> query,
             @Nullable Map<String, String> headers,
-            @Nullable Object body) {}
+            @Nullable Object body,
+            @Nullable RawBody raw) {
+        /** A call without the exact bytes of its body. */
+        public Called(
+                @Nullable String account,
+                @Nullable String endpoint,
+                @Nullable String token,
+                @Nullable String method,
+                @Nullable String path,
+                @Nullable Map<String, String> query,
+                @Nullable Map<String, String> headers,
+                @Nullable Object body) {
+            this(account, endpoint, token, method, path, query, headers, body, null);
+        }
+
+        /** The exact bytes of the body; none where {@link #raw} is null. */
+        public byte[] bytes() {
+            return raw == null ? new byte[0] : raw.bytes();
+        }
+    }
 
     /**
      * The answer to a call.

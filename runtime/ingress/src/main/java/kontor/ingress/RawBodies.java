@@ -1,0 +1,34 @@
+package kontor.ingress;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import kontor.kernel.Limits;
+import kontor.kernel.model.Json;
+import kontor.sdk.RawBody;
+
+/** Puts the exact bytes of a request into the data of its message. */
+final class RawBodies {
+    /** The member of the data. */
+    static final String RAW = "raw";
+
+    /** Up to here the data need not be measured. */
+    private static final int SMALL = 8 * 1024;
+
+    private RawBodies() {}
+
+    /** Adds the bytes, compressed where the message would be too large otherwise; returns whether they fit. */
+    static boolean add(ObjectNode data, byte[] bytes) {
+        if (bytes.length <= SMALL) {
+            data.set(RAW, Json.of(RawBody.of(bytes)));
+            return true;
+        }
+        if (fits(data, RawBody.of(bytes)) || fits(data, RawBody.compressed(bytes))) {
+            return true;
+        }
+        data.putNull(RAW);
+        return false;
+    }
+
+    private static boolean fits(ObjectNode data, RawBody raw) {
+        return Json.bytes(data.set(RAW, Json.of(raw))).length <= Limits.MESSAGE;
+    }
+}

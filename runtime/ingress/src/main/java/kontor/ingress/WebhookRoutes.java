@@ -1,0 +1,110 @@
+package kontor.ingress;
+
+import io.helidon.http.HeaderNames;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import kontor.kernel.Limits;
+import kontor.kernel.message.Admission;
+import kontor.kernel.message.Admission.Inbound;
+import kontor.kernel.message.Ids;
+import kontor.kernel.message.Message;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.WebhookWords;
+import kontor.kernel.webhook.IncomingWebhook;
+import kontor.kernel.webhook.IncomingWebhook.Verified;
+import kontor.sdk.KontorException;
+
+/** {@code POST /webhooks/{name}}: the signature of a provider stands in for a key. */
+final class WebhookRoutes {
+    /** The first part of the path. */
+    static final String AREA = "webhooks";
+
+    /** The message that remembers under which id a signed content came first. */
+    private static final String SEEN = "kontor.webhookSeen";
+
+    /** A body may be larger than its message: it may be indented, and is compressed. */
+    private static final int MOST_BYTES = 4 * Limits.MESSAGE;
+
+    private final Node node;
+    private final Map<String, IncomingWebhook> webhooks;
+    private final KeptHeaders kept = new KeptHeaders(List.of(KeptHeaders.ANY));
+
+    WebhookRoutes(Node node, Map<String, IncomingWebhook> webhooks) {
+        this.node = node;
+        this.webhooks = WebhookWords.receives(node.model()) ? webhooks : Map.of();
+    }
+
+    List<Route> routes() {
+        var about = new Route.About(
+                "Takes a provider's signed webhook, without a key; 200 where it is a duplicate",
+                List.of(),
+                "AnyObject",
+                202,
+                "Accepted");
+        return List.of(Route.of("POST", "/" + AREA + "/{name}", about, this::receive)
+                .needs(Need.NO_CREDENTIAL));
+    }
+
+    private Reply receive(Call call) {
+        var name = call.variable("name");
+        var webhook = webhooks.get(name);
+        if (webhook == null) {
+            // Without a hint at the others: the caller is unknown.
+            throw new KontorException(
+                    "KON-1404", "there is no webhook '" + name + "'; configure it under kontor.webhooks");
+        }
+        var bytes = call.body(MOST_BYTES);
+        var now = node.clock().instant();
+        var verified = webhook.verify(header -> call.header(HeaderNames.create(header)), bytes, now);
+        if (verified.challenge() != null) {
+            return Reply.json(200, Json.object().put("challenge", verified.challenge()));
+        }
+        var data = Json.object().put("name", name).put("id", verified.id()).put("type", verified.type());
+        data.set("headers", kept.of(call.headers()).without(webhook.secretHeaders()));
+        data.set("body", verified.body());
+        if (!RawBodies.add(data, bytes)) {
+            throw new KontorException(
+                    "KON-1413",
+                    "the webhook has " + bytes.length + " bytes; its parsed body and its compressed bytes together"
+                            + " may have " + Limits.MESSAGE + ". Have the provider send fewer fields");
+        }
+        var id = firstId(name, verified, now);
+        var inbound = new Inbound(
+                id,
+                IncomingWebhook.SOURCE + name,
+                IncomingWebhook.RECEIVED,
+                null,
+                now,
+                data.put("id", id),
+                "",
+                "webhook:" + name);
+        // The id alone decides: a provider's retry has another time and signature, and may have another body.
+        var message = Admission.admitInternal(node.model(), inbound).identifiedBy(Ids.hash(id));
+        var admitted = node.waiters().submit(message, Duration.ZERO, false);
+        return webhook.emptyAnswer()
+                ? Reply.empty(200)
+                : Reply.json(admitted.duplicate() ? 200 : 202, Views.accepted(admitted));
+    }
+
+    /**
+     * Anybody who has seen a request can send it again under another id, where the id is not signed. So the signed content is
+     * stored first, with its id, and keeps that id. After a crash between the two messages the provider's retry adds the second.
+     */
+    private String firstId(String name, Verified verified, Instant now) {
+        var hash = verified.contentHash();
+        if (hash == null) {
+            return verified.id();
+        }
+        var source = IncomingWebhook.SOURCE + name + ":content";
+        var data = Json.object().put("name", name).put("id", verified.id());
+        var seen = new Message(hash, source, SEEN, hash, now, now, data, hash, null, 0, null);
+        if (!node.waiters().submit(seen, Duration.ZERO, false).duplicate()) {
+            return verified.id();
+        }
+        return Stages.join(node.store().message(source, hash))
+                .map(first -> first.message().data().path("id").asText())
+                .orElse(verified.id());
+    }
+}

@@ -1,0 +1,48 @@
+package kontor.kernel.webhook;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A configured webhook of a provider. */
+public interface IncomingWebhook {
+    /** The type of the message that a verified request becomes. */
+    String RECEIVED = "Webhook.received";
+
+    /** The beginning of the sources of these messages. Nobody else may use it, or they could take a provider's ids. */
+    String SOURCE = "urn:kontor:webhook:";
+
+    /** The headers of a request. */
+    @FunctionalInterface
+    interface Headers {
+        /** A header by its name in any case; null where it is absent. */
+        @Nullable
+        String get(String name);
+    }
+
+    /**
+     * A request with a valid signature.
+     *
+     * @param id the provider's id of the event
+     * @param type the provider's name of the event
+     * @param body the parsed body
+     * @param contentHash a hash of the signed content, where the signature does not cover the id; else null
+     * @param challenge the text to answer where the provider only checks the address; else null
+     */
+    record Verified(
+            String id,
+            @Nullable String type,
+            JsonNode body,
+            @Nullable String contentHash,
+            @Nullable String challenge) {}
+
+    /** Refused with KON-1601 (no valid signature) or KON-1602 (outside the time window). */
+    Verified verify(Headers headers, byte[] body, Instant now);
+
+    /** The headers, in lower case, that must not be stored. */
+    Set<String> secretHeaders();
+
+    /** Whether the provider expects 200 without a body. */
+    boolean emptyAnswer();
+}
