@@ -220,6 +220,9 @@ public final class Ingress implements AutoCloseable {
                         new Callers(tokens, rates, rule -> does.apply(rule).contains(Flow.ACCOUNT)))
                 .routes());
         routes.addAll(new WebhookRoutes(node, deployed.webhooks().incoming()).routes());
+        if (deployed.webhooks().subscribers() != null) {
+            routes.addAll(new SubscriptionRoutes(node, deployed.webhooks().subscribers()).routes());
+        }
         routes.addAll(new HealthRoutes(node, inFlight, metrics).routes());
         routes.addAll(new OverviewRoutes(node, samples, does).routes());
         if (deployed.inventory() != null) {

@@ -11,6 +11,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
+import kontor.kernel.model.Shapes;
 import kontor.kernel.model.VerbModel;
 
 /** The schemas of the API's description. The node's own begin with {@code kontor.}, which no noun does. */
@@ -42,6 +43,8 @@ final class OpenApiSchemas {
         runs();
         rest();
         keys();
+        SubscriptionBodies.SCHEMAS.forEach((name, record) -> all.set(OWN + name, Schemas.of(Shapes.struct(record))));
+        all.set(OWN + "Subscriptions", list(Schemas.ref(OWN + "Subscription")));
         return all;
     }
 

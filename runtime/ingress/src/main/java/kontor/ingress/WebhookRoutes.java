@@ -21,9 +21,6 @@ final class WebhookRoutes {
     /** The first part of the path. */
     static final String AREA = "webhooks";
 
-    /** The message that remembers under which id a signed content came first. */
-    private static final String SEEN = "kontor.webhookSeen";
-
     /** A body may be larger than its message: it may be indented, and is compressed. */
     private static final int MOST_BYTES = 4 * Limits.MESSAGE;
 
@@ -99,7 +96,7 @@ final class WebhookRoutes {
         }
         var source = IncomingWebhook.SOURCE + name + ":content";
         var data = Json.object().put("name", name).put("id", verified.id());
-        var seen = new Message(hash, source, SEEN, hash, now, now, data, hash, null, 0, null);
+        var seen = new Message(hash, source, IncomingWebhook.SEEN, hash, now, now, data, hash, null, 0, null);
         if (!node.waiters().submit(seen, Duration.ZERO, false).duplicate()) {
             return verified.id();
         }

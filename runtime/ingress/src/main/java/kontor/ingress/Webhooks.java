@@ -2,13 +2,17 @@ package kontor.ingress;
 
 import java.util.Map;
 import kontor.kernel.webhook.IncomingWebhook;
+import kontor.kernel.webhook.Subscribers;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The webhooks of a node.
  *
  * @param incoming those of providers, by name
+ * @param subscribers those for partners; null where the node has no subscriptions
  */
-public record Webhooks(Map<String, IncomingWebhook> incoming) {
+public record Webhooks(
+        Map<String, IncomingWebhook> incoming, @Nullable Subscribers subscribers) {
     /** No webhooks. */
-    public static final Webhooks NONE = new Webhooks(Map.of());
+    public static final Webhooks NONE = new Webhooks(Map.of(), null);
 }

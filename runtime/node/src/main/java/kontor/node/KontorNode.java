@@ -26,6 +26,7 @@ import kontor.kernel.release.ChangeReport;
 import kontor.node.config.NodeConfig;
 import kontor.node.release.Candidate;
 import kontor.node.release.Deployments;
+import kontor.node.webhook.NodeWebhooks;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
 import kontor.store.embedded.EmbeddedStore;
@@ -48,6 +49,7 @@ public final class KontorNode implements AutoCloseable {
     private final Spans spans;
     private final Deployments deployments;
     private final Keys keys;
+    private final NodeWebhooks webhooks;
     private boolean closed;
 
     private KontorNode(
@@ -57,9 +59,11 @@ public final class KontorNode implements AutoCloseable {
             Vendors vendors,
             Ingress ingress,
             Deployments deployments,
+            NodeWebhooks webhooks,
             Spans spans,
             Keys keys) {
         this.keys = keys;
+        this.webhooks = webhooks;
         this.deployments = deployments;
         this.spans = spans;
         this.config = config;
@@ -96,16 +100,17 @@ public final class KontorNode implements AutoCloseable {
         Deployments deployments = null;
         Vendors vendors = null;
         PekkoNode pekko = null;
+        NodeWebhooks webhooks = null;
         try {
             var keys = JournalKeyRing.keysOfNode(config, store);
             var embedder = new MiniLm();
             vendors = Vendors.open(config);
             deployments = new Deployments(config, store, candidate);
-            var webhooks = new NodeWebhooks(config.connectors().webhooks());
+            webhooks = new NodeWebhooks(config.connectors().webhooks(), store, deployments.live(), cluster != null);
             pekko = PekkoNode.start(
                     deployments.live(),
                     store,
-                    connectors(config, deployments, embedder, vendors),
+                    connectors(config, deployments, embedder, vendors, webhooks),
                     config.node(),
                     cluster,
                     meters,
@@ -119,13 +124,16 @@ public final class KontorNode implements AutoCloseable {
             var deployed = webhooks.addTo(deployments.deployed());
             var ingress = Ingress.start(
                     config.http(), deployed, pekko.gateway(), store, PekkoNode.CLOCK, embedder, meters, keys);
-            deployments.listen(deployed, next -> ingress.serve(webhooks.addTo(next)));
+            deployments.listen(deployed, webhooks.before(ingress::serve));
             ingress.keepFigures(config.data(), cluster == null ? null : cluster.host() + "-" + cluster.port());
             return new KontorNode(
-                    config, store, pekko, vendors, ingress, deployments, spans, cluster == null ? keys : keys.follow());
+                    config, store, pekko, vendors, ingress, deployments, webhooks, spans, cluster == null ? keys : keys.follow());
         } catch (RuntimeException | InterruptedException e) {
             if (pekko != null) {
                 pekko.close();
+            }
+            if (webhooks != null) {
+                webhooks.close();
             }
             if (deployments != null) {
                 deployments.close();
@@ -139,12 +147,13 @@ public final class KontorNode implements AutoCloseable {
     }
 
     private static List<Connector> connectors(
-            NodeConfig config, Renderer templates, Embedder embedder, Vendors vendors) {
+            NodeConfig config, Renderer templates, Embedder embedder, Vendors vendors, NodeWebhooks webhooks) {
         var settings = config.connectors();
         var connectors = new ArrayList<>(vendors.connectors());
         connectors.add(new MailConnector(templates, settings.mail()));
         connectors.add(new SlackConnector(settings.slack()));
         connectors.add(new KeysConnector());
+        connectors.add(webhooks.connector());
         connectors.add(new AiConnector(settings.ai(), embedder));
         return connectors;
     }
@@ -229,6 +238,7 @@ public final class KontorNode implements AutoCloseable {
         }
         housekeeping.shutdownNow();
         pekko.close();
+        webhooks.close();
         deployments.close();
         vendors.close();
         spans.close();

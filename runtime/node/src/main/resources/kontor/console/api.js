@@ -92,6 +92,10 @@ export async function post(path, body = {}, more = {}) {
   );
 }
 
+export async function remove(path) {
+  return answer(await fetch(address(path), { method: "DELETE", headers: headers() }));
+}
+
 export const encode = encodeURIComponent;
 
 /**

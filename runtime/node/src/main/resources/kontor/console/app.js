@@ -13,6 +13,7 @@ import { Schedules } from "./schedules.js";
 import { Nouns, Rows } from "./rows.js";
 import { Entity } from "./entity.js";
 import { Deliveries } from "./deliveries.js";
+import { Subscription, Webhooks } from "./webhooks.js";
 import { Tasks } from "./tasks.js";
 import { EditProblems, Releases } from "./releases.js";
 import { NodePage } from "./node.js";
@@ -27,6 +28,7 @@ const places = [
   ["schedules", "Schedules", "runs"],
   ["db", "Entities", "entities"],
   ["deliveries", "Deliveries", "deliveries"],
+  ["webhooks", "Webhooks"],
   ["tasks", "Tasks", "tasks"],
   ["releases", "Releases", "everything"],
   ["node", "Node", "node"],
@@ -77,6 +79,8 @@ function page({ parts, query }) {
     }
     case "deliveries":
       return h(Deliveries, { query });
+    case "webhooks":
+      return id ? h(Subscription, { id, key: id }) : h(Webhooks);
     case "tasks":
       return h(Tasks);
     case "releases":

@@ -1,5 +1,6 @@
 package kontor.pekko;
 
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.model.Model;
@@ -15,6 +16,7 @@ public final class LiveModel extends Setup {
     private volatile Model model;
     private volatile CompletableFuture<Model> ready;
     private long wanted;
+    private Set<String> subscribed = Set.of();
 
     /** The releases in the node's store. */
     public interface Releases {
@@ -76,10 +78,17 @@ public final class LiveModel extends Setup {
     /** Goes on with a model, unless another node is known to be further still. */
     public synchronized void resume(Model next) {
         pause();
+        next.forward(subscribed);
         model = next;
         if (next.deployment().number() >= wanted) {
             ready.complete(next);
         }
+    }
+
+    /** Forwards the events of these patterns to subscriptions, in this model and in later ones. */
+    public synchronized void forward(Set<String> patterns) {
+        subscribed = patterns;
+        model.forward(patterns);
     }
 
     /** Another node has spoken in the names of a deployment: pauses until this node has it, too. */

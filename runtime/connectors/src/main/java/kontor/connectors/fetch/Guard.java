@@ -65,6 +65,19 @@ final class Guard implements Dns {
         return hosts.contains(url.host()) || origins.contains(origin(url)) || Network.looksLikeAnAddress(url.host());
     }
 
+    /** Whether the configuration names this host, or networks that hold all its addresses. */
+    boolean lists(String host) {
+        try {
+            return hosts.contains(host)
+                    || (!networks.isEmpty()
+                            && Arrays.stream(resolver.addresses(host))
+                                    .allMatch(address ->
+                                            networks.stream().anyMatch(network -> network.contains(address))));
+        } catch (UnknownHostException e) {
+            return false;
+        }
+    }
+
     /** Whether this is where the configuration itself sends requests to another address. */
     boolean standsIn(HttpUrl url) {
         return origins.contains(origin(url));

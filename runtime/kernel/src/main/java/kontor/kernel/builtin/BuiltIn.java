@@ -16,6 +16,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import kontor.kernel.webhook.SubscriptionRules;
 import kontor.sdk.Audience;
 import kontor.sdk.Business;
 import kontor.sdk.Rule;
@@ -129,6 +130,21 @@ public final class BuiltIn implements Business {
                         delivery -> send($.Delivery.release, new Delivery.Release(delivery.id())));
             }
         });
+    }
+
+    /** {@code $.WebhookSubscription} and {@code $.WebhookQueue}. */
+    static final class Webhooks {
+        final Rule manage = on($.WebhookSubscription.manage, request -> SubscriptionRules.manage(request))
+                .retry(SubscriptionRules.RETRY)
+                .inOrder();
+
+        final Rule deliver = on($.WebhookQueue.deliver, asked -> SubscriptionRules.deliver(asked))
+                .retry(SubscriptionRules.RETRY)
+                .inOrder();
+
+        final Rule replay = on($.WebhookSubscription.replay, page -> SubscriptionRules.replay(page))
+                .retry(SubscriptionRules.RETRY)
+                .inOrder();
     }
 
     /** {@code $.Invoice}, {@code $.Payment} and {@code $.Refund}. */

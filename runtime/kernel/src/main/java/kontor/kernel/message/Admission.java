@@ -68,7 +68,7 @@ public final class Admission {
         if (verb == null) {
             throw unknown(model, inbound.type());
         }
-        if (WebhookWords.isInternal(verb.shape().type())) {
+        if (!verb.external() && WebhookWords.isInternal(verb.shape().type())) {
             throw refused(
                     "KON-1424",
                     "/type",

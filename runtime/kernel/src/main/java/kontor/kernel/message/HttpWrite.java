@@ -16,6 +16,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Problem;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
+import kontor.kernel.model.WebhookWords;
 import kontor.sdk.words.Change;
 import org.jspecify.annotations.Nullable;
 
@@ -136,6 +137,9 @@ public final class HttpWrite {
     }
 
     private static Message message(NounModel noun, String id, ObjectNode data, Asked asked) {
+        if (WebhookWords.isInternal(noun.shape().type())) {
+            throw Refusal.at("KON-1612", "", noun.name() + " is written by the node alone; use /subscriptions");
+        }
         data.put("noun", noun.name()).put("id", id);
         if (asked.ifMatch() != null) {
             data.put("ifMatch", asked.ifMatch());

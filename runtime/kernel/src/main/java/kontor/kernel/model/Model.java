@@ -13,15 +13,18 @@ import java.util.function.Function;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.webhook.EventPatterns;
+import kontor.kernel.webhook.ForwardRule;
+import kontor.kernel.webhook.IncomingWebhook;
 import kontor.sdk.words.Trigger;
 import org.jspecify.annotations.Nullable;
 
-/** All that a node knows of its businesses. Immutable; built by {@link ModelBuilder}. Look-ups take the names of any release. */
+/** All that a node knows of its businesses. Immutable but for {@link #forward}; built by {@link ModelBuilder}. Look-ups take the names of any release. */
 public final class Model {
     private final Map<String, NounModel> nouns = new LinkedHashMap<>();
     private final Map<String, VerbModel> verbs = new LinkedHashMap<>();
     private final Map<String, RuleModel> rules;
-    private final Map<String, List<RuleModel>> byType = new HashMap<>();
+    private volatile Map<String, List<RuleModel>> byType = Map.of();
     private final Map<String, List<Trigger<?>>> triggers;
     private final List<String> businesses;
     private final Map<Class<?>, NounModel> byRecord = new HashMap<>();
@@ -50,14 +53,15 @@ public final class Model {
         this.triggers = triggers;
         this.businesses = businesses;
         this.wildcards = rules.values().stream()
-                .filter(rule -> rule.listens() instanceof Listens.ToAny)
+                .filter(rule ->
+                        rule.listens() instanceof Listens.ToAny && !rule.name().equals(ForwardRule.NAME))
                 .toList();
         deployment.awaited().forEach(type -> awaited.addAll(lineage.spellings(type)));
         this.nouns.values().forEach(noun -> {
             byRecord.put(noun.noun().type(), noun);
             watch(noun);
         });
-        verbs.keySet().forEach(type -> byType.put(type, listeners(type)));
+        byType = listenersByType(verbs.keySet());
         alias(nounAliases, nouns.keySet(), name -> lineage.part(name).names());
         alias(ruleAliases, rules.keySet(), name -> lineage.part(name).names());
         alias(typeAliases, this.verbs.keySet(), lineage::spellings);
@@ -173,11 +177,38 @@ public final class Model {
                 .orElse(null);
     }
 
+    /**
+     * Lets the rule that forwards events to subscriptions hear the types of these patterns, and no others. Subscriptions come and
+     * go between deployments, and a type without one must not cost a run.
+     */
+    public void forward(Collection<String> patterns) {
+        var next = listenersByType(byType.keySet());
+        var rule = rules.get(ForwardRule.NAME);
+        if (rule != null) {
+            for (var type : EventPatterns.types(this, patterns)) {
+                var all = new ArrayList<>(listeners(type));
+                all.add(rule);
+                next.put(type, List.copyOf(all));
+            }
+        }
+        byType = next;
+    }
+
+    private Map<String, List<RuleModel>> listenersByType(Set<String> types) {
+        var all = new HashMap<String, List<RuleModel>>();
+        types.forEach(type -> all.put(type, listeners(type)));
+        return all;
+    }
+
     private List<RuleModel> listeners(String type) {
+        var hidden = verbs.get(type) instanceof VerbModel verb
+                ? WebhookWords.isBookkeeping(verb)
+                : type.equals(IncomingWebhook.SEEN);
         return rules.values().stream()
+                .filter(rule -> !rule.name().equals(ForwardRule.NAME))
                 .filter(rule -> switch (rule.listens()) {
                     case Listens.To to -> to.type().equals(type);
-                    case Listens.ToAny any -> any.noun() == null || type.startsWith(any.noun() + ".");
+                    case Listens.ToAny any -> any.noun() == null ? !hidden : type.startsWith(any.noun() + ".");
                     case Listens.Ticks _ -> false;
                 })
                 .toList();

@@ -11,6 +11,8 @@ import kontor.kernel.message.HttpWrite;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.run.EmbedRule;
 import kontor.kernel.run.WriteRule;
+import kontor.kernel.webhook.ForwardRule;
+import kontor.kernel.webhook.SubscriptionRules;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
 import kontor.sdk.Rule;
@@ -55,6 +57,7 @@ public final class ModelBuilder {
         builder.meanings();
         builder.httpWrites();
         classes.forEach(builder::business);
+        builder.forwarding();
         builder.check();
         var alone = new Deployment("", 0, builder.lineage, Map.of(), Set.of());
         var model = new Model(builder.nouns, builder.verbs, builder.rules, builder.triggers, builder.businesses, alone);
@@ -64,7 +67,7 @@ public final class ModelBuilder {
 
     private void vocabulary(Index index) {
         var origin = index.getClass().getPackageName();
-        index.nouns().forEach(noun -> noun(noun, origin));
+        index.nouns().stream().filter(webhooks::keeps).forEach(noun -> noun(noun, origin));
         index.verbs().stream().filter(webhooks::keeps).forEach(this::verb);
     }
 
@@ -161,6 +164,12 @@ public final class ModelBuilder {
         rules.put(WriteRule.NAME, WriteRule.model());
     }
 
+    private void forwarding() {
+        if (rules.containsKey(SubscriptionRules.PREFIX + "deliver")) {
+            rules.put(ForwardRule.NAME, ForwardRule.model());
+        }
+    }
+
     private void meanings() {
         nouns.values().forEach(Meaning::check);
         if (nouns.values().stream().anyMatch(Meaning::any)) {
@@ -177,6 +186,9 @@ public final class ModelBuilder {
     }
 
     private void rule(String name, String business, Rule rule) {
+        if (!webhooks.keeps(name)) {
+            return;
+        }
         var model = switch (rule) {
             case Rule.On<?> on -> {
                 trigger(on);

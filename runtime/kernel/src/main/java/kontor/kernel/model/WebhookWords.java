@@ -2,39 +2,87 @@ package kontor.kernel.model;
 
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import kontor.kernel.webhook.ForwardRule;
+import kontor.kernel.webhook.IncomingWebhook;
+import kontor.kernel.webhook.SubscriptionRules;
 import kontor.sdk.builtin.VocabularyIndex;
 import kontor.sdk.builtin.Webhook;
+import kontor.sdk.builtin.WebhookDelivery;
+import kontor.sdk.builtin.WebhookQueue;
+import kontor.sdk.builtin.WebhookSubscription;
 import kontor.sdk.words.Index;
+import kontor.sdk.words.Noun;
 import kontor.sdk.words.Verb;
 
 /**
  * The built-in words of webhooks. Businesses that are older than these words may have their names: then the business keeps the
- * name, and the node goes without that part of its webhooks.
+ * name, and the node goes without that direction of its webhooks.
  */
 public final class WebhookWords {
-    private final Set<String> taken = new HashSet<>();
+    private static final List<Class<?>> NOUNS =
+            List.of(WebhookSubscription.class, WebhookQueue.class, WebhookDelivery.class);
+    private static final List<Class<?>> VERBS =
+            List.of(WebhookSubscription.Request.class, WebhookSubscription.Replay.class, WebhookQueue.Deliver.class);
+
+    private final boolean receives;
+    private final boolean sends;
 
     WebhookWords(Collection<Index> indexes) {
+        Set<String> verbs = new HashSet<>();
+        Set<String> nouns = new HashSet<>();
         for (var index : indexes) {
             if (!(index instanceof VocabularyIndex)) {
-                index.verbs().forEach(verb -> taken.add(verb.name()));
+                index.verbs().forEach(verb -> verbs.add(verb.name()));
+                index.nouns().forEach(noun -> nouns.add(noun.name()));
             }
         }
+        verbs.forEach(verb -> nouns.add(verb.substring(0, verb.indexOf('.'))));
+        this.receives = !verbs.contains(IncomingWebhook.RECEIVED);
+        this.sends = NOUNS.stream().map(Class::getSimpleName).noneMatch(nouns::contains);
     }
 
-    /** Whether only the node sends messages with this payload. */
-    public static boolean isInternal(Class<?> payload) {
-        return payload == Webhook.Received.class;
+    /** Whether only the node sends messages with this payload, and writes entities of this record. */
+    public static boolean isInternal(Class<?> record) {
+        return record == Webhook.Received.class || isOutgoing(record);
+    }
+
+    private static boolean isOutgoing(Class<?> record) {
+        return NOUNS.contains(record) || VERBS.contains(record);
+    }
+
+    /** Whether messages with this payload follow one another for as long as there is work, beyond the limit of sends in a row. */
+    public static boolean isChained(Class<?> payload) {
+        return payload == WebhookQueue.Deliver.class || payload == WebhookSubscription.Replay.class;
     }
 
     /** Whether a model has the built-in {@code Webhook.received}. */
     public static boolean receives(Model model) {
-        var verb = model.verb(kontor.sdk.builtin.$.Webhook.received.name());
+        var verb = model.verb(IncomingWebhook.RECEIVED);
         return verb != null && verb.shape().type() == Webhook.Received.class;
     }
 
+    /** Whether a model has subscriptions. */
+    public static boolean sends(Model model) {
+        return model.rule(ForwardRule.NAME) != null;
+    }
+
+    /** Whether {@code $.everything} leaves a verb out. A rule that answered a delivery with an event would never end. */
+    static boolean isBookkeeping(VerbModel verb) {
+        var record = verb.shape().type();
+        return isChained(record) || record == WebhookQueue.class || record == WebhookDelivery.class;
+    }
+
+    boolean keeps(Noun<?> noun) {
+        return sends || !isOutgoing(noun.type());
+    }
+
     boolean keeps(Verb<?> verb) {
-        return verb.payload() != Webhook.Received.class || !taken.contains(verb.name());
+        return verb.payload() == Webhook.Received.class ? receives : sends || !isOutgoing(verb.payload());
+    }
+
+    boolean keeps(String rule) {
+        return sends || !rule.startsWith(SubscriptionRules.PREFIX);
     }
 }

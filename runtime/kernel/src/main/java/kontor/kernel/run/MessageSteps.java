@@ -17,6 +17,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Misfits;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.VerbModel;
+import kontor.kernel.model.WebhookWords;
 import kontor.kernel.run.RunHost.Outgoing;
 import kontor.sdk.KontorException;
 import kontor.sdk.words.Action;
@@ -92,7 +93,9 @@ final class MessageSteps {
         if (model == null) {
             throw new KontorException("KON-1421", "no loaded vocabulary declares " + verb.name());
         }
-        if (ticket.message().depth() >= KernelRun.MAX_DEPTH) {
+        int depth =
+                WebhookWords.isChained(verb.payload()) ? 0 : ticket.message().depth();
+        if (depth >= KernelRun.MAX_DEPTH) {
             throw new KontorException(
                     "KON-2464",
                     KernelRun.MAX_DEPTH + " sends led to one another; " + rule.name() + " sends " + verb.name()
@@ -121,7 +124,7 @@ final class MessageSteps {
                         data,
                         Ids.hash(verb.name(), subject == null ? "" : subject, text),
                         steps.cause(step),
-                        ticket.message().depth() + 1,
+                        depth + 1,
                         replyTo));
     }
 

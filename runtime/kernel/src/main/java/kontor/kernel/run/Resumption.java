@@ -10,6 +10,7 @@ import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Progress;
+import kontor.kernel.webhook.ForwardRule;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +72,8 @@ public final class Resumption implements Trial {
     static @Nullable String refusalOf(Model model, RuleModel rule, RunRecord run, Message message) {
         var hears = rule.listens() instanceof Listens.Ticks
                 ? message.source().equals(Message.SCHEDULES)
-                : model.rulesFor(message.type()).contains(rule);
+                : rule.name().equals(ForwardRule.NAME)
+                        || model.rulesFor(message.type()).contains(rule);
         if (!hears) {
             return "the rule no longer listens to " + message.type();
         }

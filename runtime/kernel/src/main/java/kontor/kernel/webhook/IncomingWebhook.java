@@ -10,6 +10,9 @@ public interface IncomingWebhook {
     /** The type of the message that a verified request becomes. */
     String RECEIVED = "Webhook.received";
 
+    /** The type of the message that remembers under which id a signed content came first. */
+    String SEEN = "kontor.webhookSeen";
+
     /** The beginning of the sources of these messages. Nobody else may use it, or they could take a provider's ids. */
     String SOURCE = "urn:kontor:webhook:";
 

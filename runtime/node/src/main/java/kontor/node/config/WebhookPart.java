@@ -15,10 +15,11 @@ import kontor.connectors.webhook.HmacFormat;
 import kontor.connectors.webhook.HmacFormat.Place;
 import kontor.connectors.webhook.ReceiverSettings;
 import kontor.connectors.webhook.Scheme;
+import kontor.connectors.webhook.SenderSettings;
 import kontor.connectors.webhook.StandardSecrets;
 import kontor.sdk.KontorException;
 
-/** One entry of {@code webhooks}. */
+/** Webhooks: each entry of {@code webhooks}, and {@code subscriptions}. */
 final class WebhookPart {
     private static final List<String> OF_HMAC = List.of(
             "header",
@@ -71,7 +72,13 @@ final class WebhookPart {
         for (var name : source.config().getObject("webhooks").keySet()) {
             incoming.put(name, new WebhookPart(source, name).settings());
         }
-        return new WebhookSettings(Map.copyOf(incoming));
+        var outgoing = source.config().getConfig("subscriptions");
+        if (outgoing.getDuration("timeout").toMillis() == 0) {
+            throw new KontorException("KON-1001", "kontor.subscriptions.timeout is 0; expected one as 20 seconds");
+        }
+        return new WebhookSettings(
+                Map.copyOf(incoming),
+                new SenderSettings(outgoing.getStringList("allow"), outgoing.getDuration("timeout")));
     }
 
     private ReceiverSettings settings() {

@@ -237,7 +237,7 @@ final class NodeProcess implements AutoCloseable {
                 .timeout(Duration.ofSeconds(30));
     }
 
-    private HttpResponse<String> send(HttpRequest request) throws IOException {
+    HttpResponse<String> send(HttpRequest request) throws IOException {
         try {
             return http.send(request, HttpResponse.BodyHandlers.ofString());
         } catch (InterruptedException e) {

@@ -1,35 +1,67 @@
-package kontor.node;
+package kontor.node.webhook;
 
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import kontor.connectors.webhook.Receiver;
+import kontor.connectors.webhook.Sender;
 import kontor.ingress.Deployed;
 import kontor.ingress.Webhooks;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.SenderFilter;
 import kontor.kernel.model.WebhookWords;
+import kontor.kernel.port.Connector;
 import kontor.kernel.webhook.IncomingWebhook;
 import kontor.node.config.WebhookSettings;
+import kontor.pekko.LiveModel;
+import kontor.pekko.PekkoNode;
+import kontor.store.journal.JournalStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The webhooks of a running node. */
-final class NodeWebhooks {
+public final class NodeWebhooks implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeWebhooks.class);
 
     private final Map<String, IncomingWebhook> incoming = new TreeMap<>();
+    private final SubscriptionIndex index;
+    private final SubscriptionConnector connector;
 
-    NodeWebhooks(WebhookSettings settings) {
+    /** Reads the subscriptions. No shard may have started yet, or its events would pass them by. */
+    public NodeWebhooks(WebhookSettings settings, JournalStore store, LiveModel models, boolean clustered) {
         settings.incoming().forEach((name, one) -> incoming.put(name, new Receiver(one)));
+        var sender = new Sender(settings.outgoing());
+        this.index = new SubscriptionIndex(store, models, clustered);
+        this.connector = new SubscriptionConnector(store, models, index, sender, PekkoNode.CLOCK);
+    }
+
+    /** The connector of the rules of subscriptions. */
+    public Connector connector() {
+        return connector;
     }
 
     /** A release with the node's webhooks. Warns where its rules and the configuration do not fit together. */
-    Deployed addTo(Deployed deployed) {
+    public Deployed addTo(Deployed deployed) {
         warn(deployed.model());
-        return deployed.with(new Webhooks(incoming));
+        return deployed.with(new Webhooks(incoming, WebhookWords.sends(deployed.model()) ? connector : null));
+    }
+
+    /** A listener to releases that adds the node's webhooks to each. */
+    public Consumer<Deployed> before(Consumer<Deployed> listener) {
+        return next -> listener.accept(addTo(next));
+    }
+
+    @Override
+    public void close() {
+        index.close();
     }
 
     private void warn(Model model) {
+        if (!WebhookWords.sends(model)) {
+            LOG.warn(
+                    "KON-1604 /subscriptions is not served, because a business has a WebhookSubscription, WebhookQueue or"
+                            + " WebhookDelivery of its own; give that noun another name");
+        }
         if (!WebhookWords.receives(model)) {
             if (!incoming.isEmpty()) {
                 LOG.warn(

@@ -1,0 +1,41 @@
+package kontor.kernel.webhook;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import kontor.kernel.message.Message;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.RuleModel;
+import kontor.kernel.model.RuleModel.Listens;
+import kontor.kernel.webhook.Outgoing.EventRef;
+import kontor.kernel.webhook.Outgoing.Targets;
+import kontor.sdk.spi.Run;
+
+/**
+ * The rule that queues an event for its subscriptions. It hears only types that have one
+ * ({@link kontor.kernel.model.Model#forward}). Its run is stored with the event, so no event is lost; it keeps its turn, so the
+ * events of a subject are queued in order.
+ */
+public final class ForwardRule {
+    /** The rule's name. */
+    public static final String NAME = SubscriptionRules.PREFIX + "forward";
+
+    private ForwardRule() {}
+
+    /** The rule. */
+    public static RuleModel model() {
+        return new RuleModel(
+                NAME,
+                "Kontor",
+                new Listens.ToAny(null),
+                new RuleModel.Options(SubscriptionRules.RETRY, null, false, true),
+                "1",
+                _ -> true,
+                ForwardRule::forward);
+    }
+
+    private static JsonNode forward(Message message) {
+        var event = EventRef.of(message);
+        var found = Run.current().call(Outgoing.CONNECTOR, Outgoing.TARGETS, event, Targets.class);
+        found.targets().forEach(target -> Queues.add(target, event));
+        return Json.of(null);
+    }
+}

@@ -1,0 +1,68 @@
+package kontor.node.webhook;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Objects;
+import kontor.kernel.model.Model;
+import kontor.kernel.port.Queries;
+import kontor.kernel.webhook.EventPatterns;
+import kontor.kernel.webhook.Outgoing.EventRef;
+import kontor.kernel.webhook.Outgoing.Page;
+import kontor.kernel.webhook.Outgoing.Scan;
+
+/** Finds the events of a replay in the message log. */
+final class LogScan {
+    /** Times grow with positions only roughly: a sent message keeps its sender's time, and clocks differ. */
+    private static final Duration DISORDER = Duration.ofHours(1);
+
+    private static final int MOST_EVENTS = 100;
+    private static final int MOST_READS = 10;
+    private static final int READ = 500;
+
+    private LogScan() {}
+
+    /** The next page. It may be empty although the replay goes on. */
+    static Page page(Queries store, Model model, Scan scan) {
+        var types = EventPatterns.types(model, scan.events());
+        long end = Objects.requireNonNullElseGet(scan.end(), () -> Journals.await(store.lastPosition()));
+        long after = Objects.requireNonNullElseGet(
+                scan.after(), () -> start(store, scan.since().minus(DISORDER), end));
+        var events = new ArrayList<EventRef>();
+        for (int reads = 0; reads < MOST_READS && after < end; reads++) {
+            var read = Journals.await(store.messagesAfter(after, READ));
+            if (read.isEmpty()) {
+                after = end;
+            }
+            for (var logged : read) {
+                var message = model.translate(logged.message());
+                after = logged.position();
+                if (after <= end
+                        && types.contains(message.type())
+                        && !message.accepted().isBefore(scan.since())) {
+                    events.add(EventRef.of(message));
+                }
+                if (events.size() == MOST_EVENTS) {
+                    return new Page(events, after, end);
+                }
+            }
+        }
+        return new Page(events, after, end);
+    }
+
+    /** The position before the first message since a time, by bisection. */
+    private static long start(Queries store, Instant time, long end) {
+        long low = 0;
+        long high = end;
+        while (low < high) {
+            long middle = low + (high - low) / 2;
+            var next = Journals.await(store.messagesAfter(middle, 1));
+            if (!next.isEmpty() && next.getFirst().message().accepted().isBefore(time)) {
+                low = next.getFirst().position();
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+}

@@ -1,0 +1,72 @@
+package kontor.node.webhook;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import kontor.connectors.webhook.StandardSecrets;
+import kontor.kernel.message.Wire;
+import kontor.store.journal.PlainJournal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The secrets of subscriptions, in the store's journal: every node and every backup has them, and no row, history, run or message
+ * does. Only the run that has its subscription's turn changes them.
+ */
+final class Secrets {
+    private final PlainJournal journal;
+
+    /**
+     * The secrets of one subscription.
+     *
+     * @param step the idempotency key of the step that made the current one
+     */
+    record Keys(String current, @Nullable String previous, Instant previousUntil, String step) {
+        /** Those that sign at this time, the current one first. */
+        List<String> valid(Instant now) {
+            return previous != null && now.isBefore(previousUntil) ? List.of(current, previous) : List.of(current);
+        }
+
+        @Override
+        public String toString() {
+            return "Keys";
+        }
+    }
+
+    Secrets(PlainJournal journal) {
+        this.journal = journal;
+    }
+
+    private static String name(String subscription) {
+        return "kontor|subscription|" + subscription;
+    }
+
+    Optional<Keys> of(String subscription) {
+        // An older entry is left only by a crash during a rotation.
+        var entries = Journals.await(journal.read(name(subscription), 1, Long.MAX_VALUE, 100));
+        return entries.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Wire.read(entries.getLast().payload().bytes(), Keys.class));
+    }
+
+    /** Makes the first or the next secret, once for each step. */
+    void renew(String subscription, Duration overlap, String step, Instant now) {
+        var name = name(subscription);
+        long highest = Journals.await(journal.highest(name));
+        var before = of(subscription).orElse(null);
+        if (before != null && before.step().equals(step)) {
+            return;
+        }
+        var previous = before == null || overlap.isZero() ? null : before.current();
+        var keys = new Keys(StandardSecrets.generate(), previous, now.plus(overlap), step);
+        Journals.append(journal, name, highest + 1, Wire.write(keys, Keys.class));
+        if (highest > 0) {
+            Journals.await(journal.delete(name, highest));
+        }
+    }
+
+    void delete(String subscription) {
+        var name = name(subscription);
+        Journals.await(journal.delete(name, Journals.await(journal.highest(name))));
+    }
+}

@@ -1,0 +1,149 @@
+package kontor.node.webhook;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.WebhookWords;
+import kontor.kernel.webhook.EventPatterns;
+import kontor.kernel.webhook.Outgoing.Target;
+import kontor.kernel.where.Filter;
+import kontor.pekko.LiveModel;
+import kontor.sdk.KontorException;
+import kontor.sdk.builtin.$;
+import kontor.sdk.builtin.WebhookSubscription;
+import kontor.store.journal.JournalStore;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The node's copy of which subscription wants which events. It is read before the shards start, and after each change. The nodes of
+ * a cluster learn of a change by a counter in the store, which they read every second.
+ */
+final class SubscriptionIndex implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(SubscriptionIndex.class);
+    private static final String CHANGES = "kontor|subscriptions";
+    private static final Duration POLL = Duration.ofSeconds(1);
+    private static final int POLLS_WAITED = 3;
+    private static final int CHANGES_KEPT = 16;
+    private static final int PAGE = 1_000;
+
+    private final JournalStore store;
+    private final LiveModel models;
+    private final @Nullable ScheduledExecutorService poller;
+    private volatile Index index;
+    private long seen;
+
+    /** The subscriptions, and their targets by the types of one model. */
+    private record Index(List<WebhookSubscription> all, Model model, Map<String, List<Target>> byType) {
+        static Index of(List<WebhookSubscription> all, Model model) {
+            var byType = new HashMap<String, List<Target>>();
+            for (var one : all) {
+                for (var type : EventPatterns.types(model, one.events())) {
+                    byType.computeIfAbsent(type, _ -> new ArrayList<>()).add(new Target(one.id(), one.queues()));
+                }
+            }
+            return new Index(all, model, byType);
+        }
+    }
+
+    SubscriptionIndex(JournalStore store, LiveModel models, boolean clustered) {
+        this.store = store;
+        this.models = models;
+        this.index = Index.of(List.of(), models.get());
+        this.seen = clustered ? changes() : 0;
+        load();
+        this.poller = clustered
+                ? Executors.newSingleThreadScheduledExecutor(
+                        Thread.ofPlatform().daemon().name("subscriptions").factory())
+                : null;
+        if (poller != null) {
+            var _ = poller.scheduleWithFixedDelay(this::poll, POLL.toMillis(), POLL.toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** The subscriptions of a type of any release. */
+    List<Target> targets(String type) {
+        var known = index;
+        if (known.model() != models.get()) {
+            known = followModel();
+        }
+        var verb = known.model().verb(type);
+        return known.byType().getOrDefault(verb == null ? type : verb.name(), List.of());
+    }
+
+    private synchronized Index followModel() {
+        index = Index.of(index.all(), models.get());
+        return index;
+    }
+
+    /** Reads the subscriptions again, and gives the other nodes the time to do so. */
+    void announce() throws InterruptedException {
+        load();
+        if (poller == null) {
+            return;
+        }
+        long next = changes() + 1;
+        try {
+            Journals.append(store.plain(), CHANGES, next, new byte[1]);
+        } catch (KontorException e) {
+            // Another node has raised the counter since it was read here, which tells of this change too.
+            if (!e.code().equals("KON-3009")) {
+                throw e;
+            }
+        }
+        if (next > CHANGES_KEPT) {
+            Journals.await(store.plain().delete(CHANGES, next - CHANGES_KEPT));
+        }
+        Thread.sleep(POLL.multipliedBy(POLLS_WAITED));
+    }
+
+    private long changes() {
+        return Journals.await(store.plain().highest(CHANGES));
+    }
+
+    private void poll() {
+        try {
+            long changes = changes();
+            if (changes != seen) {
+                load();
+                seen = changes;
+            }
+        } catch (RuntimeException e) {
+            LOG.debug("the subscriptions could not be read; tried again in a second", e);
+        }
+    }
+
+    private synchronized void load() {
+        var all = new ArrayList<WebhookSubscription>();
+        if (WebhookWords.sends(models.get())) {
+            String cursor = null;
+            do {
+                var page =
+                        Journals.await(store.rows($.WebhookSubscription.name(), Filter.EVERY, List.of(), PAGE, cursor));
+                for (var row : page.items()) {
+                    all.add(Objects.requireNonNull(Json.as(Json.of(row.entity().state()), WebhookSubscription.class)));
+                }
+                cursor = page.cursor();
+            } while (cursor != null);
+        }
+        index = Index.of(all, models.get());
+        models.forward(all.stream().flatMap(one -> one.events().stream()).collect(Collectors.toSet()));
+    }
+
+    @Override
+    public void close() {
+        if (poller != null) {
+            poller.shutdownNow();
+        }
+    }
+}
