@@ -122,6 +122,13 @@ class VocabularyRefusalsTest {
     }
 
     @Test
+    void theNamesOfWebhooksStayFreeForBusinessesThatHadThemFirst() {
+        var result = compile("@Noun public record Account(String id) {}", "@Noun public record Webhook(String id) {}");
+
+        assertThat(result.errors()).isEmpty();
+    }
+
+    @Test
     void aNounThatHidesABuiltInWord() {
         var result = compile("@Noun public record Account(String id) {}", "@Noun public record Daily(String id) {}");
 

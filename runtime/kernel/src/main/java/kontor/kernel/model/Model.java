@@ -201,9 +201,8 @@ public final class Model {
     }
 
     private List<RuleModel> listeners(String type) {
-        var hidden = verbs.get(type) instanceof VerbModel verb
-                ? WebhookWords.isBookkeeping(verb)
-                : type.equals(IncomingWebhook.SEEN);
+        var verb = verbs.get(type);
+        var hidden = verb == null ? type.equals(IncomingWebhook.SEEN) : WebhookWords.isBookkeeping(verb);
         return rules.values().stream()
                 .filter(rule -> !rule.name().equals(ForwardRule.NAME))
                 .filter(rule -> switch (rule.listens()) {

@@ -28,8 +28,11 @@ public final class EventPatterns {
                 common(model).stream()
                         .filter(verb -> verb.name().startsWith(prefix))
                         .forEach(verb -> types.add(verb.name()));
-            } else if (model.verb(pattern) instanceof VerbModel verb && isOffered(verb)) {
-                types.add(verb.name());
+            } else {
+                var verb = model.verb(pattern);
+                if (verb != null && isOffered(verb)) {
+                    types.add(verb.name());
+                }
             }
         }
         return types;

@@ -68,25 +68,31 @@ class WebhooksKillNineIT {
         try (var cassandra = CassandraServer.create(folder.resolve("cassandra"))) {
             cassandra.start();
             try (var cluster =
-                    ClusterProcesses.start(folder, cassandra.address().getPort(), 2, NodeProcess.saas(), "hooks")) {
-                var made = subscribe(cluster.node(0));
-                assertThat(fromGitHub(cluster.node(0), "d-1")).isEqualTo(202);
-                assertThat(fromGitHub(cluster.node(1), "d-2")).isEqualTo(200);
-                post(cluster.node(1), 0);
-                partner.awaitTaken(1);
-                post(cluster.node(0), 1);
-                cluster.node(1).kill();
-                assertArrived(2, made.get("secret"));
-                int before = partner.taken().size();
-                var replay = "/subscriptions/" + made.get("id") + "/replay";
-                assertThat(cluster.node(0)
-                                .post(replay, "{\"since\":\"2020-01-01\"}")
-                                .statusCode())
-                        .isEqualTo(202);
-                var all = partner.awaitTaken(before + 2 * ROUND * SUBJECTS);
-                assertInOrder(all.subList(before, all.size()), 2);
+                    ClusterProcesses.start(folder, cassandra.address().getPort(), 3, NodeProcess.saas(), "hooks")) {
+                try {
+                    killOneOf(cluster);
+                } catch (AssertionError | IOException e) {
+                    throw new AssertionError(cluster.logs(), e);
+                }
             }
         }
+    }
+
+    private void killOneOf(ClusterProcesses cluster) throws IOException {
+        var made = subscribe(cluster.node(0));
+        assertThat(fromGitHub(cluster.node(0), "d-1")).isEqualTo(202);
+        assertThat(fromGitHub(cluster.node(1), "d-2")).isEqualTo(200);
+        post(cluster.node(1), 0);
+        partner.awaitTaken(1);
+        post(cluster.node(0), 1);
+        cluster.node(1).kill();
+        assertArrived(2, made.get("secret"));
+        int before = partner.taken().size();
+        var replay = "/subscriptions/" + made.get("id") + "/replay";
+        assertThat(cluster.node(0).post(replay, "{\"since\":\"2020-01-01\"}").statusCode())
+                .isEqualTo(202);
+        var all = partner.awaitTaken(before + 2 * ROUND * SUBJECTS);
+        assertInOrder(all.subList(before, all.size()), 2);
     }
 
     private Map<String, String> subscribe(NodeProcess node) throws IOException {

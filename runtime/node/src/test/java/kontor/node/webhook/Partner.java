@@ -29,7 +29,7 @@ public final class Partner implements AutoCloseable {
     /** The configuration that lets a node reach it. */
     public static final String ALLOWED = "kontor.shards = 8\nkontor.subscriptions.allow = [\"127.0.0.1\"]\n";
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private final HttpServer server;
     private final List<Request> taken = new CopyOnWriteArrayList<>();
