@@ -87,12 +87,14 @@
     <picocli.version>4.7.7</picocli.version>
     <!-- Later ones up to 10.28.0 take data for markup (CVE-2026-22028). -->
     <preact.version>10.26.4</preact.version>
+    <protobuf.version>4.33.6</protobuf.version>
     <scala.binary>2.13</scala.binary>
     <slack.version>1.51.0</slack.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
+    <tink.version>1.24.0</tink.version>
     <stripe.version>33.3.0</stripe.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <opentelemetry-proto.version>1.8.0-alpha</opentelemetry-proto.version>
@@ -304,6 +306,11 @@
         <artifactId>error_prone_annotations</artifactId>
         <version>${errorprone.version}</version>
       </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-java</artifactId>
+        <version>${protobuf.version}</version>
+      </dependency>
 
       <!-- Libraries -->
       <dependency>
@@ -355,6 +362,11 @@
         <groupId>org.xerial</groupId>
         <artifactId>sqlite-jdbc</artifactId>
         <version>${sqlite.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.crypto.tink</groupId>
+        <artifactId>tink</artifactId>
+        <version>${tink.version}</version>
       </dependency>
       <dependency>
         <groupId>io.helidon.webserver</groupId>

@@ -104,8 +104,12 @@ final class HistoryRoutes {
     private Reply replay(Call call) {
         var noun = node.noun(call.variable("noun"));
         var id = call.variable("id");
-        var fold = new Fold(noun);
+        var asStored = node.store().asStored();
+        var fold = new Fold(noun, !asStored.equals(node.store()));
         versions.each(noun, id, 0, fold::next);
+        if (fold.isDecrypted) {
+            new Versions(asStored).each(noun, id, 0, fold::link);
+        }
         var stored = Stages.join(node.store().entity(noun.name(), id)).orElse(EntityState.NONE);
         if (fold.events == 0 && stored.version() == 0) {
             throw unknown(noun, id);
@@ -126,20 +130,36 @@ final class HistoryRoutes {
         private final ArrayNode diff = (ArrayNode) Json.of(List.of());
         private EntityState state = EntityState.NONE;
         private int events;
+        private String hash = "";
+
+        /** Whether its events are not in the stored form, which the hashes are of. */
+        private final boolean isDecrypted;
 
         Fold(NounModel noun) {
+            this(noun, false);
+        }
+
+        Fold(NounModel noun, boolean isDecrypted) {
             this.noun = noun;
+            this.isDecrypted = isDecrypted;
         }
 
         void next(EntityEvent event) {
             if (event.version() != state.version() + 1) {
                 differs("version", Json.of(event.version()), Json.of(state.version() + 1));
             }
-            if (!Entities.chained(state.hash(), event)) {
-                differs("hash of version " + event.version(), Json.of(event.hash()), Json.of("does not follow"));
+            if (!isDecrypted) {
+                link(event);
             }
             state = Entities.evolve(noun, state, event);
             events++;
+        }
+
+        private void link(EntityEvent stored) {
+            if (!Entities.chained(hash, stored)) {
+                differs("hash of version " + stored.version(), Json.of(stored.hash()), Json.of("does not follow"));
+            }
+            hash = stored.hash();
         }
 
         private void differs(String field, JsonNode stored, JsonNode replayed) {
@@ -166,7 +186,10 @@ final class HistoryRoutes {
 
         private void compare(EntityState other, String prefix) {
             compare(prefix + "version", Json.of(other.version()), Json.of(state.version()));
-            compare(prefix + "hash", Json.of(other.hash()), Json.of(state.hash()));
+            // An entity in memory chains its values as they are.
+            if (!isDecrypted || prefix.isEmpty()) {
+                compare(prefix + "hash", Json.of(other.hash()), Json.of(state.hash()));
+            }
             compare(prefix + "deleted", Json.of(other.deleted()), Json.of(state.deleted()));
             compare(prefix + "createdAt", Json.of(other.createdAt()), Json.of(state.createdAt()));
             compare(prefix + "updatedAt", Json.of(other.updatedAt()), Json.of(state.updatedAt()));

@@ -212,7 +212,9 @@ public final class Ingress implements AutoCloseable {
         routes.addAll(new WriteRoutes(node, versions).routes());
         routes.addAll(new ImportRoutes(node).routes());
         routes.addAll(new HistoryRoutes(node, versions).routes());
+        routes.addAll(new VerifyRoutes(node).routes());
         routes.addAll(new VerbRoutes(node).routes());
+        routes.addAll(new WriteRoutes(node, versions).forgetRoutes());
         routes.addAll(new RunsRoutes(node, answers).routes());
         routes.addAll(new SchedulesRoutes(node, answers).routes());
         routes.addAll(new ApiRoutes(

@@ -42,6 +42,9 @@ final class OpenApi {
             Map.entry("version", new Parameter("query", "integer", "The entity as it was at this version")),
             Map.entry("at", new Parameter("query", "string", "The entity as it was at this time, in RFC 3339")),
             Map.entry("state", new Parameter("query", "string", "Only runs in this state")),
+            Map.entry("noun", new Parameter("query", "string", "Only the entities of this noun")),
+            Map.entry(
+                    "forget", new Parameter("query", "boolean", "Also destroy the key of the person's data, for good")),
             Map.entry("rule", new Parameter("query", "string", "Only runs of this rule")),
             Map.entry("release", new Parameter("query", "string", "Only runs that follow this release")),
             Map.entry(

@@ -301,6 +301,9 @@ final class OpenApiSchemas {
                 {"type":"object","properties":{"events":{"type":"integer"},"version":{"type":"integer"},
                 "matches":{"type":"boolean"},"state":{},"diff":{"type":"array","items":{"type":"object",
                 "properties":{"field":{"type":"string"},"stored":{},"replayed":{}}}}}}""");
+        own("Verification", """
+                {"type":"object","properties":{"intact":{"type":"boolean"},
+                "problems":{"type":"array","items":{"type":"string"}}}}""");
         own("Health", """
                 {"type":"object","properties":{"status":{"enum":["up","down"]},"notReady":{"type":"object"}}}""");
         overview();

@@ -81,6 +81,11 @@ final class Problems {
             Map.entry("KON-3414", 422),
             Map.entry("KON-3415", 422),
             Map.entry("KON-3422", 422),
+            Map.entry("KON-3601", 410),
+            Map.entry("KON-3602", 410),
+            Map.entry("KON-3605", 409),
+            Map.entry("KON-3606", 422),
+            Map.entry("KON-3607", 410),
             Map.entry("KON-3471", 422),
             Map.entry("KON-3430", 422),
             Map.entry("KON-3431", 422));

@@ -64,6 +64,15 @@ final class Query {
         return given.getFirst().isEmpty() ? null : given.getFirst();
     }
 
+    /** Whether a switch is on: given without a value, or as {@code true}. */
+    boolean flag(String name) {
+        var text = text(name);
+        if (text != null && !text.matches("true|false|1|0")) {
+            throw refused(name, "is '" + text + "'; expected true or false");
+        }
+        return text == null ? values.containsKey(name) : text.matches("true|1");
+    }
+
     /** The items a page is to have: 1 to 1,000, 100 when nothing is asked for. */
     int limit() {
         var limit = number("limit", 1);

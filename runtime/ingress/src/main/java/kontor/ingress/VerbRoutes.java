@@ -28,12 +28,21 @@ final class VerbRoutes {
         for (var verb : node.model().verbs()) {
             var parts = verb.name().split("\\.", -1);
             var subject = verb.subject();
-            if (subject != null && parts.length == 2 && verb.external() && isOneOf(parts[0], subject)) {
+            if (subject != null
+                    && parts.length == 2
+                    && verb.external()
+                    && isOneOf(parts[0], subject)
+                    && !isTaken(parts[0], parts[1])) {
                 routes.add(route("/db/" + parts[0] + "/id/{id}/" + parts[1], verb, subject));
                 routes.add(route("/db/" + parts[0] + "/{id}/" + parts[1], verb, subject));
             }
         }
         return routes;
+    }
+
+    // The address that forgets a person is the node's own.
+    private boolean isTaken(String noun, String verb) {
+        return verb.equals("forget") && node.model().personal().persons().contains(noun);
     }
 
     // Whether the noun has entities, and the subject is the id of one of them.

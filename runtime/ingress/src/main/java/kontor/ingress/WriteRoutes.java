@@ -17,6 +17,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.personal.Erasure;
 import kontor.kernel.port.Gateway.Admitted;
 import org.jspecify.annotations.Nullable;
 
@@ -36,9 +37,31 @@ final class WriteRoutes {
         for (var entity : List.of("/db/{noun}/id/{id}", "/db/{noun}/{id}")) {
             routes.add(route("POST", entity, "Creates an entity with this id", "{noun}New", 201, this::create));
             routes.add(route("PATCH", entity, "Changes fields of an entity", "{noun}Change", 200, this::update));
-            routes.add(route("DELETE", entity, "Deletes an entity; its history stays", null, 204, this::delete));
+            routes.add(Route.of(
+                    "DELETE",
+                    entity,
+                    new Route.About(
+                            "Deletes an entity; its history stays",
+                            List.of("forget", "Idempotency-Key", "If-Match", "Prefer", "traceparent"),
+                            null,
+                            204,
+                            null),
+                    this::delete));
         }
         return routes;
+    }
+
+    /** They come after the routes of verbs, so that a noun without personal data keeps a verb of this name. */
+    List<Route> forgetRoutes() {
+        var about = new Route.About(
+                "Destroys the key of a person's data, for good",
+                List.of("Idempotency-Key", "Prefer", "traceparent"),
+                null,
+                204,
+                null);
+        return List.of(
+                Route.of("POST", "/db/{noun}/id/{id}/forget", about, this::forget),
+                Route.of("POST", "/db/{noun}/{id}/forget", about, this::forget));
     }
 
     private static Route route(
@@ -71,7 +94,21 @@ final class WriteRoutes {
         var noun = node.noun(call.variable("noun"));
         var id = call.variable("id");
         var write = new Write(call, noun, id);
-        return write.carriedOut(HttpWrite.delete(noun, id, write.asked()));
+        if (!call.query().flag("forget")) {
+            return write.carriedOut(HttpWrite.delete(noun, id, write.asked()));
+        }
+        if (!node.model().personal().isPerson(noun)) {
+            throw Erasure.noPerson(node.model().personal(), noun).thrown();
+        }
+        return write.carriedOut(HttpWrite.forget(noun, id, true, write.asked()));
+    }
+
+    private Reply forget(Call call) {
+        var noun = node.noun(call.variable("noun"));
+
+        var id = call.variable("id");
+        var write = new Write(call, noun, id);
+        return write.carriedOut(HttpWrite.forget(noun, id, false, write.asked()));
     }
 
     private JsonNode json(Call call) {

@@ -32,6 +32,7 @@ import kontor.sdk.KontorException;
 import kontor.store.embedded.EmbeddedStore;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.StoreExtension;
+import kontor.store.personal.PersonalStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -96,7 +97,7 @@ public final class KontorNode implements AutoCloseable {
         var candidate = candidate(businesses);
         var meters = new NodeMeters(candidate.code().model(), spans);
         var cluster = config.cluster() == null ? null : config.cluster().get();
-        var store = OpenStore.withoutNouns(config, meters);
+        var store = PersonalStore.ofNode(OpenStore.withoutNouns(config, meters), config.personalKeys());
         Deployments deployments = null;
         Vendors vendors = null;
         PekkoNode pekko = null;
@@ -210,7 +211,7 @@ public final class KontorNode implements AutoCloseable {
 
     /** The embedded store, for tests and tools in the same process. */
     EmbeddedStore store() {
-        return (EmbeddedStore) store;
+        return (EmbeddedStore) ((PersonalStore) store).inner();
     }
 
     /** Completes with the reason when the cluster has gone on without this node: it is to be closed and started anew. */

@@ -49,6 +49,10 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
     private final NounModel noun;
     private final String id;
     private final EntityWrites writes;
+
+    /** The store's count of erasures before it was loaded; -1 where it has no personal data. */
+    private final long erasures;
+
     private Hosted current;
     private int steps;
     private boolean passivating;
@@ -78,6 +82,9 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
         this.noun = noun;
         this.id = id;
         this.writes = writes;
+        this.erasures = writes.model().personal().ofNoun(noun.name()) == null
+                ? -1
+                : parts.store().erasures();
         this.current = new Hosted(EntityState.NONE);
     }
 
@@ -165,9 +172,11 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
         }
     }
 
-    /** Whether its front has ended, or another release was deployed. */
+    /** Whether its front has ended, another release was deployed, or it may remember a person who is forgotten. */
     private boolean isOutdated() {
-        return front.incarnation().isOver() || !parts.models().isCurrent(writes.model());
+        return front.incarnation().isOver()
+                || !parts.models().isCurrent(writes.model())
+                || (erasures >= 0 && erasures != parts.store().erasures());
     }
 
     // The next actor begins from the store, with the next front and model.

@@ -116,6 +116,11 @@ final class PekkoRunHost implements RunHost {
         return front.incarnation().entity(noun, id);
     }
 
+    @Override
+    public CompletionStage<Boolean> isForgotten(String person) {
+        return parts.store().isForgotten(person);
+    }
+
     /** Before anything leaves the shard. An attempt that has ended meanwhile never gets past here. */
     private void awaitDurable() {
         await(front.incarnation().durable());

@@ -80,6 +80,14 @@ public final class Db {
         Run.current().delete(noun, id);
     }
 
+    /**
+     * Forgets a person for good: all their {@link Personal} values read as null, in rows, histories, messages, runs and backups. The entity
+     * stays unless it is deleted. Make this the rule's last step, because a run whose record has lost data cannot be replayed.
+     */
+    public void forget(Noun<?> noun, String id) {
+        Run.current().forget(noun, id);
+    }
+
     /** All entities; refused (KON-2301) past 10,000: use {@code each}. */
     public <E> List<E> list(Noun<E> noun) {
         return list(noun, new Where<>(List.of()));

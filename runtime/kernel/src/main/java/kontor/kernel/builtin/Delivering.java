@@ -10,6 +10,7 @@ import static kontor.sdk.Do.where;
 
 import java.time.Duration;
 import java.time.Instant;
+import kontor.kernel.personal.Erasure;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.Delivery;
 import kontor.sdk.builtin.Delivery.Release;
@@ -46,6 +47,10 @@ final class Delivering {
     static void again(String id) {
         var began = now();
         var delivery = db.get($.Delivery, id);
+        if (delivery.to().equals(Erasure.TEXT)) {
+            giveUp(delivery);
+            return;
+        }
         while (isOpen(delivery)) {
             var handed = handOver(delivery);
             delivery = note(delivery, handed, stateAfter(handed, began));
@@ -58,6 +63,12 @@ final class Delivering {
                 return;
             }
             delivery = now;
+        }
+    }
+
+    private static void giveUp(Delivery forgotten) {
+        if (forgotten.state() != State.SENT) {
+            db.update($.Delivery, forgotten.id(), $.Delivery.state.to(State.FAILED));
         }
     }
 

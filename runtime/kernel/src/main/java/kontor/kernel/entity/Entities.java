@@ -247,6 +247,18 @@ public final class Entities {
         return event.hash().equals(chain(before, event.version(), event.time(), event.kind(), event.change(), asked));
     }
 
+    /** An event as a store keeps it: with another form of its change and key, and with the hash that follows from these. */
+    public static EntityEvent rechained(String before, EntityEvent event, ObjectNode change, StepKey key) {
+        var hash = chain(
+                before,
+                event.version(),
+                event.time(),
+                event.kind(),
+                change,
+                new Asked(key, event.cause(), event.time()));
+        return new EntityEvent(event.version(), event.time(), event.kind(), change, event.cause(), key, hash);
+    }
+
     /** The fields in which two states differ, with the values of the second. */
     public static ObjectNode difference(NounModel noun, @Nullable ObjectNode before, ObjectNode after) {
         var change = Json.object();

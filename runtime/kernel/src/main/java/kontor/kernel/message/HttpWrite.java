@@ -27,6 +27,9 @@ public final class HttpWrite {
     /** Its source. */
     public static final String SOURCE = "/http/db";
 
+    /** The member of its data that asks to forget the person; also the operation that does nothing else. */
+    public static final String FORGET = "forget";
+
     private static final Map<String, Change.Kind> WORDS = Map.of(
             "$set", Change.Kind.SET,
             "$inc", Change.Kind.ADD,
@@ -89,6 +92,12 @@ public final class HttpWrite {
     /** Deletes an entity. */
     public static Message delete(NounModel noun, String id, Asked asked) {
         return message(noun, id, Json.object().put("op", "delete"), asked);
+    }
+
+    /** Forgets a person, after deleting the entity if that is asked for. */
+    public static Message forget(NounModel noun, String id, boolean deletes, Asked asked) {
+        return message(
+                noun, id, Json.object().put("op", deletes ? "delete" : FORGET).put(FORGET, true), asked);
     }
 
     private static void change(NounModel noun, String name, JsonNode value, ArrayNode changes, List<Problem> problems) {
@@ -174,7 +183,8 @@ public final class HttpWrite {
                 : command;
     }
 
-    private static List<FieldChange> changes(JsonNode changes) {
+    /** The changes in the data of a message of this type. */
+    public static List<FieldChange> changes(JsonNode changes) {
         var result = new ArrayList<FieldChange>();
         changes.forEach(change -> result.add(new FieldChange(
                 change.get("field").asText(),

@@ -3,6 +3,7 @@ package kontor.kernel.message;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import kontor.kernel.model.Equivalence;
+import kontor.kernel.personal.Erasure;
 
 /**
  * Whether two messages say the same. Programs write one value in several ways: 29.90 and 29.9, the members of an object in any
@@ -13,10 +14,11 @@ public final class SameContent {
 
     /** Whether they have the same type, subject and data. Their hashes are equal only where they are written alike, too. */
     public static boolean test(Message a, Message b) {
+        // A retry of a message whose person is forgotten cannot be compared, and must not bring the person back.
         return a.hash().equals(b.hash())
                 || a.type().equals(b.type())
                         && a.subject().equals(b.subject())
-                        && Equivalence.test(meaning(a), meaning(b));
+                        && (b.hash().equals(Erasure.HASH) || Equivalence.test(meaning(a), meaning(b)));
     }
 
     // The exact bytes of a call differ wherever it is written in another way.

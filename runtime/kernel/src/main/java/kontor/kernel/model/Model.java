@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.RuleModel.Listens;
+import kontor.kernel.personal.PersonalData;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.webhook.EventPatterns;
 import kontor.kernel.webhook.ForwardRule;
@@ -30,6 +31,7 @@ public final class Model {
     private final Map<Class<?>, NounModel> byRecord = new HashMap<>();
     private final List<RuleModel> wildcards;
     private final Deployment deployment;
+    private final PersonalData personal;
     private final Set<String> awaited = new TreeSet<>();
     private final Map<String, List<String>> watched = new HashMap<>();
     /** For each name that a noun, a type or a rule has in other releases, its name here. */
@@ -65,6 +67,7 @@ public final class Model {
         alias(nounAliases, nouns.keySet(), name -> lineage.part(name).names());
         alias(ruleAliases, rules.keySet(), name -> lineage.part(name).names());
         alias(typeAliases, this.verbs.keySet(), lineage::spellings);
+        this.personal = new PersonalData(this);
     }
 
     private static void alias(Map<String, String> aliases, Set<String> present, Function<String, List<String>> names) {
@@ -113,6 +116,11 @@ public final class Model {
 
     public Deployment deployment() {
         return deployment;
+    }
+
+    /** Which values are personal. */
+    public PersonalData personal() {
+        return personal;
     }
 
     /** The id of its release. */

@@ -2,9 +2,11 @@ package kontor.kernel.port;
 
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.StepKey;
+import kontor.kernel.message.Outcome;
 import kontor.kernel.port.Store.Claim;
 
 /** The part of the {@link Store} for what an entity keeps beside its log: earlier steps, unique values and vectors. */
@@ -28,4 +30,23 @@ public interface EntityStore {
      * says nothing: with it the entity is not found. Refused with KON-3013 for what is no vector.
      */
     CompletionStage<Void> embed(String noun, String id, long version, float[] vector);
+
+    /**
+     * Destroys the key of a person, for good and on every node; may be repeated. The outcome is a refusal where nothing of the person is
+     * stored (KON-2404), where the noun is no person (KON-3606), and where values remain that were never encrypted (KON-3605).
+     */
+    default CompletionStage<Outcome> forget(String noun, String id) {
+        return CompletableFuture.completedStage(
+                new Outcome.Refused("KON-3606", "this store keeps no keys of persons, so nothing was forgotten"));
+    }
+
+    /** Whether a {@linkplain kontor.kernel.personal.Persons person} is forgotten. */
+    default CompletionStage<Boolean> isForgotten(String person) {
+        return CompletableFuture.completedStage(false);
+    }
+
+    /** A number that grows when personal data is erased. An entity with such data that was loaded before must be loaded again. */
+    default long erasures() {
+        return 0;
+    }
 }

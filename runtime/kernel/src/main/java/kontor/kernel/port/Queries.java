@@ -21,6 +21,7 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachState;
 import kontor.kernel.where.Filter;
+import kontor.sdk.KontorException;
 import kontor.sdk.words.Sort;
 import org.jspecify.annotations.Nullable;
 
@@ -103,6 +104,18 @@ public interface Queries {
 
     /** Schedules that have ticked or were paused, with their last ticks, newest first, at most ten each. */
     CompletionStage<List<ScheduleRow>> schedules();
+
+    /** The same store with personal values as they are kept, encrypted. Hash chains cover that form. */
+    default Queries asStored() {
+        return this;
+    }
+
+    /**
+     * Checks the hash chains and rows of a noun, or of all. Returns the problems, a sentence each; for each entity the first.
+     */
+    default CompletionStage<List<String>> problems(@Nullable String noun) {
+        return CompletableFuture.failedStage(new KontorException("KON-1501", "this store cannot verify its histories"));
+    }
 
     /** What kind of store it is, a word for people: {@code embedded}, {@code cassandra}, … */
     default String kind() {

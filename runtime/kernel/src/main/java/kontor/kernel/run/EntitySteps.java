@@ -23,6 +23,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.model.Translation;
+import kontor.kernel.personal.Erasure;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.where.Filter;
@@ -107,6 +108,14 @@ final class EntitySteps {
         Values.done(step("delete", noun, id, Json.of(null), new EntityCommand.Delete()));
     }
 
+    Outcome forget(NounModel noun, String id) {
+        return steps.effect(
+                Erasure.STEP,
+                noun.name() + "/" + id,
+                Json.of(null),
+                (_, _) -> host.await(host.store().forget(steps.newest(noun).name(), id)));
+    }
+
     /** A write from outside: a refusal is an answer like any other. */
     EntityAnswer write(NounModel noun, String id, EntityCommand command) {
         var answers = new ArrayList<EntityAnswer>();
@@ -135,6 +144,10 @@ final class EntitySteps {
 
     private EntityAnswer ask(NounModel noun, String id, EntityCommand command, int step, String hash) {
         kontor.kernel.message.Admission.checkId(id, "/id");
+        var forgotten = steps.personal().refusalOf(noun, id, command);
+        if (forgotten != null) {
+            return new EntityAnswer.Refused(forgotten.code(), forgotten.detail(), List.of());
+        }
         var blind = noun.fact() || (command instanceof EntityCommand.Create && steps.hasMade(id));
         var request = new EntityRequest(
                 noun,
@@ -142,7 +155,7 @@ final class EntitySteps {
                 command,
                 new StepKey(ticket.run().id(), step, hash),
                 steps.first(),
-                steps.cause(step),
+                steps.personal().ofWrite(steps.cause(step), noun, command),
                 ticket.message().depth() + 1,
                 ticket.run().startedAt(),
                 blind);

@@ -84,6 +84,7 @@ public final class KernelRun implements Run {
     /** The same with the code of any release, which may be on trial. */
     static void execute(Ticket ticket, RuleModel rule, Model code, RunHost host, @Nullable Trial trial) {
         var run = new KernelRun(ticket, rule, code, host, trial);
+        run.steps.personal().requireRecord(trial);
         if (trial != null) {
             var refusal = Resumption.refusalOf(code, rule, ticket.run(), run.steps.message());
             if (refusal != null) {
@@ -103,6 +104,10 @@ public final class KernelRun implements Run {
 
     EntityAnswer write(NounModel noun, String id, EntityCommand command) {
         return entities.write(noun, id, command);
+    }
+
+    Outcome forget(NounModel noun, String id) {
+        return entities.forget(noun, id);
     }
 
     JsonNode keepMeaning(NounModel noun, String id) {
@@ -258,6 +263,11 @@ public final class KernelRun implements Run {
     @Override
     public <E> void delete(Noun<E> noun, String id) {
         entities.delete(noun(noun.name()), id);
+    }
+
+    @Override
+    public void forget(Noun<?> noun, String id) {
+        Values.done(forget(noun(noun.name()), id));
     }
 
     @Override

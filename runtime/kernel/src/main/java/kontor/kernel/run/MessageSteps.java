@@ -123,7 +123,7 @@ final class MessageSteps {
                         steps.now(),
                         data,
                         Ids.hash(verb.name(), subject == null ? "" : subject, text),
-                        steps.cause(step),
+                        steps.personal().ofMessage(steps.cause(step), verb.name(), data),
                         depth + 1,
                         replyTo));
     }

@@ -37,6 +37,7 @@ final class Recording {
     private final RunHost host;
     private final Rows rows;
     private final Undoing undoing;
+    private final PersonalSteps personal;
     private final Map<Integer, StepRecord> recorded = new HashMap<>();
     private final List<StepRecord> fresh = new ArrayList<>();
     private final List<Outgoing> sends = new ArrayList<>();
@@ -60,6 +61,7 @@ final class Recording {
         this.host = host;
         this.rows = rows;
         this.undoing = new Undoing(ticket.steps());
+        this.personal = new PersonalSteps(ticket, rows, host);
         rows.prefix().forEach(step -> recorded.put(step.index(), step));
         ticket.steps().stream()
                 .filter(step -> !step.kind().equals(Rereading.FORGOTTEN))
@@ -81,6 +83,10 @@ final class Recording {
                     next = Undo.next(mark);
                     chance += CHANCES;
                 });
+    }
+
+    PersonalSteps personal() {
+        return personal;
     }
 
     /** The index of the next step. */
@@ -236,6 +242,7 @@ final class Recording {
         }
         unrecorded += bytes;
         fresh.add(step);
+        personal.see(step);
         host.stepped(step);
     }
 

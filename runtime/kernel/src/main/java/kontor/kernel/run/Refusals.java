@@ -6,7 +6,7 @@ import java.util.Set;
 public final class Refusals {
     /** The data or a rule says no. */
     private static final Set<String> BY_BUSINESS =
-            Set.of("KON-2409", "KON-2410", "KON-2411", "KON-2412", "KON-2422", "KON-2500");
+            Set.of("KON-2409", "KON-2410", "KON-2411", "KON-2412", "KON-2422", "KON-2500", "KON-3601", "KON-3607");
     /** A partner says no to what was asked. */
     private static final Set<String> BY_PARTNER = Set.of(
             "KON-4120", "KON-4125", "KON-4213", "KON-4220", "KON-4312", "KON-4313", "KON-4320", "KON-4408", "KON-4410");
@@ -29,7 +29,9 @@ public final class Refusals {
             "KON-3414",
             "KON-3415",
             "KON-3430",
-            "KON-3431");
+            "KON-3431",
+            "KON-3605",
+            "KON-3606");
 
     private Refusals() {}
 

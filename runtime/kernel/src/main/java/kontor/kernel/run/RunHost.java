@@ -45,6 +45,11 @@ public interface RunHost {
         return store().entity(noun.name(), id);
     }
 
+    /** Whether a {@linkplain kontor.kernel.personal.Persons person} is forgotten. That needs no wait for the shard's log. */
+    default CompletionStage<Boolean> isForgotten(String person) {
+        return store().isForgotten(person);
+    }
+
     /** The time on the clock, for what is shown; the author's {@code now()} does not use it. */
     Instant clock();
 

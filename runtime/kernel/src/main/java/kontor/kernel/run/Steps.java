@@ -110,6 +110,10 @@ final class Steps {
         return new IllegalStateException("a blocked run went on");
     }
 
+    PersonalSteps personal() {
+        return recording.personal();
+    }
+
     Instant now() {
         return now;
     }
@@ -228,7 +232,7 @@ final class Steps {
         }
         // Suspension would give up the turn of a rule in order, and start a timeout again.
         if (rule.options().inOrder() || rule.options().timeout() != null || host.repliesSoon(step)) {
-            return host.reply(step);
+            return personal().answered(target, host.reply(step));
         }
         recording.suspend(new Suspension.Reply(step));
         throw new IllegalStateException("a suspended run went on");

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Set;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Json;
+import kontor.kernel.personal.Erasure;
 
 /**
  * The marks that undoing leaves among a run's steps. What the author registers with {@code undo} is a step; when the run
@@ -25,7 +26,7 @@ public final class Undo {
 
     /** Whether a run that failed for good like this is undone. */
     public static boolean follows(Refused error) {
-        return !CODE_CHANGED.contains(error.code());
+        return !CODE_CHANGED.contains(error.code()) && !error.code().equals(Erasure.RUN_FAILED);
     }
 
     /**

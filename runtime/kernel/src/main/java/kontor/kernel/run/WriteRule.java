@@ -6,7 +6,9 @@ import java.util.List;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.message.HttpWrite;
 import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.run.RunHost.EntityAnswer;
@@ -37,6 +39,9 @@ public final class WriteRule {
         var run = (KernelRun) Run.current();
         var data = message.data();
         var noun = run.noun(data.get("noun").asText());
+        if (data.has(HttpWrite.FORGET)) {
+            return forget(run, noun, data);
+        }
         var command = HttpWrite.command(data);
         return switch (run.write(noun, data.get("id").asText(), command)) {
             case EntityAnswer.Done(var state, var version) -> {
@@ -52,6 +57,20 @@ public final class WriteRule {
         };
     }
 
+    private static JsonNode forget(KernelRun run, NounModel noun, JsonNode data) {
+        var id = data.get("id").asText();
+        // An entity that is gone already still has a history to forget.
+        if (!data.get("op").asText().equals(HttpWrite.FORGET)
+                && run.write(noun, id, HttpWrite.command(data)) instanceof EntityAnswer.Refused refused
+                && !refused.code().equals("KON-2404")
+                && !refused.code().equals("KON-2410")) {
+            return problem(refused);
+        }
+        return run.forget(noun, id) instanceof Outcome.Refused(var code, var detail)
+                ? problem(new EntityAnswer.Refused(code, detail, List.of()))
+                : Json.object().put("status", 204).put("id", id);
+    }
+
     private static int status(EntityCommand command) {
         return switch (command) {
             case EntityCommand.Create _, EntityCommand.Put _ -> 201;
@@ -64,8 +83,8 @@ public final class WriteRule {
     private static JsonNode problem(EntityAnswer.Refused refused) {
         var status = switch (refused.code()) {
             case "KON-2404" -> 404;
-            case "KON-2409", "KON-2411" -> 409;
-            case "KON-2410" -> 410;
+            case "KON-2409", "KON-2411", "KON-3605" -> 409;
+            case "KON-2410", "KON-3607" -> 410;
             case "KON-2412" -> 412;
             case "KON-2414" -> 413;
             default -> 422;

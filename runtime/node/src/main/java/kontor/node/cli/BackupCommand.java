@@ -1,5 +1,6 @@
 package kontor.node.cli;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import kontor.kernel.model.Json;
 import kontor.store.cassandra.CassandraStore;
@@ -43,6 +44,11 @@ final class BackupCommand extends BaseCommand {
                         json
                                 ? Json.text(Json.object().put("file", made).put("bytes", bytes))
                                 : made + ": " + Math.ceilDiv(bytes, KIB) + " KiB");
+        var keys = config.personalKeys().keys();
+        if (keys != null && Files.isDirectory(keys)) {
+            err().println("personal data in it can be read only with the keys in " + keys.toAbsolutePath()
+                    + ", which are not in the backup; see docs/personal-data.md");
+        }
         return Exit.OK;
     }
 }

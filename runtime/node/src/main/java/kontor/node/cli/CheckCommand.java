@@ -20,6 +20,7 @@ import kontor.node.release.StoreInventory;
 import kontor.sdk.KontorException;
 import kontor.store.cassandra.CassandraStore;
 import kontor.store.embedded.Backups;
+import kontor.store.personal.PersonalStore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -84,8 +85,10 @@ final class CheckCommand extends NodeCommand {
 
     private ChangeReport checkStore(Candidate candidate, NodeConfig config) {
         if (config.cassandra() != null) {
-            try (var store = CassandraStore.asItIs(
-                    config.cassandra(), List.of(), config.node().shards())) {
+            try (var store = PersonalStore.ofCommand(
+                    CassandraStore.asItIs(
+                            config.cassandra(), List.of(), config.node().shards()),
+                    config.personalKeys())) {
                 return check(candidate, new StoreInventory(store));
             }
         }
@@ -94,7 +97,8 @@ final class CheckCommand extends NodeCommand {
             var copy = Files.createTempDirectory("kontor-check");
             try {
                 Backups.copyForReading(config.data(), copy);
-                try (var store = OpenStore.withoutNouns(config.withData(copy), Meters.NONE)) {
+                try (var store = PersonalStore.ofCommand(
+                        OpenStore.withoutNouns(config.withData(copy), Meters.NONE), config.personalKeys())) {
                     return check(candidate, new StoreInventory(store));
                 }
             } finally {

@@ -25,6 +25,8 @@ public final class Commands {
                 new ListCommand(),
                 new HistoryCommand(),
                 new ReplayCommand(),
+                new VerifyCommand(),
+                new ForgetCommand(),
                 new RunsCommand(),
                 new RunOperation.Retry(),
                 new RunOperation.Cancel(),

@@ -91,7 +91,9 @@ final class NodeClient implements AutoCloseable {
         if (response.statusCode() / 100 != 2) {
             throw failure(response, response.body());
         }
-        return new Answer(response.statusCode(), parsed(response, response.body()));
+        return new Answer(
+                response.statusCode(),
+                response.statusCode() == 204 ? Json.object() : parsed(response, response.body()));
     }
 
     private <T> HttpResponse<T> exchange(HttpRequest request, BodyHandler<T> handler) {

@@ -9,6 +9,7 @@ import kontor.kernel.port.Meters;
 import kontor.node.Businesses;
 import kontor.node.OpenStore;
 import kontor.node.release.Candidate;
+import kontor.store.personal.PersonalStore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,9 +39,9 @@ final class RebuildCommand extends BaseCommand {
         var config = folder.config();
         var candidate = new Candidate(Businesses.load(config.businesses()));
         var progress = new Progress(err());
-        try (var store = OpenStore.withoutNouns(config, Meters.NONE)) {
+        try (var store = PersonalStore.ofCommand(OpenStore.withoutNouns(config, Meters.NONE), config.personalKeys())) {
             var model = candidate.modelIn(store);
-            store.adopt(model.nouns());
+            store.adopt(model);
             long rows = done(store.rebuild(noun, row -> progress.at(Text.count(row, "row"))));
             var known = model.noun(noun);
             long texts = known == null ? 0 : new EmbedAnew(store, known, new MiniLm()).all(progress);

@@ -6,6 +6,7 @@ import kontor.node.Businesses;
 import kontor.node.release.Candidate;
 import kontor.sdk.KontorException;
 import kontor.store.cassandra.CassandraStore;
+import kontor.store.personal.PersonalStore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -34,10 +35,12 @@ final class SchemaCommand extends BaseCommand {
         }
         var candidate = new Candidate(Businesses.load(config.businesses()));
         var creating = cassandra.creating(cassandra.replication());
-        try (var store = CassandraStore.open(creating, List.of(), config.node().shards(), Meters.NONE)) {
-            var nouns = candidate.modelIn(store).nouns();
-            store.adopt(nouns);
-            out().println("keyspace " + cassandra.keyspace() + ": tables of " + Text.count(nouns.size(), "noun") + ", "
+        try (var store = PersonalStore.ofCommand(
+                CassandraStore.open(creating, List.of(), config.node().shards(), Meters.NONE), config.personalKeys())) {
+            var model = candidate.modelIn(store);
+            store.adopt(model);
+            out().println("keyspace " + cassandra.keyspace() + ": tables of "
+                    + Text.count(model.nouns().size(), "noun") + ", "
                     + Text.count(config.node().shards(), "shard"));
         }
         return Exit.OK;

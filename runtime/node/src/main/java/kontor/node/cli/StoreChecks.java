@@ -19,6 +19,8 @@ import kontor.store.cassandra.ServerSettings;
 import kontor.store.embedded.EmbeddedStore;
 import kontor.store.embedded.Settings;
 import kontor.store.journal.JournalStore;
+import kontor.store.personal.PersonalStore;
+import kontor.store.personal.StoredNouns;
 
 /** Whether the store can be opened, is whole, and fits the businesses. */
 final class StoreChecks {
@@ -51,9 +53,11 @@ final class StoreChecks {
     }
 
     private List<Check> stored() {
-        try (var store = open(config.data())) {
-            store.adopt(candidate.modelIn(store).nouns());
-            return List.of(Check.ok("lock", "no node has the data folder"), integrity(store), rules(store));
+        try (var store = PersonalStore.ofCommand(open(config.data()), config.personalKeys())) {
+            store.adopt(candidate.modelIn(store));
+            var checks = new ArrayList<>(List.of(Check.ok("lock", "no node has the data folder"), integrity(store)));
+            checks.addAll(keysAndRules(store));
+            return checks;
         } catch (KontorException e) {
             return e.code().equals(IN_USE)
                     ? List.of(
@@ -71,18 +75,19 @@ final class StoreChecks {
 
     // Nothing is made or changed; nodes may go on meanwhile.
     private List<Check> cluster(CassandraSettings settings) {
-        try (var releases =
-                        CassandraStore.asItIs(settings, List.of(), config.node().shards());
+        try (var releases = PersonalStore.ofCommand(
+                        CassandraStore.asItIs(settings, List.of(), config.node().shards()), config.personalKeys());
                 var store = CassandraStore.asItIs(
                         settings,
-                        candidate.modelIn(releases).nouns(),
+                        StoredNouns.of(candidate.modelIn(releases)),
                         config.node().shards())) {
             var reached = "keyspace " + settings.keyspace() + ", "
                     + Text.count(config.node().shards(), "shard") + ", tables as they should be";
             var checks = new ArrayList<>(List.of(Check.ok("cassandra", reached)));
             ServerSettings.check(settings)
                     .forEach(warning -> checks.add(Check.note("cassandra", warning.found(), warning.advice())));
-            checks.addAll(List.of(integrity(store), rules(store)));
+            checks.add(integrity(store));
+            checks.addAll(keysAndRules(releases));
             return checks;
         } catch (KontorException e) {
             return List.of(
@@ -110,6 +115,21 @@ final class StoreChecks {
 
     private static String entity(long number) {
         return number == 1 ? "1 entity" : String.format(Locale.ROOT, "%,d entities", number);
+    }
+
+    // Open runs cannot be read without the keys of their persons.
+    private List<Check> keysAndRules(PersonalStore store) {
+        try {
+            var folder = store.keyFolder();
+            return folder == null
+                    ? List.of(rules(store))
+                    : List.of(Check.ok("personal keys", folder.toString()), rules(store));
+        } catch (KontorException e) {
+            if (!e.code().startsWith("KON-36")) {
+                throw e;
+            }
+            return List.of(Check.failed("personal keys", e.toString(), "see docs/personal-data.md"));
+        }
     }
 
     private Check rules(JournalStore store) {

@@ -15,6 +15,7 @@ import kontor.pekko.ClusterSettings;
 import kontor.pekko.NodeSettings;
 import kontor.sdk.KontorException;
 import kontor.store.cassandra.CassandraSettings;
+import kontor.store.personal.PersonalSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param cluster how the node finds the others, null on its own; refused with KON-1204 when asked, since commands that only look
  *     at the store have no place in the cluster
  * @param report what was given, and where
+ * @param personal the keys of persons, as they are configured; see {@link #personalKeys}
  */
 public record NodeConfig(
         Environment environment,
@@ -53,7 +55,45 @@ public record NodeConfig(
         LogForm log,
         @Nullable CassandraSettings cassandra,
         @Nullable Supplier<ClusterSettings> cluster,
-        ConfigReport report) {
+        ConfigReport report,
+        PersonalSettings personal) {
+
+    /** A configuration that says nothing about the keys of persons. */
+    public NodeConfig(
+            Environment environment,
+            Path data,
+            List<Path> businesses,
+            IngressSettings http,
+            NodeSettings node,
+            ConnectorSettings connectors,
+            Duration retention,
+            boolean acceptLoss,
+            boolean allowLostRules,
+            Duration shutdown,
+            TracingSettings tracing,
+            LogForm log,
+            @Nullable CassandraSettings cassandra,
+            @Nullable Supplier<ClusterSettings> cluster,
+            ConfigReport report) {
+        this(
+                environment,
+                data,
+                businesses,
+                http,
+                node,
+                connectors,
+                retention,
+                acceptLoss,
+                allowLostRules,
+                shutdown,
+                tracing,
+                log,
+                cassandra,
+                cluster,
+                report,
+                PersonalSettings.NONE);
+    }
+
     /**
      * Reads the configuration; refused (KON-1001) when a value is missing or of the wrong kind, or when the file has a key that
      * no node has.
@@ -83,6 +123,7 @@ public record NodeConfig(
         var environment = source.choice("KONTOR_ENV", "environment", Environment.class);
         var cassandra = CassandraPart.read(source, environment);
         var connectors = ConnectorSettings.read(source, environment);
+        var personal = PersonalPart.read(source);
         var remarks = Variables.unread(variables, config);
         if (file != null) {
             remarks.addAll(file.remarks());
@@ -110,7 +151,8 @@ public record NodeConfig(
                 cassandra == null
                         ? null
                         : () -> ClusterPart.read(source, "cassandra/" + cassandra.keyspace(), environment),
-                new ConfigReport(file == null ? null : file.description(), inFile, source.used(), remarks));
+                new ConfigReport(file == null ? null : file.description(), inFile, source.used(), remarks),
+                personal);
     }
 
     // "0" is meant as "for ever" as often as not.
@@ -156,6 +198,11 @@ public record NodeConfig(
         }
     }
 
+    /** The keys of persons. A single node has them in its data folder unless told; the nodes of a cluster have no folder in common. */
+    public PersonalSettings personalKeys() {
+        return cassandra == null ? personal.orIn(data.resolve("personal-keys")) : personal;
+    }
+
     /** The same with another data folder. */
     public NodeConfig withData(Path folder) {
         return with(folder, businesses, http, allowLostRules, shutdown);
@@ -199,6 +246,7 @@ public record NodeConfig(
                 log,
                 cassandra,
                 cluster,
-                report);
+                report,
+                personal);
     }
 }

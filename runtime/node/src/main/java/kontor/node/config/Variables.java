@@ -31,6 +31,7 @@ final class Variables {
                             + " KONTOR_OIDC_REDIRECT_URL"
                             + " KONTOR_SLACK_URL KONTOR_SMTP_HOST KONTOR_SMTP_PASSWORD KONTOR_SMTP_PORT"
                             + " KONTOR_SMTP_SECURITY KONTOR_SMTP_USER KONTOR_STORE KONTOR_STRIPE_KEY KONTOR_STRIPE_URL"
+                            + " KONTOR_PERSONAL_KEYS KONTOR_PERSONAL_MASTER_KEY"
                             + " KONTOR_URL")
                     .split(" "));
 

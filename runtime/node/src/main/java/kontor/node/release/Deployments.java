@@ -127,7 +127,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
             return result.report();
         } catch (RuntimeException e) {
             if (paused.get()) {
-                store.adopt(live.get().nouns());
+                store.adopt(live.get());
                 // Another object, so that entities which were read meanwhile are read again.
                 live.resume(live.get().in(live.get().deployment()));
             }
@@ -147,7 +147,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
             var release = id.equals(live.get().release()) ? running.release() : kept.get(id);
             var model = release.code.model().in(catalog.deploymentOf(id, releases::manifest));
             live.pause();
-            store.adopt(model.nouns());
+            store.adopt(model);
             store.refill(running.since());
             run(release, model, catalog);
         } catch (KontorException e) {

@@ -60,7 +60,7 @@ final class Rollout {
             refuseLosses(model, report);
             var release = releases.upload(candidate, catalog);
             pause.run();
-            store.adopt(model.nouns());
+            store.adopt(model);
             check.data()
                     .unfilled()
                     .forEach(noun -> ReleaseStore.await(
@@ -81,7 +81,7 @@ final class Rollout {
                     model, candidate.check(inventory, MOST_RUNS, this::progress).report());
         }
         pause.run();
-        store.adopt(model.nouns());
+        store.adopt(model);
         return new Result(
                 model, catalog, new ChangeReport(candidate.id, List.of(), List.of(), List.of(), List.of(), List.of()));
     }

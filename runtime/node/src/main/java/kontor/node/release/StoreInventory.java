@@ -17,7 +17,6 @@ import kontor.kernel.release.Manifest;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.RunState;
 import kontor.sdk.KontorException;
-import kontor.store.cassandra.CassandraStore;
 import kontor.store.journal.JournalStore;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +39,7 @@ public final class StoreInventory implements Inventory {
     StoreInventory(JournalStore store, ReleaseStore releases, boolean hasNode) {
         this.store = store;
         this.releases = releases;
-        this.live = hasNode || store instanceof CassandraStore;
+        this.live = hasNode || store.kind().equals("cassandra");
     }
 
     @Override

@@ -123,6 +123,11 @@ public interface Run {
 
     <E> void delete(Noun<E> noun, String id);
 
+    /** Destroys the key of a person. */
+    default void forget(Noun<?> noun, String id) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot forget a person");
+    }
+
     <E> List<E> list(Noun<E> noun, Where<E> where, List<Sort<E>> sort, int limit);
 
     long count(Noun<?> noun, Where<?> where);

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
+import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.Page;
@@ -24,6 +25,11 @@ public interface JournalStore extends Store, AutoCloseable {
 
     /** Brings the tables to these nouns while the store is open, as opening it with them does. Blocks. */
     void adopt(Collection<NounModel> nouns);
+
+    /** The same for the nouns of a model. A store that encrypts personal data also needs its verbs. */
+    default void adopt(Model model) {
+        adopt(model.nouns());
+    }
 
     /**
      * Fills the columns that were made after an instant in the rows that were written since: a node with the release before may have

@@ -118,6 +118,11 @@ public final class CassandraServer implements AutoCloseable {
         return ring;
     }
 
+    /** The folder of its files; the working directory for a server that was started beforehand. */
+    public Path folder() {
+        return folder;
+    }
+
     /** Where its clients connect. */
     public InetSocketAddress address() {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), place.port());

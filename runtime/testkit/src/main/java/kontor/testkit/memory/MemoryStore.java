@@ -17,6 +17,7 @@ import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Sizes;
@@ -46,9 +47,13 @@ public final class MemoryStore implements Store {
     private final Snapshots snapshots;
     private final LogReads log;
 
+    /** Null where the store was made without a model. */
+    private @Nullable Erasing erasing;
+
     /** An empty store for all nouns of a model. */
     public MemoryStore(Model model, int shards) {
         this(model.nouns(), shards);
+        this.erasing = new Erasing(model, tables);
     }
 
     /** An empty store for some nouns. */
@@ -240,6 +245,24 @@ public final class MemoryStore implements Store {
             }
             return tally.figures(limit);
         });
+    }
+
+    // --- personal data
+
+    @Override
+    public CompletionStage<Outcome> forget(String noun, String id) {
+        var known = erasing;
+        return known == null ? Store.super.forget(noun, id) : now(() -> known.forget(noun(noun), id));
+    }
+
+    @Override
+    public CompletionStage<Boolean> isForgotten(String person) {
+        return now(() -> erasing != null && erasing.isForgotten(person));
+    }
+
+    @Override
+    public synchronized long erasures() {
+        return erasing == null ? 0 : erasing.erasures();
     }
 
     // --- values that only one entity may have

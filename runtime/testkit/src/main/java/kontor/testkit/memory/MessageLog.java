@@ -18,7 +18,7 @@ final class MessageLog {
     /** A message in the log with the runs it started, in order. */
     static final class Kept {
         final long position;
-        final Message message;
+        Message message;
         final int shard;
         boolean pending;
         final List<String> runs = new ArrayList<>();

@@ -32,6 +32,7 @@ final class EntityHost implements EntityMachine.Host {
     private final String id;
     private final Incarnation incarnation;
     private final EntityMachine machine;
+    private final long erasures;
     private final Deque<Runnable> pending = new ArrayDeque<>();
 
     /** Whoever waits for an entity. */
@@ -46,12 +47,13 @@ final class EntityHost implements EntityMachine.Host {
         this.incarnation = shard.incarnation();
         this.noun = noun;
         this.id = id;
+        this.erasures = core.store.erasures();
         var state = core.join(core.store.entity(noun.name(), id)).orElse(EntityState.NONE);
         this.machine = new EntityMachine(noun, id, state, shard.writes(), this);
     }
 
     boolean isOutdated() {
-        return incarnation.isOver();
+        return incarnation.isOver() || (erasures != core.store.erasures() && machine.isIdle());
     }
 
     void handle(EntityInput input) {

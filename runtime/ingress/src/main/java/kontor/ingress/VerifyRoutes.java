@@ -1,0 +1,25 @@
+package kontor.ingress;
+
+import java.util.List;
+import kontor.kernel.model.Json;
+
+/** Whether the stored histories are as they were written. */
+final class VerifyRoutes {
+    private final Node node;
+
+    VerifyRoutes(Node node) {
+        this.node = node;
+    }
+
+    List<Route> routes() {
+        return List.of(Route.get(
+                "/verify", "Checks the hash chain and the row of every entity", "Verification", this::verify, "noun"));
+    }
+
+    private Reply verify(Call call) {
+        var name = call.query().text("noun");
+        var problems = Stages.join(
+                node.store().problems(name == null ? null : node.noun(name).name()));
+        return Reply.json(200, Json.object().put("intact", problems.isEmpty()).set("problems", Json.of(problems)));
+    }
+}

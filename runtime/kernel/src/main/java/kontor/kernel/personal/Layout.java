@@ -1,0 +1,196 @@
+package kontor.kernel.personal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import kontor.kernel.entity.EntityCommand.FieldChange;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Shape;
+import kontor.sdk.words.Change;
+import org.jspecify.annotations.Nullable;
+
+/** The places of personal values in the JSON of a record, under the names of any release. */
+public final class Layout {
+    private final @Nullable Owner owner;
+    private final List<Member> members;
+
+    /** Gives the value that is to stand in place of a personal one. */
+    @FunctionalInterface
+    public interface Replacement {
+        JsonNode apply(String person, JsonNode value);
+    }
+
+    /**
+     * The component that names a person.
+     *
+     * @param noun the first name of the noun whose id it holds
+     * @param names the component's names
+     * @param isReference whether that entity only belongs to a person
+     */
+    record Owner(String noun, List<String> names, boolean isReference) {
+        @Nullable
+        String in(JsonNode record) {
+            for (var name : names) {
+                var id = record.hasNonNull(name) ? record.get(name).asText() : "";
+                if (!id.isEmpty()) {
+                    return isReference ? Persons.reference(noun, id) : Persons.of(noun, id);
+                }
+            }
+            return null;
+        }
+
+        Owner asReference() {
+            return new Owner(noun, names, true);
+        }
+    }
+
+    /**
+     * A component that is personal, or has personal parts.
+     *
+     * @param owner null where it belongs to the record's person
+     * @param parts the layout of the records in it; null where it is personal as a whole
+     */
+    record Member(
+            List<String> names,
+            Shape shape,
+            @Nullable Owner owner,
+            @Nullable Layout parts) {}
+
+    /** A layout without an owner belongs to the person of the record around it. */
+    Layout(@Nullable Owner owner, List<Member> members) {
+        this.owner = owner;
+        this.members = List.copyOf(members);
+    }
+
+    @Nullable
+    Owner owner() {
+        return owner;
+    }
+
+    List<Member> members() {
+        return members;
+    }
+
+    @Nullable
+    Member member(String name) {
+        return members.stream()
+                .filter(member -> member.names().contains(name))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Whether a field, or the field in which a dotted path begins, is personal or has personal parts. */
+    public boolean covers(String path) {
+        return member(path.split("\\.", 2)[0]) != null;
+    }
+
+    /** A copy of a record with its personal values replaced. Null is not a value. */
+    public JsonNode map(JsonNode record, Replacement replacement) {
+        return map(record, null, replacement);
+    }
+
+    /** The same; {@code outer} is the person of values for which the record names none. Without one they stay. */
+    JsonNode map(JsonNode record, @Nullable String outer, Replacement replacement) {
+        if (!(record instanceof ObjectNode object)) {
+            return record;
+        }
+        ObjectNode result = Json.object().setAll(object);
+        for (var member : members) {
+            var person = personOf(member, record, outer);
+            for (var name : member.names()) {
+                if (record.hasNonNull(name)) {
+                    result.set(name, value(member, record.get(name), person, replacement));
+                }
+            }
+        }
+        return result;
+    }
+
+    private @Nullable String personOf(Member member, JsonNode record, @Nullable String outer) {
+        var person = member.owner() == null ? null : member.owner().in(record);
+        if (person == null && owner != null) {
+            person = (member.owner() == null ? owner : owner.asReference()).in(record);
+        }
+        return person == null ? outer : person;
+    }
+
+    private static JsonNode value(Member member, JsonNode value, @Nullable String person, Replacement replacement) {
+        if (member.parts() != null) {
+            return member.parts().within(member.shape(), value, person, replacement);
+        }
+        return person == null ? value : replacement.apply(person, value);
+    }
+
+    private JsonNode within(Shape shape, JsonNode value, @Nullable String person, Replacement replacement) {
+        return switch (shape) {
+            case Shape.ListOf(var element)
+            when value.isArray() -> {
+                var list = Json.list();
+                value.forEach(one -> list.add(within(element, one, person, replacement)));
+                yield list;
+            }
+            case Shape.MapOf(var element)
+            when value.isObject() -> {
+                var map = Json.object();
+                value.properties()
+                        .forEach(one -> map.set(one.getKey(), within(element, one.getValue(), person, replacement)));
+                yield map;
+            }
+            default -> map(value, person, replacement);
+        };
+    }
+
+    /** Reports each personal value of a record with its person. */
+    public void forEach(JsonNode record, @Nullable String outer, BiConsumer<String, JsonNode> consumer) {
+        map(record, outer, (person, value) -> {
+            consumer.accept(person, value);
+            return value;
+        });
+    }
+
+    /** The persons of whom a record has values that are not {@linkplain Erasure#isBlank blank}. */
+    public Set<String> persons(JsonNode record) {
+        var persons = new TreeSet<String>();
+        forEach(record, null, (person, value) -> {
+            if (!Erasure.isBlank(value)) {
+                persons.add(person);
+            }
+        });
+        return persons;
+    }
+
+    /** The persons that a record names with {@code @Personal(of = …)}, whether or not it has values of them. */
+    public List<String> linked(JsonNode record) {
+        return members.stream()
+                .map(member -> member.owner() == null ? null : member.owner().in(record))
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+    }
+
+    /** The person of a field, whether or not it has a value; null where the field is not personal. */
+    public @Nullable String personOf(String field, JsonNode record) {
+        var member = member(field);
+        return member == null ? null : personOf(member, record, null);
+    }
+
+    /** The values of some changes, in the places that they have in the entity. */
+    public ObjectNode fields(String id, List<FieldChange> changes) {
+        var fields = Json.object().put("id", id);
+        changes.forEach(change ->
+                fields.set(change.field(), isElement(change) ? Json.list().add(change.value()) : change.value()));
+        return fields;
+    }
+
+    /** Whether a change's value is one record of a list whose records have personal parts. */
+    boolean isElement(FieldChange change) {
+        var member = member(change.field());
+        return member != null
+                && member.parts() != null
+                && (change.kind() == Change.Kind.APPEND || change.kind() == Change.Kind.REMOVE);
+    }
+}

@@ -1,0 +1,240 @@
+package kontor.kernel.personal;
+
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Shape;
+import kontor.kernel.model.Shape.FieldShape;
+import kontor.kernel.model.VerbModel;
+import kontor.kernel.personal.Layout.Member;
+import kontor.kernel.personal.Layout.Owner;
+import kontor.sdk.KontorException;
+import kontor.sdk.Personal;
+import kontor.sdk.Ref;
+import kontor.sdk.builtin.Delivery;
+import kontor.sdk.builtin.Event;
+import kontor.sdk.builtin.Task;
+import org.jspecify.annotations.Nullable;
+
+/** Reads layouts off the {@link Personal} marks of a model's records, and refuses marks that cannot be kept. */
+final class LayoutReader {
+    /** The components of built-in nouns into which rules copy text. Authors cannot mark them. */
+    static final Map<Class<?>, Set<String>> COPIES = Map.of(
+            Delivery.class, Set.of("to", "subject", "body", "html", "error", "unsubscribe"),
+            Task.class, Set.of("title", "reason", "data"),
+            Event.class, Set.of("data"));
+
+    private static final List<String> ID = List.of("id");
+
+    private final Model model;
+
+    LayoutReader(Model model) {
+        this.model = model;
+    }
+
+    /** Whether a shape has a mark anywhere. */
+    static boolean hasMarks(Shape shape) {
+        var struct = structIn(shape);
+        return struct != null
+                && struct.type().isRecord()
+                && (Arrays.stream(struct.type().getRecordComponents())
+                                .anyMatch(component -> component.isAnnotationPresent(Personal.class))
+                        || struct.fields().stream().anyMatch(field -> hasMarks(field.shape())));
+    }
+
+    /** The layout of a noun, an answer or a record inside another; null where nothing in it is personal. */
+    @Nullable
+    Layout of(Shape.Struct struct) {
+        var noun = model.noun(struct.type());
+        var copies = COPIES.getOrDefault(struct.type(), Set.of());
+        var members = new ArrayList<Member>();
+        for (var field : struct.fields()) {
+            var member = copies.contains(field.name()) ? whole(field, null) : member(struct, field);
+            if (member != null) {
+                members.add(member);
+            }
+        }
+        var owner = noun == null ? null : new Owner(noun.firstName(), ID, !copies.isEmpty());
+        return layout(struct, owner, members);
+    }
+
+    /** The layout of a payload. A component that is named like a personal one of its noun is personal, too. */
+    @Nullable
+    Layout of(VerbModel verb) {
+        var struct = verb.shape();
+        if (model.noun(struct.type()) != null) {
+            return of(struct);
+        }
+        var noun = model.noun(verb.name().split("\\.", 2)[0]);
+        var ofNoun = noun == null ? null : of(noun.shape());
+        var subject = verb.subject() == null ? null : struct.field(verb.subject());
+        var members = new ArrayList<Member>();
+        for (var field : struct.fields()) {
+            var member = member(struct, field);
+            var like = ofNoun == null ? null : ofNoun.member(field.name());
+            if (like != null && like.parts() == null && (member == null || member.owner() == null)) {
+                member = whole(field, link(struct, like.owner(), subject, noun));
+            }
+            if (member != null) {
+                members.add(member);
+            }
+        }
+        if (subject != null && members.stream().anyMatch(one -> one.names().contains(subject.name()))) {
+            throw naming(struct, subject.name(), "the subject of " + verb.name());
+        }
+        return layout(struct, ownerOf(struct, subject, noun, ofNoun), members);
+    }
+
+    /** The payload's counterpart of a noun's {@code of}: the same component, else the entity that the message is about. */
+    private static @Nullable Owner link(
+            Shape.Struct payload, @Nullable Owner link, @Nullable FieldShape subject, @Nullable NounModel noun) {
+        if (link == null || link.names().stream().anyMatch(name -> payload.field(name) != null)) {
+            return link;
+        }
+        return subject == null || noun == null ? null : new Owner(noun.firstName(), names(subject), true);
+    }
+
+    private @Nullable Owner ownerOf(
+            Shape.Struct payload, @Nullable FieldShape subject, @Nullable NounModel noun, @Nullable Layout ofNoun) {
+        if (noun != null && subject != null && isPerson(noun)) {
+            return new Owner(noun.firstName(), names(subject), false);
+        }
+        var named = payload.fields().stream()
+                .flatMap(field -> Stream.ofNullable(nounNamedBy(payload, field))
+                        .filter(this::isPerson)
+                        .map(person -> new Owner(person.firstName(), names(field), false)))
+                .toList();
+        if (named.size() == 1) {
+            return named.getFirst();
+        }
+        return noun != null && subject != null && ofNoun != null && hasLinks(noun, ofNoun)
+                ? new Owner(noun.firstName(), names(subject), true)
+                : null;
+    }
+
+    private static boolean hasLinks(NounModel noun, Layout layout) {
+        return COPIES.containsKey(noun.shape().type())
+                || layout.members().stream().anyMatch(member -> member.owner() != null);
+    }
+
+    /** Whether entities of a noun have personal values of their own. */
+    private boolean isPerson(NounModel noun) {
+        var layout = COPIES.containsKey(noun.shape().type()) ? null : of(noun.shape());
+        return layout != null && usesOwner(layout);
+    }
+
+    static boolean usesOwner(Layout layout) {
+        return layout.members().stream()
+                .anyMatch(member -> member.parts() == null
+                        ? member.owner() == null
+                        : member.parts().owner() == null && usesOwner(member.parts()));
+    }
+
+    private static @Nullable Layout layout(Shape.Struct struct, @Nullable Owner owner, List<Member> members) {
+        var ids = Stream.concat(
+                        Stream.ofNullable(owner), members.stream().flatMap(one -> Stream.ofNullable(one.owner())))
+                .flatMap(one -> one.names().stream())
+                .toList();
+        for (var member : members) {
+            if (member.names().stream().anyMatch(ids::contains)) {
+                throw naming(struct, member.names().getFirst(), "an id");
+            }
+        }
+        return members.isEmpty() ? null : new Layout(owner, members);
+    }
+
+    private @Nullable Member member(Shape.Struct struct, FieldShape field) {
+        var mark = mark(struct, field);
+        if (mark != null) {
+            return whole(field, mark.of().isEmpty() ? null : owner(struct, field, mark.of()));
+        }
+        var inner = structIn(field.shape());
+        var parts = inner == null ? null : of(inner);
+        return parts == null ? null : new Member(names(field), field.shape(), null, parts);
+    }
+
+    private static Member whole(FieldShape field, @Nullable Owner owner) {
+        return new Member(names(field), field.shape(), owner, null);
+    }
+
+    private Owner owner(Shape.Struct struct, FieldShape marked, String of) {
+        var field = struct.field(of);
+        var noun = field == null ? null : nounNamedBy(struct, field);
+        if (field == null || noun == null) {
+            throw new KontorException(
+                    "KON-1721",
+                    struct.type().getName() + "." + marked.name() + " is @Personal(of = \"" + of + "\"), but "
+                            + (field == null ? "the record has no such component" : of + " does not name an entity")
+                            + "; expected a component such as Ref<Patient> " + of
+                            + ", or a String that is named like the noun");
+        }
+        // The findings of a visit belong to the visit's patient.
+        var isLinked = !noun.shape().type().equals(struct.type()) && isOnlyLinked(noun);
+        return new Owner(noun.firstName(), names(field), isLinked);
+    }
+
+    private static boolean isOnlyLinked(NounModel noun) {
+        var marks = noun.fields().stream()
+                .flatMap(field -> Stream.ofNullable(mark(noun.shape(), field)))
+                .toList();
+        return !marks.isEmpty() && marks.stream().noneMatch(mark -> mark.of().isEmpty());
+    }
+
+    private @Nullable NounModel nounNamedBy(Shape.Struct struct, FieldShape field) {
+        var component = component(struct, field);
+        if (component != null
+                && component.getType() == Ref.class
+                && component.getGenericType() instanceof ParameterizedType ref
+                && ref.getActualTypeArguments()[0] instanceof Class<?> target) {
+            return model.noun(target);
+        }
+        var name = field.name();
+        return field.shape() instanceof Shape.Text
+                ? model.noun(Character.toUpperCase(name.charAt(0)) + name.substring(1))
+                : null;
+    }
+
+    private static KontorException naming(Shape.Struct struct, String component, String role) {
+        return new KontorException(
+                "KON-1720",
+                struct.type().getName() + "." + component + " is personal, and is " + role
+                        + ". Ids and subjects are never encrypted; use one that says nothing about the person, and keep"
+                        + " the personal value in another component");
+    }
+
+    private static List<String> names(FieldShape field) {
+        return Stream.concat(Stream.of(field.name()), field.names().stream())
+                .distinct()
+                .toList();
+    }
+
+    private static Shape.@Nullable Struct structIn(Shape shape) {
+        return switch (shape) {
+            case Shape.Struct struct -> struct;
+            case Shape.ListOf(var element) -> structIn(element);
+            case Shape.MapOf(var element) -> structIn(element);
+            default -> null;
+        };
+    }
+
+    private static @Nullable Personal mark(Shape.Struct struct, FieldShape field) {
+        var component = component(struct, field);
+        return component == null ? null : component.getAnnotation(Personal.class);
+    }
+
+    private static @Nullable RecordComponent component(Shape.Struct struct, FieldShape field) {
+        return !struct.type().isRecord()
+                ? null
+                : Arrays.stream(struct.type().getRecordComponents())
+                        .filter(component -> component.getName().equals(field.name()))
+                        .findFirst()
+                        .orElse(null);
+    }
+}

@@ -1,0 +1,178 @@
+package kontor.kernel.personal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import kontor.kernel.entity.Triggers;
+import kontor.kernel.message.HttpWrite;
+import kontor.kernel.message.Message;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.personal.Layout.Replacement;
+import org.jspecify.annotations.Nullable;
+
+/** The personal data that a model declares: where it is in entities and messages, and whose it is. */
+public final class PersonalData {
+    /** Verbs with text that a rule has composed. */
+    private static final Set<String> PROSE = Set.of("Email.send", "Slack.post");
+
+    private final Model model;
+    private final Map<String, Layout> nouns = new HashMap<>();
+    private final Map<String, Layout> payloads = new HashMap<>();
+    private final Map<String, Layout> answers = new HashMap<>();
+
+    /** The first names of the nouns whose entities are persons. */
+    private final Set<String> persons = new HashSet<>();
+
+    private final boolean isEmpty;
+
+    /** Reads the marks of a model. Refused with KON-1720 or KON-1721. */
+    public PersonalData(Model model) {
+        this.model = model;
+        this.isEmpty = Stream.concat(
+                        model.nouns().stream().map(NounModel::shape),
+                        model.verbs().stream()
+                                .filter(verb -> verb.external())
+                                .flatMap(verb ->
+                                        Stream.concat(Stream.of(verb.shape()), Stream.ofNullable(verb.reply()))))
+                .noneMatch(LayoutReader::hasMarks);
+        if (isEmpty) {
+            return;
+        }
+        var reader = new LayoutReader(model);
+        model.nouns().forEach(noun -> add(nouns, noun.name(), reader.of(noun.shape())));
+        for (var verb : model.verbs()) {
+            add(payloads, verb.name(), reader.of(verb));
+            add(answers, verb.name(), verb.reply() == null ? null : reader.of(verb.reply()));
+        }
+    }
+
+    private void add(Map<String, Layout> layouts, String name, @Nullable Layout layout) {
+        if (layout != null) {
+            layouts.put(name, layout);
+            addPersons(layout);
+        }
+    }
+
+    private void addPersons(Layout layout) {
+        addPerson(LayoutReader.usesOwner(layout) ? layout.owner() : null);
+        for (var member : layout.members()) {
+            addPerson(member.owner());
+            if (member.parts() != null) {
+                addPersons(member.parts());
+            }
+        }
+    }
+
+    private void addPerson(Layout.@Nullable Owner owner) {
+        if (owner != null && !owner.isReference()) {
+            persons.add(owner.noun());
+        }
+    }
+
+    /** Whether no record has a mark: then nothing is personal, not even a delivery. */
+    public boolean isEmpty() {
+        return isEmpty;
+    }
+
+    /** The layout of a noun's entities; null where they have nothing personal. */
+    public @Nullable Layout ofNoun(String name) {
+        var noun = isEmpty ? null : model.noun(name);
+        return noun == null ? null : nouns.get(noun.name());
+    }
+
+    @Nullable
+    Layout ofPayload(String type) {
+        var verb = model.verb(type);
+        return verb == null ? null : payloads.get(verb.name());
+    }
+
+    @Nullable
+    Layout ofAnswer(String type) {
+        var verb = model.verb(type);
+        return verb == null ? null : answers.get(verb.name());
+    }
+
+    /** Whether an entity of this noun is a person, who can be forgotten. */
+    public boolean isPerson(NounModel noun) {
+        return persons.contains(noun.firstName());
+    }
+
+    /** The nouns for which that holds. */
+    public List<String> persons() {
+        return model.nouns().stream()
+                .filter(this::isPerson)
+                .map(NounModel::name)
+                .toList();
+    }
+
+    /** Whether a noun is built in and holds copies: each of its entities belongs to the persons of the run that wrote it. */
+    public static boolean holdsCopies(NounModel noun) {
+        return LayoutReader.COPIES.containsKey(noun.shape().type());
+    }
+
+    /** Whether a verb's payload is text that a rule has composed, in which a personal value may be cut or reworded. */
+    static boolean isProse(String type) {
+        return PROSE.contains(type);
+    }
+
+    /** The persons whose values a rule has copied into a message. All of its payload but the subject is theirs. */
+    public static List<String> copiedInto(Message message) {
+        return message.cause() == null || !message.source().equals(Message.RUNS)
+                ? List.of()
+                : message.cause().persons();
+    }
+
+    /** The payload's member that names the subject; null where there is none. */
+    public @Nullable String subjectOf(String type) {
+        var verb = model.verb(type);
+        return verb == null ? null : verb.subject();
+    }
+
+    /** A message's data with its declared personal values replaced. */
+    public JsonNode map(Message message, Replacement replacement) {
+        var data = message.data();
+        if (message.type().equals(HttpWrite.TYPE)) {
+            return write(data, replacement);
+        }
+        var layout = ofPayload(message.type());
+        if (layout == null) {
+            return data;
+        }
+        var result = layout.map(data, copiedInto(message).isEmpty() ? Persons.anonymous(message) : null, replacement);
+        if (data.has(Triggers.BEFORE)) {
+            var field = message.type().split("\\.", -1)[1];
+            var before = Json.object().<ObjectNode>setAll((ObjectNode) data).set(field, data.get(Triggers.BEFORE));
+            ((ObjectNode) result)
+                    .set(Triggers.BEFORE, layout.map(before, replacement).get(field));
+        }
+        return result;
+    }
+
+    private JsonNode write(JsonNode data, Replacement replacement) {
+        var layout = ofNoun(data.path("noun").asText());
+        if (layout == null) {
+            return data;
+        }
+        ObjectNode result = data.deepCopy();
+        if (data.has("entity")) {
+            result.set("entity", layout.map(data.get("entity"), replacement));
+        }
+        if (data.has("changes")) {
+            var changes = HttpWrite.changes(data.get("changes"));
+            var fields = layout.map(layout.fields(data.get("id").asText(), changes), replacement);
+            for (int i = 0; i < changes.size(); i++) {
+                var value = fields.get(changes.get(i).field());
+                ((ObjectNode) result.get("changes").get(i))
+                        .set("value", layout.isElement(changes.get(i)) ? value.get(0) : value);
+            }
+        }
+        return result;
+    }
+}

@@ -1,0 +1,58 @@
+package kontor.kernel.personal;
+
+import java.time.Instant;
+import kontor.kernel.message.Ids;
+import kontor.kernel.message.Message;
+import kontor.kernel.model.NounModel;
+
+/**
+ * The names under which data is assigned to a person. They are stored, so their forms never change.
+ *
+ * <ul>
+ *   <li>A hash of noun and id is the name of that person's key.
+ *   <li>{@code Noun/id} is a reference: the persons that this entity belongs to, which only the store knows.
+ *   <li>{@code ~} and a hash is the key of a message that does not say whose data it has.
+ * </ul>
+ */
+public final class Persons {
+    private static final String ANONYMOUS = "~";
+
+    private Persons() {}
+
+    /** The person that an entity is. */
+    public static String of(NounModel noun, String id) {
+        return of(noun.firstName(), id);
+    }
+
+    static String of(String noun, String id) {
+        return Ids.hash("person", noun, id);
+    }
+
+    static String reference(String noun, String id) {
+        return noun + "/" + id;
+    }
+
+    public static boolean isReference(String person) {
+        return person.indexOf('/') >= 0;
+    }
+
+    static String anonymous(Message message) {
+        // A rule's message has an id of its own, and is stamped again when it arrives.
+        return message.source().equals(Message.RUNS)
+                ? ANONYMOUS + Ids.hash("message", message.id())
+                : anonymous(message.id(), message.accepted());
+    }
+
+    static String anonymous(String message, Instant accepted) {
+        return ANONYMOUS + Ids.hash("message", message, accepted.toString());
+    }
+
+    static boolean isAnonymous(String person) {
+        return person.startsWith(ANONYMOUS);
+    }
+
+    /** The name of the key of a person that is no reference. */
+    public static String key(String person) {
+        return isAnonymous(person) ? person.substring(ANONYMOUS.length()) : person;
+    }
+}

@@ -1,0 +1,214 @@
+package kontor.kernel.personal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.run.StepRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The personal values that a run has seen, which tell whose a copy is. The run asks this about its messages and deliveries, the store
+ * about its steps, result and error; both show it the same message and steps.
+ */
+public final class RunPersons {
+    /** The steps that return entities of the noun in their target. */
+    private static final Set<String> OF_ENTITIES =
+            Set.of("get", "find", "row", "create", "update", "upsert", "write", "list", "search");
+
+    /** A shorter word or value would be found by chance. */
+    private static final int SHORTEST = 3;
+
+    /** A value with more words is prose, whose single words say nothing; a name or an address has fewer. */
+    private static final int MOST_WORDS = 6;
+
+    /** A value that more persons share identifies none of them. */
+    private static final int MOST_SHARING = 16;
+
+    private final PersonalData data;
+
+    // A group is the persons of one value: one, or several where the value is itself a copy.
+    private final Set<Set<String>> groups = new HashSet<>();
+    private final Set<Set<String>> ofMessage = new HashSet<>();
+    private final Phrases<Set<String>> values = new Phrases<>();
+    private final Phrases<Set<String>> parts = new Phrases<>();
+    private final Map<String, Set<String>> links = new HashMap<>();
+    private boolean hasDeclared;
+
+    public RunPersons(PersonalData data) {
+        this.data = data;
+    }
+
+    /** Takes note of the message that began the run. */
+    public void see(Message message) {
+        data.map(message, (person, value) -> {
+            declared(person, value);
+            return value;
+        });
+        var copied = PersonalData.copiedInto(message);
+        if (!copied.isEmpty()) {
+            var subject = data.subjectOf(message.type());
+            message.data().properties().stream()
+                    .filter(member -> !member.getKey().equals(subject))
+                    .forEach(member -> see(copied, member.getValue()));
+        }
+        ofMessage.addAll(groups);
+    }
+
+    /** Takes note of a step. */
+    public void see(StepRecord step) {
+        var layout = layoutOfEntities(step);
+        if (layout != null && (step.kind().equals("create") || step.kind().equals("upsert"))) {
+            layout.forEach(step.request(), null, this::identified);
+        }
+        if (!(step.outcome() instanceof Outcome.Done(var value))) {
+            return;
+        }
+        if (layout != null) {
+            var entities = entities(step, value);
+            entities.forEach(
+                    one -> layout.forEach(one, null, entities.size() == 1 ? this::identified : this::declared));
+        } else if (step.kind().equals("ask")) {
+            seeAnswer(step.target(), value);
+        } else if (step.kind().equals("next") && value.has("data")) {
+            var payload = value.has("which") ? null : data.ofPayload(step.target());
+            if (payload != null) {
+                var accepted = Instant.parse(value.get("accepted").asText());
+                payload.forEach(
+                        value.get("data"), Persons.anonymous(value.get("id").asText(), accepted), this::declared);
+            }
+        }
+    }
+
+    /** Takes note of the answer to a command. */
+    public void seeAnswer(String type, JsonNode answer) {
+        var layout = data.ofAnswer(type);
+        if (layout != null) {
+            layout.forEach(answer, null, this::declared);
+        }
+    }
+
+    /** Whether a step returns entities. Their marks say whose they are; the rest of them is not encrypted in their rows either. */
+    public boolean returnsEntities(StepRecord step) {
+        return OF_ENTITIES.contains(step.kind());
+    }
+
+    /** The layout of the entities that a step returns; null where it returns none with personal data. */
+    public @Nullable Layout layoutOfEntities(StepRecord step) {
+        return returnsEntities(step) ? data.ofNoun(step.target().split("/", 2)[0]) : null;
+    }
+
+    private static List<JsonNode> entities(StepRecord step, JsonNode outcome) {
+        return outcome.isArray()
+                ? outcome.valueStream().map(one -> entity(step, one)).toList()
+                : List.of(outcome);
+    }
+
+    /** The entity in one element of a step's list. */
+    public static JsonNode entity(StepRecord step, JsonNode element) {
+        return step.kind().equals("search") ? element.path("state") : element;
+    }
+
+    private void declared(String person, JsonNode value) {
+        hasDeclared |= !Erasure.isBlank(value);
+        see(Set.of(person), value);
+    }
+
+    // A message that named nobody is this person's if it brought one of the entity's values.
+    private void identified(String person, JsonNode value) {
+        declared(person, value);
+        if (!Persons.isAnonymous(person)) {
+            values.among(Phrases.words(value)).stream()
+                    .flatMap(Set::stream)
+                    .flatMap(Set::stream)
+                    .filter(Persons::isAnonymous)
+                    .forEach(message ->
+                            links.computeIfAbsent(person, _ -> new TreeSet<>()).add(Persons.key(message)));
+        }
+    }
+
+    /** Takes note of a value that belongs to these persons together. */
+    public void see(Collection<String> persons, JsonNode value) {
+        if (persons.isEmpty() || value.isNull() || Erasure.isBlank(value)) {
+            return;
+        }
+        var group = Set.copyOf(persons);
+        groups.add(group);
+        Phrases.leaves(value, leaf -> {
+            var words = Phrases.words(leaf.asText());
+            if (leaf.isTextual() && words.stream().mapToInt(String::length).sum() >= SHORTEST) {
+                values.add(words, group);
+            }
+            if (words.size() <= MOST_WORDS) {
+                words.stream()
+                        .filter(word -> word.length() >= SHORTEST)
+                        .forEach(word -> parts.add(Set.of(word), group));
+            }
+        });
+    }
+
+    /** Whether the run has seen a value that is marked as personal, and is not forgotten. */
+    public boolean hasDeclared() {
+        return hasDeclared;
+    }
+
+    /** Returns, once, the keys of messages that have turned out to be a person's, by person. */
+    public Map<String, Set<String>> takeLinks() {
+        var taken = Map.copyOf(links);
+        links.clear();
+        return taken;
+    }
+
+    /** The persons of whom a value contains a whole personal text. */
+    public Set<String> quotedIn(JsonNode value) {
+        return groups.isEmpty() ? Set.of() : persons(distinctive(values.among(Phrases.words(value))));
+    }
+
+    /**
+     * The persons from whom a value may be derived: those of whom it has a word. If it has none it may still be about them, so it
+     * belongs to all that the run has seen; in a run that has seen many, to those of its message.
+     */
+    public Set<String> behind(JsonNode value) {
+        if (groups.size() <= 1) {
+            return persons(groups);
+        }
+        var words = Phrases.words(value);
+        var found = distinctive(Stream.concat(values.among(words).stream(), parts.among(words).stream())
+                .toList());
+        if (!found.isEmpty()) {
+            return persons(found);
+        }
+        return persons(groups.size() <= MOST_SHARING ? groups : ofMessage);
+    }
+
+    /** The persons of a message that the run sends. */
+    public Set<String> ofPayload(String type, JsonNode payload) {
+        return PersonalData.isProse(type) ? behind(payload) : quotedIn(payload);
+    }
+
+    // Two patients live in Berlin. A mail with one's name and that city is not the other's.
+    private static Set<Set<String>> distinctive(List<Set<Set<String>>> matches) {
+        var certain = new HashSet<Set<String>>();
+        matches.stream().filter(owners -> owners.size() == 1).forEach(certain::addAll);
+        var found = new HashSet<>(certain);
+        matches.stream()
+                .filter(owners -> owners.size() <= MOST_SHARING && Collections.disjoint(owners, certain))
+                .forEach(found::addAll);
+        return found;
+    }
+
+    private static Set<String> persons(Set<Set<String>> groups) {
+        var persons = new TreeSet<String>();
+        groups.forEach(persons::addAll);
+        return persons;
+    }
+}

@@ -1,0 +1,99 @@
+package kontor.kernel.run;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.stream.Stream;
+import kontor.kernel.entity.EntityCommand;
+import kontor.kernel.message.Cause;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.personal.Erasure;
+import kontor.kernel.personal.Layout;
+import kontor.kernel.personal.PersonalData;
+import kontor.kernel.personal.RunPersons;
+import org.jspecify.annotations.Nullable;
+
+/** Follows personal data through one attempt. It does nothing where no vocabulary has any. */
+final class PersonalSteps {
+    private final RunHost host;
+    private final PersonalData data;
+    private final @Nullable RunPersons persons;
+    private final Outcome.@Nullable Refused erasure;
+
+    PersonalSteps(Ticket ticket, Rows rows, RunHost host) {
+        this.host = host;
+        this.data = host.model().personal();
+        if (data.isEmpty()) {
+            this.persons = null;
+            this.erasure = null;
+            return;
+        }
+        var steps =
+                Stream.concat(rows.prefix().stream(), ticket.steps().stream()).toList();
+        var seen = new RunPersons(data);
+        seen.see(rows.message());
+        steps.forEach(seen::see);
+        this.persons = seen;
+        this.erasure = Erasure.ofRun(rows.message(), steps, seen);
+    }
+
+    /** Ends a run whose record has lost a person's data. Then it never returns. */
+    void requireRecord(@Nullable Trial trial) {
+        if (erasure != null) {
+            if (trial != null) {
+                // No code is to blame, so a deployment's check must not report it.
+                trial.fits();
+            }
+            host.finish(
+                    new RunHost.Progress(List.of(), List.of()),
+                    new RunHost.End.Stopped(erasure.code(), erasure.detail()));
+        }
+    }
+
+    void see(StepRecord step) {
+        if (persons != null) {
+            persons.see(step);
+        }
+    }
+
+    Outcome answered(String type, Outcome outcome) {
+        if (persons != null && outcome instanceof Outcome.Done(var answer)) {
+            persons.seeAnswer(type, answer);
+        }
+        return outcome;
+    }
+
+    /** The cause of a message, with the persons whose values were copied into it. */
+    Cause ofMessage(Cause cause, String type, JsonNode payload) {
+        return persons == null ? cause : cause.about(persons.ofPayload(type, payload));
+    }
+
+    /** The same for a write. Authors mark the fields of their own nouns. */
+    Cause ofWrite(Cause cause, NounModel noun, EntityCommand command) {
+        return persons == null || !PersonalData.holdsCopies(noun)
+                ? cause
+                : cause.about(persons.behind(Json.of(command)));
+    }
+
+    /** The refusal of a write with values of a forgotten person, which could not be stored; null for any other write. */
+    Outcome.@Nullable Refused refusalOf(NounModel noun, String id, EntityCommand command) {
+        var layout = data.ofNoun(noun.name());
+        if (layout == null || PersonalData.holdsCopies(noun)) {
+            return null;
+        }
+        var isForgotten = layout.persons(values(layout, id, command)).stream()
+                .anyMatch(person -> host.await(host.isForgotten(person)));
+        return isForgotten ? Erasure.ofWrite(noun, id) : null;
+    }
+
+    private static JsonNode values(Layout layout, String id, EntityCommand command) {
+        return switch (command) {
+            case EntityCommand.Create(var state) -> state;
+            case EntityCommand.Put(var state) -> state;
+            case EntityCommand.Update(var changes, var _) -> layout.fields(id, changes);
+            case EntityCommand.IfVersion(var then, var _) -> values(layout, id, then);
+            case EntityCommand.Delete _ -> Json.object();
+        };
+    }
+}

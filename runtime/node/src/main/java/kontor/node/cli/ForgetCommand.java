@@ -1,0 +1,43 @@
+package kontor.node.cli;
+
+import java.time.Duration;
+import java.util.Map;
+import kontor.kernel.model.Json;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Destroys the key of a person. */
+@Command(
+        name = "forget",
+        description = {
+            "Forget a person for good: destroy the key of their @Personal data.",
+            "",
+            "Rows, histories, messages, runs, deliveries and backups stay, without those values. It cannot be undone; doing it twice does no harm."
+        },
+        footer = {"", "Example: ./kontor forget Patient p-17"})
+final class ForgetCommand extends NodeCommand {
+    private static final Duration WAIT = Duration.ofSeconds(60);
+
+    @Parameters(index = "0", paramLabel = "NOUN", description = "The person's noun, as Patient.")
+    private String noun = "";
+
+    @Parameters(index = "1", paramLabel = "ID", description = "Their id.")
+    private String id = "";
+
+    @Override
+    int run(NodeClient client) {
+        var answer = client.post(Address.entity(noun, id, "forget"), Json.object(), Map.of(), WAIT);
+        var isDone = answer.status() == 204;
+        var person = Text.plain(noun) + " " + Text.plain(id);
+        if (json()) {
+            line(Json.object().put("noun", noun).put("id", id).put("forgotten", isDone));
+        } else if (isDone) {
+            out().println(person + " is forgotten");
+        }
+        if (!isDone) {
+            err().println(person
+                    + " is not forgotten yet; the node keeps trying. ./kontor runs --state retrying shows why");
+        }
+        return isDone ? Exit.OK : Exit.REFUSED;
+    }
+}

@@ -1,0 +1,155 @@
+package kontor.node.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.Nearest;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Meters;
+import kontor.node.Businesses;
+import kontor.node.OpenStore;
+import kontor.node.config.NodeConfig;
+import kontor.node.dev.Folders;
+import kontor.node.release.DeployedModel;
+import kontor.sdk.KontorException;
+import kontor.store.cassandra.CassandraSettings;
+import kontor.store.cassandra.CassandraStore;
+import kontor.store.embedded.Backups;
+import kontor.store.journal.JournalStore;
+import kontor.store.personal.StoredNouns;
+import kontor.store.personal.Verification;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Walks the hash chains. */
+@Command(
+        name = "verify",
+        description = {
+            "Check that the histories are as they were written, and that the rows follow from them.",
+            "",
+            "It asks a running node, or with --data or --conf reads the store, also while a node works. Nothing is changed, and no key of a person is needed. Exits with 1 and names the first altered place of each entity."
+        },
+        footer = {"", "Examples:", "  ./kontor verify", "  ./kontor verify Patient --data /var/lib/kontor"})
+final class VerifyCommand extends NodeCommand {
+    @Mixin
+    private final FolderOptions folder = new FolderOptions();
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "NOUN", description = "The noun; all unless named.")
+    private @Nullable String noun;
+
+    @Override
+    int run(NodeClient client) {
+        if (hasUrl() && folder.hasData()) {
+            throw usage("--url and --data name two stores; give one of them");
+        }
+        var problems = !hasUrl() && (folder.hasData() || folder.hasConf()) ? ofStore(folder.config()) : ofNode(client);
+        if (json()) {
+            line(Json.object().put("intact", problems.isEmpty()).set("problems", Json.of(problems)));
+        } else if (problems.isEmpty()) {
+            out().println((noun == null ? "all histories" : "the histories of " + Text.plain(noun)) + " are intact");
+        } else {
+            problems.forEach(problem -> out().println(Text.plain(problem)));
+        }
+        return problems.isEmpty() ? Exit.OK : Exit.REFUSED;
+    }
+
+    // As a stream, which has no time limit: a large store takes minutes.
+    private List<String> ofNode(NodeClient client) {
+        try (var body = client.stream(Address.of("verify").with("noun", noun), Map.of())) {
+            return Json.parse(body.readAllBytes())
+                    .path("problems")
+                    .valueStream()
+                    .map(JsonNode::asText)
+                    .toList();
+        } catch (IOException e) {
+            throw new Unreachable("the connection to the node broke: " + e.getMessage(), e);
+        } catch (Unreachable e) {
+            // A store that is damaged is most often one whose node does not start.
+            if (hasUrl() || !Files.exists(folder.config().data().resolve("kontor.db"))) {
+                throw e;
+            }
+            err().println("no node answers; reading " + folder.config().data().toAbsolutePath());
+            return ofStore(folder.config());
+        }
+    }
+
+    private List<String> ofStore(NodeConfig config) {
+        try {
+            var scratch = Files.createTempDirectory("kontor-verify");
+            try {
+                return config.cassandra() == null
+                        ? embedded(config, scratch)
+                        : cassandra(config, config.cassandra(), scratch);
+            } finally {
+                Folders.delete(scratch);
+            }
+        } catch (IOException e) {
+            throw new KontorException(
+                    "KON-3005",
+                    "the store in " + config.data() + " cannot be copied to the temporary folder: " + e
+                            + "; make room there, or ask a node with --url",
+                    e);
+        }
+    }
+
+    // Opening a store writes to it, so a copy is opened.
+    private List<String> embedded(NodeConfig config, Path scratch) throws IOException {
+        Backups.copyForReading(config.data(), scratch);
+        try (var store = OpenStore.withoutNouns(config.withData(scratch), Meters.NONE)) {
+            store.adopt(nouns(store, config, scratch));
+            return problems(store);
+        }
+    }
+
+    private List<String> cassandra(NodeConfig config, CassandraSettings settings, Path scratch) {
+        int shards = config.node().shards();
+        try (var releases = CassandraStore.asItIs(settings, List.of(), shards);
+                var store = CassandraStore.asItIs(settings, nouns(releases, config, scratch), shards)) {
+            return problems(store);
+        }
+    }
+
+    private List<NounModel> nouns(JournalStore store, NodeConfig config, Path scratch) {
+        var model = DeployedModel.of(store, scratch, () -> Businesses.load(config.businesses()));
+        var unknown = RebuildCommand.done(store.storedNouns()).stream()
+                .filter(name -> model.noun(name) == null)
+                .toList();
+        if (noun == null && !unknown.isEmpty()) {
+            err().println("not checked, because no vocabulary has them: " + Text.plain(String.join(", ", unknown)));
+        }
+        var wanted = noun == null ? null : known(model, noun);
+        return StoredNouns.of(model).stream()
+                .filter(one -> wanted == null || one.name().equals(wanted))
+                .toList();
+    }
+
+    private static String known(Model model, String name) {
+        return Stream.ofNullable(model.noun(name))
+                .map(NounModel::name)
+                .findFirst()
+                .orElseThrow(() -> new KontorException(
+                        "KON-1404",
+                        "there is no noun '" + name + "'; "
+                                + Nearest.hint(
+                                        name,
+                                        model.nouns().stream()
+                                                .map(NounModel::name)
+                                                .toList(),
+                                        "load its vocabulary with --business")));
+    }
+
+    private List<String> problems(JournalStore store) {
+        var progress = new Progress(err());
+        var problems = new Verification(store).problems(null, entities -> progress.at("checked: " + entities));
+        progress.clear();
+        return problems;
+    }
+}

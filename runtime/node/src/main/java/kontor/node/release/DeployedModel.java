@@ -1,0 +1,28 @@
+package kontor.node.release;
+
+import java.nio.file.Path;
+import java.util.function.Supplier;
+import kontor.kernel.model.Model;
+import kontor.node.Businesses;
+import kontor.store.journal.JournalStore;
+
+/** The model that a store's rows were written with, for a command that is to look at them as they are. */
+public final class DeployedModel {
+    private DeployedModel() {}
+
+    /**
+     * That of the store's newest release.
+     *
+     * @param scratch a folder for its jars
+     * @param otherwise the businesses to take where the store has no jars
+     */
+    public static Model of(JournalStore store, Path scratch, Supplier<Businesses> otherwise) {
+        var releases = new ReleaseStore(store.plain());
+        var catalog = releases.read().catalog();
+        var newest = catalog.newest().filter(release -> !release.jars().isEmpty());
+        var businesses = newest.map(release -> new KeptReleases(releases, scratch).get(release.id()).businesses)
+                .orElseGet(otherwise);
+        var candidate = new Candidate(businesses);
+        return candidate.code.model().in(catalog.deploymentOf(candidate.id, releases::manifest));
+    }
+}

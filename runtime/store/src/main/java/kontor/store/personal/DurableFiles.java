@@ -1,0 +1,85 @@
+package kontor.store.personal;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Objects;
+import kontor.store.embedded.DataFolder;
+
+/** Small files that are on disk, whole and with their names, when a call returns. Only their owner can read them. */
+final class DurableFiles {
+    private DurableFiles() {}
+
+    /** Makes a file unless it is there. Of several processes that try, one wins; a hard link is also atomic over NFS. */
+    static void create(Path file, byte[] content) throws IOException {
+        var part = written(file, content);
+        try {
+            Files.createLink(file, part);
+        } catch (FileAlreadyExistsException e) {
+            // The other one counts.
+        } finally {
+            Files.deleteIfExists(part);
+        }
+        syncName(file);
+    }
+
+    static void replace(Path file, byte[] content) throws IOException {
+        Files.move(written(file, content), file, StandardCopyOption.ATOMIC_MOVE);
+        syncName(file);
+    }
+
+    private static Path written(Path file, byte[] content) throws IOException {
+        DataFolder.make(parent(file));
+        var part = Files.createTempFile(parent(file), file.getFileName() + ".", ".part");
+        overwrite(part, content);
+        return part;
+    }
+
+    /** Overwrites a file's bytes where they are, which also reaches a link that a crash has left, and deletes it. */
+    static void wipe(Path file) throws IOException {
+        try {
+            overwrite(file, new byte[(int) Files.size(file)]);
+            Files.delete(file);
+            syncName(file);
+        } catch (NoSuchFileException e) {
+            // Another node was quicker.
+        }
+    }
+
+    private static void overwrite(Path file, byte[] content) throws IOException {
+        try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            var buffer = ByteBuffer.wrap(content);
+            while (buffer.hasRemaining()) {
+                channel.write(buffer);
+            }
+            channel.force(true);
+        }
+    }
+
+    /** Makes the name of a file durable, and that of its folder, which may be new. Windows needs no such call, and has none. */
+    static void syncName(Path file) throws IOException {
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            var folder = parent(file);
+            sync(folder);
+            if (folder.getParent() != null && Files.isReadable(folder.getParent())) {
+                sync(folder.getParent());
+            }
+        }
+    }
+
+    private static void sync(Path folder) throws IOException {
+        try (var channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+    }
+
+    private static Path parent(Path file) {
+        return Objects.requireNonNull(file.toAbsolutePath().getParent(), "a file has a folder");
+    }
+}

@@ -1,0 +1,46 @@
+package kontor.store.personal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import kontor.kernel.message.Message;
+import kontor.kernel.message.Wire;
+import kontor.kernel.run.StepRecord;
+import kontor.kernel.shard.EachPage;
+import kontor.kernel.shard.EachState;
+import org.jspecify.annotations.Nullable;
+
+/** Replaces the parts of an {@code each} that can hold personal values. The rest stays readable, because shards count by it. */
+final class EachPages {
+    private EachPages() {}
+
+    /** The message of a page, with another form of its parent's message and steps. */
+    static Message with(Message carrier, EachPage page, Message message, @Nullable List<StepRecord> prefix) {
+        var other = new EachPage(
+                page.parent(),
+                page.shard(),
+                page.step(),
+                page.page(),
+                page.rule(),
+                message,
+                prefix,
+                page.startedAt(),
+                page.within(),
+                page.row(),
+                page.ids(),
+                page.code());
+        return carrier.as(carrier.type(), Wire.tree(other));
+    }
+
+    static EachState with(EachState state, JsonNode where) {
+        return new EachState(
+                state.noun(),
+                where,
+                state.after(),
+                state.exhausted(),
+                state.nextPage(),
+                state.inFlight(),
+                state.completed(),
+                state.failed(),
+                state.failures());
+    }
+}

@@ -1,0 +1,161 @@
+package kontor.store.personal;
+
+import static kontor.store.personal.Blocking.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import kontor.kernel.entity.Entities;
+import kontor.kernel.entity.EntityEvent;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.StepKey;
+import kontor.kernel.entity.Stored;
+import kontor.kernel.message.Message;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Translation;
+import kontor.kernel.personal.Erasure;
+import kontor.kernel.personal.Layout;
+import kontor.kernel.personal.PersonalData;
+import kontor.kernel.personal.Persons;
+import kontor.kernel.port.Queries;
+import kontor.kernel.rows.WriteConflicts;
+import org.jspecify.annotations.Nullable;
+
+/** Encrypts the entities of one write, and tells whose an entity is, counting the write so far. */
+final class EntitySealer {
+    private final Seals seals;
+    private final Model model;
+    private final Queries store;
+
+    /** Rows as they are stored, or will be by this write. */
+    private final Map<List<String>, EntityState> rows = new HashMap<>();
+
+    EntitySealer(Seals seals, Model model, Queries store) {
+        this.seals = seals;
+        this.model = model;
+        this.store = store;
+    }
+
+    private EntityState row(NounModel noun, String id) {
+        return rows.computeIfAbsent(
+                List.of(noun.name(), id),
+                _ -> await(store.entity(noun.name(), id)).orElse(EntityState.NONE));
+    }
+
+    /** The names of the keys of some persons. */
+    Set<String> keysOf(Collection<String> persons) {
+        var names = new TreeSet<String>();
+        for (var person : persons) {
+            if (Persons.isReference(person)) {
+                var parts = person.split("/", 2);
+                names.addAll(keysOf(model.noun(parts[0]), parts[1]));
+            } else {
+                names.add(Persons.key(person));
+            }
+        }
+        return names;
+    }
+
+    private Set<String> keysOf(@Nullable NounModel noun, String id) {
+        var layout = noun == null ? null : model.personal().ofNoun(noun.name());
+        if (noun == null || layout == null) {
+            return Set.of();
+        }
+        var state = row(noun, id).state();
+        if (PersonalData.holdsCopies(noun)) {
+            return seals.namesIn(state);
+        }
+        var linked = state == null ? List.<String>of() : layout.linked(state);
+        return linked.isEmpty() ? Set.of(Persons.of(noun, id)) : keysOf(linked);
+    }
+
+    /** The keys for a declared value. What an erased value reads as is nobody's: it must not end the runs that see it. */
+    Set<String> keysFor(String person, JsonNode value) {
+        return unlessBlank(keysOf(List.of(person)), value);
+    }
+
+    private Set<String> unlessBlank(Set<String> names, JsonNode value) {
+        return Erasure.isBlank(value) && areErased(names) ? Set.of() : names;
+    }
+
+    private boolean areErased(Set<String> names) {
+        return names.stream().anyMatch(seals.keys()::isForgotten);
+    }
+
+    /**
+     * A write with its personal values encrypted, and its hash chained over that form: so the chain reveals nothing, and can be checked
+     * without any key.
+     */
+    Stored seal(Stored plain, UnaryOperator<Message> messages) {
+        var noun = model.noun(plain.noun());
+        var layout = model.personal().ofNoun(plain.noun());
+        if (noun == null || layout == null) {
+            return with(plain, plain.event(), plain.before(), plain.after(), messages);
+        }
+        var event = plain.event();
+        var before = event.version() == 1 ? EntityState.NONE : row(noun, plain.id());
+        if (before.version() != event.version() - 1) {
+            throw WriteConflicts.version(noun.name(), plain.id(), before.version(), event.version());
+        }
+        var change = event.kind() == EntityEvent.Kind.DELETED ? event.change() : change(noun, layout, plain, before);
+        var names = new TreeSet<>(seals.namesIn(change));
+        names.addAll(seals.namesIn(before.state()));
+        var key = new StepKey(
+                event.key().run(),
+                event.key().step(),
+                seals.seal(names, event.key().hash()));
+        var sealed = Entities.rechained(before.hash(), event, change, key);
+        var after = Entities.evolve(StoredNouns.of(model, noun), before, sealed);
+        rows.put(List.of(noun.name(), plain.id()), after);
+        return with(plain, sealed, before, after, message -> messages.apply(message.identifiedBy(sealed.hash())));
+    }
+
+    private ObjectNode change(NounModel noun, Layout layout, Stored plain, EntityState before) {
+        var state = Objects.requireNonNull(plain.stateIn(noun), "an event leaves a state");
+        var copied = new TreeSet<String>();
+        if (PersonalData.holdsCopies(noun)) {
+            copied.addAll(before.exists() ? seals.namesIn(before.state()) : Set.of());
+            var cause = plain.event().cause();
+            copied.addAll(keysOf(cause == null ? List.of() : cause.persons()));
+        } else {
+            // A reference to this very entity means the persons that it names from now on.
+            rows.put(List.of(noun.name(), plain.id()), plain.afterIn(noun));
+        }
+        var sealed = layout.map(
+                state,
+                (person, value) -> seals.seal(
+                        PersonalData.holdsCopies(noun) ? unlessBlank(copied, value) : keysFor(person, value), value));
+        ObjectNode change = Json.object()
+                .setAll(Translation.members(noun.shape(), plain.event().change()));
+        var stored = before.exists() && before.state() != null ? before.state() : Json.object();
+        for (var field : sealed.properties()) {
+            var names = seals.namesIn(field.getValue());
+            // A value is stored again when it has become another person's.
+            if (!names.isEmpty()
+                    && (change.has(field.getKey()) || !names.equals(seals.namesIn(stored.get(field.getKey()))))) {
+                change.set(field.getKey(), field.getValue());
+            }
+        }
+        if (areErased(seals.namesIn(change))) {
+            seals.keys().erased();
+        }
+        return change;
+    }
+
+    private static Stored with(
+            Stored plain, EntityEvent event, EntityState before, EntityState after, UnaryOperator<Message> messages) {
+        var caused = plain.caused().stream()
+                .map(one -> new Stored.Caused(messages.apply(one.message()), one.pending()))
+                .toList();
+        return new Stored(plain.noun(), plain.id(), plain.shard(), plain.epoch(), event, before, after, caused);
+    }
+}

@@ -1,0 +1,217 @@
+package kontor.store.personal;
+
+import com.google.crypto.tink.Aead;
+import com.google.crypto.tink.KeysetHandle;
+import com.google.crypto.tink.Mac;
+import com.google.crypto.tink.TinkProtoKeysetFormat;
+import com.google.crypto.tink.aead.PredefinedAeadParameters;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.HexFormat;
+import java.util.List;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of persons, a file each, in a folder that the nodes of a cluster share. A destroyed key leaves a tombstone, so a key that is
+ * merely missing is never taken for a forgotten person. All calls block.
+ */
+final class KeyFolder {
+    private static final String KEY = ".key";
+    private static final String TOMBSTONE = ".forgotten";
+    private static final String LINKS = ".messages";
+
+    private final Path folder;
+    private final String id;
+    private final Aead wrapping;
+    private final Mac index;
+
+    @FunctionalInterface
+    private interface Access<T> {
+        T run() throws IOException, GeneralSecurityException;
+    }
+
+    private KeyFolder(Path folder, FolderKeys keys) throws GeneralSecurityException {
+        this.folder = folder;
+        this.id = keys.id();
+        this.wrapping = FolderKeys.aead(keys.wrapping());
+        this.index = keys.indexMac();
+    }
+
+    /**
+     * Opens the folder. Refused with KON-3603 where it is not the store's, and with KON-3608 where the master key does not fit.
+     *
+     * @param expected the id that the store has noted; null for a store without personal data, which takes or makes any folder
+     * @param updates whether the folder may be encrypted with a new master key
+     */
+    static KeyFolder open(PersonalSettings settings, @Nullable String expected, boolean updates) {
+        if (settings.keys() == null) {
+            throw new KontorException(
+                    "KON-3603",
+                    "@Personal data in a cluster needs a folder for its keys that all nodes share; name it in"
+                            + " KONTOR_PERSONAL_KEYS or personal.keys");
+        }
+        var folder = settings.keys().toAbsolutePath();
+        return access(folder, () -> {
+            if (!Files.exists(folder.resolve(FolderKeys.FILE))) {
+                if (expected != null) {
+                    throw notTheStores(folder, "has no keys");
+                }
+                FolderKeys.create(folder, settings.masterKeys());
+            }
+            var keys = FolderKeys.read(folder, settings.masterKeys(), updates);
+            if (expected != null && !expected.equals(keys.id())) {
+                throw notTheStores(folder, "has the keys of another store");
+            }
+            return new KeyFolder(folder, keys);
+        });
+    }
+
+    private static KontorException notTheStores(Path folder, String problem) {
+        return new KontorException(
+                "KON-3603",
+                "the store has encrypted personal data, but " + folder + " " + problem
+                        + ". Nobody is forgotten by that: restore or mount the key folder, or name it in KONTOR_PERSONAL_KEYS or"
+                        + " personal.keys. A backup of the store does not contain it");
+    }
+
+    private static <T> T access(Path folder, Access<T> access) {
+        try {
+            return access.run();
+        } catch (IOException | GeneralSecurityException e) {
+            throw new KontorException(
+                    "KON-3603",
+                    "the key folder " + folder + " cannot be used: " + e
+                            + "; the node needs to read, write and make hard links there. Restore a file that is damaged",
+                    e);
+        }
+    }
+
+    String id() {
+        return id;
+    }
+
+    Path path() {
+        return folder;
+    }
+
+    Path file(String name) {
+        return file(name, KEY);
+    }
+
+    private Path file(String name, String kind) {
+        return folder.resolve(name.substring(0, 2)).resolve(name + kind);
+    }
+
+    boolean has(String name) {
+        return Files.exists(file(name));
+    }
+
+    boolean isDestroyed(String name) {
+        return Files.exists(file(name, TOMBSTONE));
+    }
+
+    /** A key; null where it is missing or destroyed. */
+    @Nullable
+    Aead find(String name) {
+        var stored = access(folder, () -> {
+            try {
+                return Files.readAllBytes(file(name));
+            } catch (NoSuchFileException e) {
+                return new byte[0];
+            }
+        });
+        // The tombstone is written first and looked for last, so a key that is being wiped is not parsed.
+        return stored.length == 0 || isDestroyed(name)
+                ? null
+                : access(
+                        folder,
+                        () -> FolderKeys.aead(
+                                TinkProtoKeysetFormat.parseEncryptedKeyset(stored, wrapping, bytes(name))));
+    }
+
+    /** A key that is on disk, made where there is none; null where it is destroyed. */
+    @Nullable
+    Aead findOrCreate(String name) {
+        if (isDestroyed(name)) {
+            return null;
+        }
+        change(() -> {
+            if (has(name)) {
+                // Another node may have made it, and not synced its name yet.
+                DurableFiles.syncName(file(name));
+            } else {
+                var key = KeysetHandle.generateNew(PredefinedAeadParameters.AES256_GCM);
+                DurableFiles.create(
+                        file(name), TinkProtoKeysetFormat.serializeEncryptedKeyset(key, wrapping, bytes(name)));
+            }
+        });
+        var key = find(name);
+        if (key == null && isDestroyed(name)) {
+            destroy(name);
+        }
+        return key;
+    }
+
+    /** Leaves a tombstone, then wipes the key. May be repeated. */
+    void destroy(String name) {
+        change(() -> {
+            if (!isDestroyed(name)) {
+                DurableFiles.create(file(name, TOMBSTONE), new byte[0]);
+            }
+            DurableFiles.wipe(file(name));
+        });
+    }
+
+    /** Notes that the key of a message is to be destroyed with that of a person. */
+    void link(String person, String message) {
+        var link = file(person, LINKS).resolve(message);
+        change(() -> {
+            if (!Files.exists(link)) {
+                DurableFiles.create(link, new byte[0]);
+            }
+        });
+    }
+
+    List<String> linked(String person) {
+        var links = file(person, LINKS);
+        return !Files.isDirectory(links)
+                ? List.of()
+                : access(folder, () -> {
+                    try (var files = Files.list(links)) {
+                        return files.map(link -> link.getFileName().toString())
+                                .filter(Seals::isName)
+                                .toList();
+                    }
+                });
+    }
+
+    @FunctionalInterface
+    private interface Change {
+        void run() throws IOException, GeneralSecurityException;
+    }
+
+    // An unmounted folder looks empty, and must not be filled with new keys.
+    private void change(Change change) {
+        if (!Files.exists(folder.resolve(FolderKeys.FILE))) {
+            throw notTheStores(folder, "has no keys any more");
+        }
+        access(folder, () -> {
+            change.run();
+            return folder;
+        });
+    }
+
+    /** A digest of a text that cannot be computed without this folder. */
+    String digest(String text) {
+        return access(folder, () -> HexFormat.of().formatHex(index.computeMac(bytes(text))));
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

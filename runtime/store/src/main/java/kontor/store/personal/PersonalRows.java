@@ -1,0 +1,234 @@
+package kontor.store.personal;
+
+import static kontor.store.personal.Blocking.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.personal.Layout;
+import kontor.kernel.port.PageItems;
+import kontor.kernel.port.Queries;
+import kontor.kernel.port.Store.Aggregation;
+import kontor.kernel.port.Store.EntityRow;
+import kontor.kernel.port.Store.Figure;
+import kontor.kernel.port.Store.Page;
+import kontor.kernel.where.Filter;
+import kontor.kernel.where.Filters;
+import kontor.kernel.where.Matching;
+import kontor.kernel.where.Tally;
+import kontor.sdk.KontorException;
+import kontor.sdk.words.Condition.Operator;
+import kontor.sdk.words.Sort;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Queries on a noun with personal fields. The store below cannot compare those, so it applies the other conditions, and the rows that pass
+ * are decrypted and tested here. All calls block.
+ */
+final class PersonalRows {
+    private static final int PIECE = 500;
+
+    private final Queries store;
+    private final NounModel noun;
+    private final Layout layout;
+    private final Seals seals;
+
+    PersonalRows(Queries store, NounModel noun, Layout layout, Seals seals) {
+        this.store = store;
+        this.noun = noun;
+        this.layout = layout;
+        this.seals = seals;
+    }
+
+    NounModel noun() {
+        return noun;
+    }
+
+    Layout layout() {
+        return layout;
+    }
+
+    boolean isPersonal(Filter filter) {
+        return switch (filter) {
+            case Filter.Compare compare -> layout.covers(compare.field());
+            case Filter.All(var all) -> all.stream().anyMatch(this::isPersonal);
+            case Filter.Any(var any) -> any.stream().anyMatch(this::isPersonal);
+            case Filter.Not(var not) -> isPersonal(not);
+        };
+    }
+
+    private Filter plainPart(Filter filter) {
+        return new Filter.All(conjuncts(filter).filter(one -> !isPersonal(one)).toList());
+    }
+
+    private static Stream<Filter> conjuncts(Filter filter) {
+        return filter instanceof Filter.All(var all)
+                ? all.stream().flatMap(PersonalRows::conjuncts)
+                : Stream.of(filter);
+    }
+
+    private Page<EntityRow> opened(Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
+        var page = await(store.rows(noun.name(), where, sort, limit, cursor));
+        var opener = new Opener(seals);
+        return new Page<>(
+                page.items().stream().map(row -> opener.row(noun, row)).toList(), page.cursor());
+    }
+
+    private boolean matches(Filter where, EntityRow row) {
+        return Matching.test(where, noun, row.id(), row.entity());
+    }
+
+    /** Shows a visitor the rows that match, a piece at a time in the order of their ids, for as long as it returns true. */
+    void scan(Filter where, Predicate<List<EntityRow>> visitor) {
+        String cursor = null;
+        do {
+            var page = opened(plainPart(where), List.of(), PIECE, cursor);
+            var goesOn = visitor.test(
+                    page.items().stream().filter(row -> matches(where, row)).toList());
+            cursor = goesOn ? page.cursor() : null;
+        } while (cursor != null);
+    }
+
+    Page<EntityRow> rows(Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
+        if (sort.stream().anyMatch(one -> layout.covers(one.field()))) {
+            return sorted(where, sort, limit, cursor);
+        }
+        return isPersonal(where) ? filtered(where, sort, limit, cursor) : opened(where, sort, limit, cursor);
+    }
+
+    // The cursor is the store's, so a page must end where one of the store's does: a piece with too many matches is
+    // read again, shorter.
+    private Page<EntityRow> filtered(Filter where, List<Sort<?>> sort, int limit, @Nullable String first) {
+        var found = new ArrayList<EntityRow>();
+        var cursor = first;
+        int size = PIECE;
+        while (true) {
+            var piece = opened(plainPart(where), sort, size, cursor);
+            var page = PageItems.ofRows(limit);
+            found.forEach(page::add);
+            int fitting = 0;
+            while (fitting < piece.items().size()
+                    && (!matches(where, piece.items().get(fitting))
+                            || page.add(piece.items().get(fitting)))) {
+                fitting++;
+            }
+            if (fitting == 0 && page.isFull()) {
+                return new Page<>(found, cursor);
+            }
+            size = page.isFull() ? fitting : PIECE;
+            if (!page.isFull()) {
+                found = new ArrayList<>(page.items());
+                cursor = piece.cursor();
+                if (cursor == null) {
+                    return new Page<>(found, null);
+                }
+            }
+        }
+    }
+
+    // The cursor names the last row, because its values would carry personal data into addresses and access logs.
+    private Page<EntityRow> sorted(Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
+        var order = order(sort);
+        var last = cursor == null ? null : rowAt(cursor);
+        var first = new TreeSet<>(order);
+        scan(where, rows -> {
+            for (var row : rows) {
+                if ((last == null || order.compare(row, last) > 0) && first.add(row) && first.size() > limit + 1) {
+                    first.removeLast();
+                }
+            }
+            return true;
+        });
+        var page = PageItems.ofRows(limit);
+        var isLast = first.stream().allMatch(page::add) || page.items().isEmpty();
+        var end = isLast ? null : page.items().getLast();
+        return new Page<>(page.items(), end == null ? null : end.entity().version() + "." + end.id());
+    }
+
+    private EntityRow rowAt(String cursor) {
+        var parts = cursor.split("\\.", 2);
+        var stored = parts.length < 2
+                ? null
+                : await(store.entity(noun.name(), parts[1])).orElse(null);
+        if (stored == null || !parts[0].equals(Long.toString(stored.version()))) {
+            throw new KontorException(
+                    "KON-3422",
+                    "the cursor does not belong to this list, or the row at which the last page ended has changed; begin without one");
+        }
+        return new Opener(seals).row(noun, new EntityRow(parts[1], stored));
+    }
+
+    private Comparator<EntityRow> order(List<Sort<?>> sorts) {
+        Comparator<EntityRow> order = (_, _) -> 0;
+        for (var sort : Stream.concat(sorts.stream(), Stream.of(new Sort<>("id", false)))
+                .toList()) {
+            Comparator<EntityRow> byField =
+                    (a, b) -> compare(sort.field(), value(a, sort.field()), value(b, sort.field()));
+            order = order.thenComparing(sort.descending() ? byField.reversed() : byField);
+        }
+        return order;
+    }
+
+    private int compare(String field, JsonNode a, JsonNode b) {
+        if (a.getNodeType() != b.getNodeType() || !(a.isNumber() || a.isTextual())) {
+            return Integer.compare(rank(a), rank(b));
+        }
+        return Matching.order(Filters.shape(noun, field), a, b);
+    }
+
+    private static int rank(JsonNode value) {
+        return switch (value.getNodeType()) {
+            case NULL -> 0;
+            case BOOLEAN -> value.booleanValue() ? 2 : 1;
+            case NUMBER -> 3;
+            case STRING -> 4;
+            default -> 5;
+        };
+    }
+
+    private static JsonNode value(EntityRow row, String field) {
+        return Matching.value(row.entity(), row.id(), field);
+    }
+
+    List<String> ids(Filter where, @Nullable String after, int limit) {
+        var rest = after == null
+                ? where
+                : new Filter.All(List.of(where, new Filter.Compare("id", Operator.GT, Json.of(after))));
+        var ids = new ArrayList<String>();
+        scan(rest, rows -> {
+            rows.forEach(row -> ids.add(row.id()));
+            return ids.size() < limit;
+        });
+        return ids.subList(0, Math.min(limit, ids.size()));
+    }
+
+    long count(Filter where) {
+        var count = new long[1];
+        scan(where, rows -> {
+            count[0] += rows.size();
+            return true;
+        });
+        return count[0];
+    }
+
+    boolean isPersonal(Aggregation what) {
+        return (what.field() != null && layout.covers(what.field())) || (what.by() != null && layout.covers(what.by()));
+    }
+
+    List<Figure> aggregate(Filter where, Aggregation what, int limit) {
+        var tally = new Tally(noun, what);
+        scan(where, rows -> {
+            rows.forEach(row -> tally.add(
+                    what.by() == null ? null : tally.group(value(row, what.by())),
+                    what.field() == null ? null : value(row, what.field())));
+            return true;
+        });
+        return tally.figures(limit);
+    }
+}

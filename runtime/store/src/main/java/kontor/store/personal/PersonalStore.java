@@ -1,0 +1,434 @@
+package kontor.store.personal;
+
+import static kontor.store.personal.Blocking.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import kontor.kernel.entity.EntityEvent;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.StepKey;
+import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.personal.Erasure;
+import kontor.kernel.port.Queries;
+import kontor.kernel.port.Store;
+import kontor.kernel.port.Write;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunState;
+import kontor.kernel.shard.EachState;
+import kontor.kernel.shard.ShardSnapshot;
+import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.where.Filter;
+import kontor.sdk.KontorException;
+import kontor.sdk.words.Condition.Operator;
+import kontor.sdk.words.Sort;
+import kontor.store.journal.JournalStore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A store around another that encrypts personal data on the way in and decrypts it on the way out; see docs/internals/personal-data.md.
+ * Until a model with {@code @Personal} is adopted, every call goes straight through.
+ */
+public final class PersonalStore extends ForwardingStore {
+    private final Encryption encryption;
+
+    private PersonalStore(JournalStore inner, Encryption encryption) {
+        super(inner);
+        this.encryption = encryption;
+    }
+
+    /** The store of a node. Refused with KON-3603 or KON-3608 where it has personal data and its keys cannot be had; then it is closed. */
+    public static PersonalStore ofNode(JournalStore store, PersonalSettings settings) {
+        return around(store, settings, true);
+    }
+
+    /** The store of a command. It notes nothing, and opens the key folder only when it needs a key. */
+    public static PersonalStore ofCommand(JournalStore store, PersonalSettings settings) {
+        return around(store, settings, false);
+    }
+
+    private static PersonalStore around(JournalStore store, PersonalSettings settings, boolean ofNode) {
+        try {
+            return new PersonalStore(store, new Encryption(store, settings, ofNode));
+        } catch (RuntimeException e) {
+            store.close();
+            throw e;
+        }
+    }
+
+    /** Opens the key folder, and returns where it is; null where the store has no personal data. Refused with KON-3603 or KON-3608. */
+    public @Nullable Path keyFolder() {
+        return encryption.seals() == null ? null : encryption.keys().folder().path();
+    }
+
+    /** The store below. */
+    public JournalStore inner() {
+        return inner;
+    }
+
+    @Override
+    public Store forPeople() {
+        return new PersonalStore((JournalStore) inner.forPeople(), encryption);
+    }
+
+    @Override
+    public Queries asStored() {
+        return encryption.seals() == null ? this : inner;
+    }
+
+    /** Refused with KON-1722, KON-3603 or KON-3608 before a table is changed. */
+    @Override
+    public void adopt(Model model) {
+        encryption.adopt(model, this);
+    }
+
+    /** Not supported: without the verbs, personal values in messages would be stored as they are. */
+    @Override
+    public void adopt(Collection<NounModel> nouns) {
+        throw new UnsupportedOperationException("a store that encrypts adopts a whole model");
+    }
+
+    @Override
+    public void close() {
+        try {
+            inner.close();
+        } finally {
+            encryption.keys().close();
+        }
+    }
+
+    // --- helpers
+
+    private <T> CompletionStage<T> blocking(Supplier<T> work) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    encryption.keys().requireLease();
+                    return work.get();
+                },
+                Blocking.THREADS);
+    }
+
+    private <T> CompletionStage<T> opened(CompletionStage<T> read, BiFunction<Opener, T, T> open) {
+        var seals = encryption.seals();
+        return seals == null
+                ? read
+                : blocking(() -> {
+                    var stored = await(read);
+                    encryption.keys().requireLease();
+                    return open.apply(new Opener(seals), stored);
+                });
+    }
+
+    private <T> CompletionStage<Optional<T>> one(CompletionStage<Optional<T>> read, BiFunction<Opener, T, T> open) {
+        return opened(read, (opener, found) -> found.map(stored -> open.apply(opener, stored)));
+    }
+
+    private <T> CompletionStage<List<T>> list(CompletionStage<List<T>> read, BiFunction<Opener, T, T> open) {
+        return opened(read, (opener, found) -> all(found, opener, open));
+    }
+
+    private <T> CompletionStage<Page<T>> page(CompletionStage<Page<T>> read, BiFunction<Opener, T, T> open) {
+        return opened(read, (opener, found) -> new Page<>(all(found.items(), opener, open), found.cursor()));
+    }
+
+    private static <T> List<T> all(List<T> stored, Opener opener, BiFunction<Opener, T, T> open) {
+        return stored.stream().map(one -> open.apply(opener, one)).toList();
+    }
+
+    /** The queries of a noun with personal fields; null for any other. */
+    private @Nullable PersonalRows rowsOf(String name) {
+        var seals = encryption.seals();
+        var model = encryption.model();
+        if (seals == null || model == null) {
+            return null;
+        }
+        var noun = model.noun(name);
+        var layout = model.personal().ofNoun(name);
+        return noun == null || layout == null ? null : new PersonalRows(inner, noun, layout, seals);
+    }
+
+    private @Nullable NounModel personalNoun(String name) {
+        var rows = rowsOf(name);
+        return rows == null ? null : rows.noun();
+    }
+
+    private @Nullable PersonalVectors vectorsOf(String noun) {
+        var rows = rowsOf(noun);
+        return rows == null || !PersonalVectors.areSealed(rows.noun(), rows.layout())
+                ? null
+                : new PersonalVectors(inner, rows, seals());
+    }
+
+    private Seals seals() {
+        return Objects.requireNonNull(encryption.seals(), "the store has personal data");
+    }
+
+    private Model model() {
+        return Objects.requireNonNull(encryption.model(), "a model is adopted before the node starts");
+    }
+
+    // --- shards
+
+    @Override
+    public CompletionStage<Long> own(int shard) {
+        return encryption.seals() == null
+                ? inner.own(shard)
+                : encryption.writesOf(shard).reset().thenCompose(_ -> inner.own(shard));
+    }
+
+    @Override
+    public CompletionStage<Void> write(Write write) {
+        return encryption.write(write);
+    }
+
+    @Override
+    public CompletionStage<Void> settled() {
+        return encryption.settled();
+    }
+
+    @Override
+    public CompletionStage<ShardSnapshot> shard(int shard, Instant horizon) {
+        return opened(inner.shard(shard, horizon), Opener::shard);
+    }
+
+    @Override
+    public CompletionStage<Optional<ActiveRun>> parked(String run) {
+        return one(inner.parked(run), Opener::active);
+    }
+
+    @Override
+    public CompletionStage<List<Due>> due(int shard, Instant after, Instant until) {
+        return list(inner.due(shard, after, until), Opener::due);
+    }
+
+    @Override
+    public CompletionStage<List<Waiting>> waiting(String type) {
+        return list(inner.waiting(type), Opener::waiting);
+    }
+
+    /** Any member but the subject may be encrypted, so only that is compared here. {@link kontor.kernel.where.WaitQueries} tests the rest. */
+    @Override
+    public CompletionStage<List<Message>> arrived(String type, Map<String, String> equals, Instant since, int limit) {
+        if (encryption.seals() == null) {
+            return inner.arrived(type, equals, since, limit);
+        }
+        var subject = model().personal().subjectOf(type);
+        var value = subject == null ? null : equals.get(subject);
+        var plain = subject == null || value == null ? Map.<String, String>of() : Map.of(subject, value);
+        return list(inner.arrived(type, plain, since, limit), Opener::message);
+    }
+
+    // --- entities
+
+    @Override
+    public CompletionStage<Optional<EntityState>> entity(String noun, String id) {
+        var personal = personalNoun(noun);
+        var read = inner.entity(noun, id);
+        return personal == null ? read : one(read, (opener, stored) -> opener.entity(personal, stored));
+    }
+
+    @Override
+    public CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit) {
+        return list(
+                inner.history(noun, id, after, limit), (opener, stored) -> opener.event(personalNoun(noun), stored));
+    }
+
+    @Override
+    public CompletionStage<Optional<EntityEvent>> applied(String noun, String id, StepKey key, Instant since) {
+        return one(inner.applied(noun, id, key, since), (opener, stored) -> opener.event(personalNoun(noun), stored));
+    }
+
+    @Override
+    public CompletionStage<Page<EntityRow>> rows(
+            String noun, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
+        var rows = rowsOf(noun);
+        return rows == null
+                ? inner.rows(noun, where, sort, limit, cursor)
+                : blocking(() -> rows.rows(where, sort, limit, cursor));
+    }
+
+    @Override
+    public CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit) {
+        var rows = rowsOf(noun);
+        return rows == null || !rows.isPersonal(where)
+                ? inner.ids(noun, where, after, limit)
+                : blocking(() -> rows.ids(where, after, limit));
+    }
+
+    @Override
+    public CompletionStage<Long> count(String noun, Filter where) {
+        var rows = rowsOf(noun);
+        return rows == null || !rows.isPersonal(where) ? inner.count(noun, where) : blocking(() -> rows.count(where));
+    }
+
+    @Override
+    public CompletionStage<List<Figure>> aggregate(String noun, Filter where, Aggregation what, int limit) {
+        var rows = rowsOf(noun);
+        return rows == null || !(rows.isPersonal(where) || rows.isPersonal(what))
+                ? inner.aggregate(noun, where, what, limit)
+                : blocking(() -> rows.aggregate(where, what, limit));
+    }
+
+    @Override
+    public CompletionStage<Page<JsonNode>> storedRows(String noun, @Nullable String cursor) {
+        return page(inner.storedRows(noun, cursor), Opener::json);
+    }
+
+    // --- unique values
+
+    @Override
+    public CompletionStage<Optional<String>> claim(Claim claim) {
+        return inner.claim(digested(claim));
+    }
+
+    @Override
+    public CompletionStage<Void> release(Claim claim) {
+        return inner.release(digested(claim));
+    }
+
+    private Claim digested(Claim claim) {
+        var rows = rowsOf(claim.noun());
+        if (rows == null || !rows.layout().covers(claim.field())) {
+            return claim;
+        }
+        var digest = encryption.keys().folder().digest(rows.noun().firstName() + "\u0000" + claim.value());
+        return new Claim(claim.noun(), claim.field(), digest, claim.id(), claim.version());
+    }
+
+    // --- vectors
+
+    @Override
+    public CompletionStage<Void> embed(String noun, String id, long version, float[] vector) {
+        var vectors = vectorsOf(noun);
+        return vectors == null
+                ? inner.embed(noun, id, version, vector)
+                : blocking(() -> new EntitySealer(seals(), model(), inner))
+                        .thenAcceptAsync(entities -> vectors.embed(id, version, vector, entities), Blocking.THREADS);
+    }
+
+    @Override
+    public CompletionStage<List<Scored>> nearest(String noun, float[] vector, Filter where, int limit) {
+        var vectors = vectorsOf(noun);
+        if (vectors != null) {
+            return blocking(() -> vectors.nearest(vector, where, limit));
+        }
+        var rows = rowsOf(noun);
+        if (rows == null) {
+            return inner.nearest(noun, vector, where, limit);
+        }
+        var read = !rows.isPersonal(where)
+                ? inner.nearest(noun, vector, where, limit)
+                : blocking(() -> Json.of(rows.ids(where, null, Integer.MAX_VALUE)))
+                        .thenCompose(
+                                ids -> inner.nearest(noun, vector, new Filter.Compare("id", Operator.IN, ids), limit));
+        return list(read, (opener, one) -> new Scored(opener.row(rows.noun(), one.row()), one.score()));
+    }
+
+    @Override
+    public CompletionStage<List<String>> notEmbedded(String noun, int length, @Nullable String after, int limit) {
+        var vectors = vectorsOf(noun);
+        return vectors == null
+                ? inner.notEmbedded(noun, length, after, limit)
+                : blocking(() -> vectors.notEmbedded(length, after, limit));
+    }
+
+    // --- messages and runs
+
+    @Override
+    public CompletionStage<Optional<LoggedMessage>> message(String source, String id) {
+        return one(inner.message(source, id), Opener::logged);
+    }
+
+    @Override
+    public CompletionStage<Optional<LoggedMessage>> message(String id) {
+        return one(inner.message(id), Opener::logged);
+    }
+
+    @Override
+    public CompletionStage<Page<LoggedMessage>> messages(
+            @Nullable String type, @Nullable Instant since, int limit, @Nullable String cursor) {
+        return page(inner.messages(type, since, limit, cursor), Opener::logged);
+    }
+
+    @Override
+    public CompletionStage<List<LoggedMessage>> messagesAfter(long position, int limit) {
+        return list(inner.messagesAfter(position, limit), Opener::logged);
+    }
+
+    @Override
+    public CompletionStage<Page<RunRecord>> runs(
+            @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {
+        return page(inner.runs(state, rule, limit, cursor), Opener::run);
+    }
+
+    @Override
+    public CompletionStage<Page<RunRecord>> runsOf(
+            String release, @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {
+        return page(inner.runsOf(release, state, rule, limit, cursor), Opener::run);
+    }
+
+    @Override
+    public CompletionStage<Optional<RunWithSteps>> run(String id) {
+        return one(inner.run(id), Opener::withSteps);
+    }
+
+    @Override
+    public CompletionStage<Optional<EachState>> openEach(String run) {
+        return one(inner.openEach(run), Opener::each);
+    }
+
+    // --- forgetting and verifying
+
+    @Override
+    public CompletionStage<Outcome> forget(String name, String id) {
+        var noun = model().noun(name);
+        if (noun == null) {
+            return CompletableFuture.failedStage(
+                    new KontorException("KON-3404", "the store has no noun '" + name + "'"));
+        }
+        return encryption.seals() == null
+                ? CompletableFuture.completedStage(Erasure.noPerson(model().personal(), noun))
+                : blocking(() -> new Forgetting(this, inner, model(), seals()).forget(noun, id));
+    }
+
+    @Override
+    public CompletionStage<Boolean> isForgotten(String person) {
+        return encryption.seals() == null
+                ? CompletableFuture.completedStage(false)
+                : blocking(() -> new EntitySealer(seals(), model(), inner)
+                        .keysOf(List.of(person)).stream().anyMatch(encryption.keys()::isForgotten));
+    }
+
+    @Override
+    public long erasures() {
+        return encryption.keys().erasures();
+    }
+
+    @Override
+    public CompletionStage<List<String>> verify(LongConsumer progress) {
+        return problems(null, progress);
+    }
+
+    @Override
+    public CompletionStage<List<String>> problems(@Nullable String noun) {
+        return problems(noun, _ -> {});
+    }
+
+    private CompletionStage<List<String>> problems(@Nullable String noun, LongConsumer progress) {
+        return CompletableFuture.supplyAsync(() -> new Verification(inner).problems(noun, progress), Blocking.THREADS);
+    }
+}

@@ -1,0 +1,194 @@
+package kontor.store.personal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.model.Json;
+import kontor.kernel.personal.Erasure;
+import kontor.kernel.personal.PersonalData;
+import kontor.kernel.personal.RunPersons;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.StepRecord;
+import kontor.kernel.run.Undo;
+import kontor.kernel.run.WriteRule;
+import org.jspecify.annotations.Nullable;
+
+/** Encrypts the record of one run with the keys of the persons that it has seen. It lives as long as the run is in memory. */
+final class RunSealer {
+    /** Steps whose requests are the kernel's own. */
+    private static final Set<String> OWN_REQUESTS = Set.of("sleep", Undo.BEGUN, Undo.DONE);
+
+    /** The members of a write's answer that a repeated request needs. */
+    private static final Set<String> OF_WRITES = Set.of("status", "id", "version", "code");
+
+    private final Seals seals;
+    private final RunPersons persons;
+    private final Map<Integer, StepRecord> open = new HashMap<>();
+
+    /** Keys that were destroyed before its record was read. The run may still have the values, which nothing here would recognize. */
+    private final Set<String> destroyed = new TreeSet<>();
+
+    RunSealer(Seals seals, PersonalData data) {
+        this.seals = seals;
+        this.persons = new RunPersons(data);
+    }
+
+    void see(Message message) {
+        persons.see(message);
+    }
+
+    void see(StepRecord step) {
+        persons.see(step);
+        if (step.outcome() == null) {
+            open.put(step.index(), step);
+        } else {
+            open.remove(step.index());
+        }
+    }
+
+    /** Takes note of an outcome that was encrypted with these keys where it came from. */
+    void see(Collection<String> keys, Outcome outcome) {
+        var value = switch (outcome) {
+            case Outcome.Done(var done) -> done;
+            case Outcome.Refused(var _, var detail) -> Json.of(detail);
+        };
+        persons.see(keys, value);
+    }
+
+    void seeDestroyed(Set<String> keys) {
+        destroyed.addAll(keys);
+    }
+
+    /** A step that waits for its outcome; null where it has one. */
+    @Nullable
+    StepRecord open(int step) {
+        return open.get(step);
+    }
+
+    Map<String, Set<String>> takeLinks() {
+        return persons.takeLinks();
+    }
+
+    private Set<String> keys(Set<String> found, EntitySealer entities) {
+        var names = new TreeSet<>(destroyed);
+        names.addAll(entities.keysOf(found));
+        return names;
+    }
+
+    /** A step that it has seen, encrypted. */
+    StepRecord step(StepRecord step, EntitySealer entities) {
+        var plain = step.request();
+        var isEmpty = plain.isNull() || (plain.isContainerNode() && plain.isEmpty());
+        var names = isEmpty || OWN_REQUESTS.contains(step.kind())
+                ? Set.<String>of()
+                : keys(persons.behind(plain), entities);
+        return new StepRecord(
+                step.index(),
+                step.kind(),
+                step.target(),
+                step.hash().equals(Erasure.HASH) ? step.hash() : seals.seal(names, step.hash()),
+                step.kind().equals("next") ? wait(plain, names) : seals.seal(names, plain),
+                step.outcome() == null ? null : outcome(step, step.outcome(), entities),
+                step.startedAt(),
+                step.endedAt(),
+                step.attempts());
+    }
+
+    // The shard ends a step's waits by their number, also when the values are erased.
+    private JsonNode wait(JsonNode request, Set<String> names) {
+        JsonNode sealed = request.deepCopy();
+        for (var wait : sealed.findParents("where")) {
+            ((ObjectNode) wait).set("where", seals.seal(names, wait.get("where")));
+        }
+        return sealed;
+    }
+
+    private Outcome outcome(StepRecord step, Outcome outcome, EntitySealer entities) {
+        if (!(outcome instanceof Outcome.Done(var value))) {
+            return outcome(outcome, entities);
+        }
+        if (!persons.returnsEntities(step)) {
+            // The one returns the id of its message, the other counts rows.
+            return step.kind().equals("send") || step.kind().equals("each") ? outcome : outcome(outcome, entities);
+        }
+        if (!value.isArray()) {
+            return new Outcome.Done(entity(step, value, value, entities));
+        }
+        var rows = Json.list();
+        value.forEach(row -> rows.add(entity(step, row, RunPersons.entity(step, row), entities)));
+        return new Outcome.Done(rows);
+    }
+
+    private JsonNode entity(StepRecord step, JsonNode whole, JsonNode state, EntitySealer entities) {
+        var layout = persons.layoutOfEntities(step);
+        var names = new TreeSet<String>();
+        if (layout != null) {
+            layout.forEach(state, null, (person, value) -> names.addAll(entities.keysFor(person, value)));
+        }
+        return seals.seal(names, whole);
+    }
+
+    /** An outcome that is no entity, encrypted. */
+    Outcome outcome(Outcome outcome, EntitySealer entities) {
+        return switch (outcome) {
+            case Outcome.Done(var value) -> new Outcome.Done(copy(value, entities));
+            case Outcome.Refused(var code, var _)
+            when code.equals(Erasure.RUN_ENDED) || code.equals(Erasure.RUN_FAILED) -> outcome;
+            case Outcome.Refused(var code, var detail) ->
+                new Outcome.Refused(code, copy(Json.of(detail), entities).asText());
+        };
+    }
+
+    private JsonNode copy(JsonNode value, EntitySealer entities) {
+        return value.isNull() ? value : seals.seal(keys(persons.behind(value), entities), value);
+    }
+
+    RunRecord run(RunRecord run, EntitySealer entities) {
+        var error = run.error() == null ? null : (Outcome.Refused) outcome(run.error(), entities);
+        var result = run.result() == null ? null : result(run, run.result(), entities);
+        return run.with(run.state(), run.endedAt(), run.wakeAt(), error, result);
+    }
+
+    private JsonNode result(RunRecord run, JsonNode result, EntitySealer entities) {
+        if (!run.rule().equals(WriteRule.NAME)) {
+            persons.seeAnswer(run.type(), result);
+            return copy(result, entities);
+        }
+        var sealed = Json.object();
+        result.properties()
+                .forEach(member -> sealed.set(
+                        member.getKey(),
+                        OF_WRITES.contains(member.getKey()) ? member.getValue() : copy(member.getValue(), entities)));
+        return sealed;
+    }
+
+    // A condition compares values as they are. One without a personal value still counts after the person is forgotten.
+    JsonNode condition(JsonNode where, EntitySealer entities) {
+        return seals.seal(keys(persons.quotedIn(where), entities), where);
+    }
+
+    Map<String, String> equalities(Map<String, String> equals, EntitySealer entities) {
+        var sealed = new LinkedHashMap<>(equals);
+        // Entries that begin with $ hold ids of messages and constants of edges.
+        sealed.replaceAll((field, json) ->
+                field.startsWith("$") ? json : seals.seal(keys(persons.quotedIn(Json.parse(json)), entities), json));
+        return sealed;
+    }
+
+    List<StepRecord> steps(List<StepRecord> steps, EntitySealer entities) {
+        return steps.stream()
+                .map(step -> {
+                    see(step);
+                    return step(step, entities);
+                })
+                .toList();
+    }
+}

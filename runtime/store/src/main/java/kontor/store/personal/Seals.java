@@ -1,0 +1,163 @@
+package kontor.store.personal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.crypto.tink.Aead;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.zip.DeflaterInputStream;
+import java.util.zip.InflaterInputStream;
+import kontor.kernel.model.Json;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stored form of a personal value: the text {@code $personal:FOLDER:KEY,KEY:BASE64}. Its JSON is encrypted with each key in turn, so
+ * destroying any of them erases it. The folder's random id keeps a caller's text from being taken for one.
+ */
+final class Seals {
+    private static final Pattern NAME = Pattern.compile("[0-9a-f]{32}");
+
+    /** Base64 adds a third, which a value near the limit of a write has no room for. */
+    private static final int COMPRESSED_FROM = 16 * 1024;
+
+    /** The first byte of zlib's format. No JSON begins with it. */
+    private static final byte ZLIB = 0x78;
+
+    private final Keys keys;
+    private final String prefix;
+
+    Seals(Keys keys, String folder) {
+        this.keys = keys;
+        this.prefix = "$personal:" + folder + ":";
+    }
+
+    Keys keys() {
+        return keys;
+    }
+
+    static boolean isName(String text) {
+        return NAME.matcher(text).matches();
+    }
+
+    boolean isSealed(@Nullable String text) {
+        return text != null && text.startsWith(prefix);
+    }
+
+    /** A value encrypted with these keys; the value itself where there are none, or it is null. */
+    JsonNode seal(Collection<String> names, JsonNode value) {
+        return names.isEmpty() || value.isNull() ? value : Json.of(sealed(names, value));
+    }
+
+    String seal(Collection<String> names, String text) {
+        return names.isEmpty() ? text : sealed(names, Json.of(text));
+    }
+
+    // Where a key is destroyed, only the names are stored.
+    private String sealed(Collection<String> names, JsonNode value) {
+        var sorted = List.copyOf(new TreeSet<>(names));
+        var head = prefix + String.join(",", sorted) + ":";
+        var all = all(sorted, keys::forWriting);
+        if (all == null) {
+            return head;
+        }
+        try {
+            var bytes = Json.bytes(value);
+            bytes = bytes.length < COMPRESSED_FROM ? bytes : deflated(bytes);
+            for (int i = 0; i < all.size(); i++) {
+                bytes = all.get(i).encrypt(bytes, sorted.get(i).getBytes(StandardCharsets.US_ASCII));
+            }
+            return head + Base64.getEncoder().withoutPadding().encodeToString(bytes);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("AES-GCM encrypts any bytes", e);
+        }
+    }
+
+    private static byte[] deflated(byte[] bytes) {
+        try (var in = new DeflaterInputStream(new ByteArrayInputStream(bytes))) {
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The value; null where it is erased. Refused with KON-3604 where it cannot be decrypted. */
+    @Nullable
+    JsonNode open(String sealed) {
+        var names = names(sealed);
+        var all = all(names, keys::forReading);
+        if (all == null) {
+            return null;
+        }
+        try {
+            var bytes = Base64.getDecoder().decode(sealed.substring(sealed.lastIndexOf(':') + 1));
+            for (int i = all.size() - 1; i >= 0; i--) {
+                bytes = all.get(i).decrypt(bytes, names.get(i).getBytes(StandardCharsets.US_ASCII));
+            }
+            try (var in = bytes[0] == ZLIB
+                    ? new InflaterInputStream(new ByteArrayInputStream(bytes))
+                    : new ByteArrayInputStream(bytes)) {
+                return Json.parse(in.readAllBytes());
+            }
+        } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
+            throw damaged();
+        }
+    }
+
+    /** The keys; null where one is destroyed. */
+    private static @Nullable List<Aead> all(List<String> names, Function<String, @Nullable Aead> source) {
+        var all = new ArrayList<Aead>();
+        for (var name : names) {
+            var key = source.apply(name);
+            if (key == null) {
+                return null;
+            }
+            all.add(key);
+        }
+        return all;
+    }
+
+    /** The names of the keys of a sealed text. */
+    List<String> names(String sealed) {
+        int end = sealed.indexOf(':', prefix.length());
+        var names = List.of(sealed.substring(prefix.length(), Math.max(end, prefix.length()))
+                .split(",", -1));
+        if (!names.stream().allMatch(Seals::isName)) {
+            throw damaged();
+        }
+        return names;
+    }
+
+    /** The names of the keys of all sealed values in some JSON. */
+    Set<String> namesIn(@Nullable JsonNode stored) {
+        var names = new TreeSet<String>();
+        if (stored != null) {
+            collect(stored, names);
+        }
+        return names;
+    }
+
+    private void collect(JsonNode stored, Set<String> names) {
+        if (isSealed(stored.textValue())) {
+            names.addAll(names(stored.textValue()));
+        }
+        stored.forEach(part -> collect(part, names));
+    }
+
+    private static KontorException damaged() {
+        return new KontorException(
+                "KON-3604",
+                "a personal value cannot be decrypted: it was altered, or its key was replaced. ./kontor verify names an altered"
+                        + " history; restore the store or the key folder");
+    }
+}

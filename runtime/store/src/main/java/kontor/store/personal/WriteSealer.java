@@ -1,0 +1,306 @@
+package kontor.store.personal;
+
+import static kontor.store.personal.Blocking.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import kontor.kernel.entity.Stored;
+import kontor.kernel.message.Envelope;
+import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
+import kontor.kernel.personal.Erasure;
+import kontor.kernel.personal.PersonalData;
+import kontor.kernel.port.Store;
+import kontor.kernel.port.Write;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.StepRecord;
+import kontor.kernel.shard.EachPage;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.ShardRecord;
+import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import org.jspecify.annotations.Nullable;
+
+/** Encrypts one write. It reads the store as the writes before it have left it. */
+final class WriteSealer {
+    private final Seals seals;
+    private final PersonalData data;
+    private final Store store;
+    private final EntitySealer entities;
+
+    /** The shard's runs in memory; any other is read from the store. */
+    private final Map<String, RunSealer> runs;
+
+    /** The messages that entities have caused in this write, by identity. */
+    private final Map<String, Message> caused = new HashMap<>();
+
+    /** The keys of the answers in this write, by the id of their command. */
+    private final Map<String, Set<String>> answers = new HashMap<>();
+
+    private final Map<String, Optional<ActiveRun>> read = new HashMap<>();
+
+    WriteSealer(Seals seals, Model model, Store store, Map<String, RunSealer> runs) {
+        this.seals = seals;
+        this.data = model.personal();
+        this.store = store;
+        this.entities = new EntitySealer(seals, model, store);
+        this.runs = runs;
+    }
+
+    Write seal(Write write) {
+        return switch (write) {
+            case Stored stored -> entity(stored);
+            case ShardRecord record -> {
+                var events = new ArrayList<ShardEvent>();
+                record.events().forEach(event -> events.add(event(event)));
+                yield new ShardRecord(record.shard(), record.sequence(), record.epoch(), events);
+            }
+            default -> throw new IllegalArgumentException("not a write of a shard: " + write.getClass());
+        };
+    }
+
+    // No default: a new kind of event must be decided on here.
+    private ShardEvent event(ShardEvent event) {
+        return switch (event) {
+            case ShardEvent.EntityWritten(var stored) -> new ShardEvent.EntityWritten(entity(stored));
+            case ShardEvent.Accepted(var message, var started) -> {
+                begin(started, message, Set.of());
+                yield new ShardEvent.Accepted(message(message), started);
+            }
+            case ShardEvent.Dispatched dispatched -> dispatch(dispatched);
+            case ShardEvent.Posted(var to, var sequence, var envelope) ->
+                new ShardEvent.Posted(to, sequence, envelope(envelope));
+            case ShardEvent.Delayed(var message, var due) -> new ShardEvent.Delayed(message(message), due);
+            case ShardEvent.Stepped(var run, var steps) ->
+                new ShardEvent.Stepped(
+                        run, steps.stream().map(step -> step(run, step)).toList());
+            case ShardEvent.Answered answered -> answer(answered);
+            case ShardEvent.Moved(var run) -> new ShardEvent.Moved(move(run));
+            case ShardEvent.Awaiting(var run, var step, var type, var equals, var since) ->
+                new ShardEvent.Awaiting(run, step, type, of(run).equalities(equals, entities), since);
+            case ShardEvent.EachMoved(var run, var step, var state) ->
+                state == null || state.where().isEmpty()
+                        ? event
+                        : new ShardEvent.EachMoved(
+                                run, step, EachPages.with(state, of(run).condition(state.where(), entities)));
+            case ShardEvent.Taken _,
+                    ShardEvent.Delivered _,
+                    ShardEvent.Undelayed _,
+                    ShardEvent.Cancelling _,
+                    ShardEvent.AwaitingOver _,
+                    ShardEvent.Ticked _,
+                    ShardEvent.Scheduled _,
+                    ShardEvent.Skipped _,
+                    ShardEvent.Paused _ -> event;
+        };
+    }
+
+    private Stored entity(Stored stored) {
+        stored.pending().forEach(message -> caused.put(message.identity(), message));
+        return entities.seal(stored, this::message);
+    }
+
+    // --- messages
+
+    private Message message(Message message) {
+        var page = EachPage.in(message);
+        if (page != null) {
+            return page(message, page);
+        }
+        var sealed = data.map(message, (person, value) -> seals.seal(entities.keysFor(person, value), value));
+        var names = new TreeSet<>(seals.namesIn(sealed));
+        var copied = entities.keysOf(PersonalData.copiedInto(message));
+        if (!copied.isEmpty()) {
+            sealed = members(sealed, copied, data.subjectOf(message.type()));
+            names.addAll(copied);
+        }
+        var hash = message.hash();
+        return message.as(message.type(), sealed)
+                .identifiedBy(hash.equals(Erasure.HASH) ? hash : seals.seal(names, hash));
+    }
+
+    private ObjectNode members(JsonNode payload, Set<String> names, @Nullable String subject) {
+        var sealed = Json.object();
+        payload.properties()
+                .forEach(member -> sealed.set(
+                        member.getKey(),
+                        member.getKey().equals(subject) ? member.getValue() : seals.seal(names, member.getValue())));
+        return sealed;
+    }
+
+    private Message page(Message carrier, EachPage page) {
+        if (page.prefix() == null) {
+            // It has its parent's message only for the trace, but with the hash of the data.
+            return EachPages.with(carrier, page, page.message().identifiedBy(""), null);
+        }
+        var parent = new RunSealer(seals, data);
+        parent.see(page.message());
+        return EachPages.with(carrier, page, message(page.message()), parent.steps(page.prefix(), entities));
+    }
+
+    private Envelope envelope(Envelope envelope) {
+        return switch (envelope) {
+            case Envelope.Sent(var message, var stamp) -> new Envelope.Sent(message(message), stamp);
+            case Envelope.Reply(var run, var step, var outcome) -> {
+                var names = keysOfAnswer(run, step);
+                yield new Envelope.Reply(
+                        run,
+                        step,
+                        switch (outcome) {
+                            case Outcome.Done(var value) -> new Outcome.Done(seals.seal(names, value));
+                            case Outcome.Refused(var code, var detail) ->
+                                new Outcome.Refused(code, seals.seal(names, detail));
+                        });
+            }
+            case Envelope.PageDone _, Envelope.PageCancelled _ -> envelope;
+        };
+    }
+
+    // --- runs
+
+    private void begin(List<RunRecord> started, Message message, Set<String> destroyed) {
+        for (var run : started) {
+            var sealer = new RunSealer(seals, data);
+            sealer.seeDestroyed(destroyed);
+            show(sealer, message);
+            runs.put(run.id(), sealer);
+        }
+    }
+
+    private ShardEvent dispatch(ShardEvent.Dispatched event) {
+        var message = caused.get(event.source() + "\u0000" + event.message());
+        if (message != null) {
+            begin(event.runs(), message, Set.of());
+        } else if (!event.runs().isEmpty()) {
+            var opener = new Opener(seals);
+            await(store.message(event.source(), event.message()))
+                    .map(found -> opener.message(found.message()))
+                    .ifPresent(stored -> begin(event.runs(), stored, opener.destroyed()));
+        }
+        return event;
+    }
+
+    /** Shows a run its message; a row of an {@code each} also what its parent has seen. */
+    private void show(RunSealer sealer, Message message) {
+        var page = EachPage.in(message);
+        if (page == null) {
+            sealer.see(message);
+        } else if (page.prefix() == null) {
+            showRecord(sealer, page.parent());
+        } else {
+            sealer.see(page.message());
+            page.prefix().forEach(sealer::see);
+        }
+    }
+
+    private void showRecord(RunSealer sealer, String run) {
+        var stored = read.computeIfAbsent(run, id -> await(store.parked(id))).orElse(null);
+        if (stored == null) {
+            return;
+        }
+        var opener = new Opener(seals);
+        var opened = opener.active(stored);
+        sealer.seeDestroyed(opener.destroyed());
+        show(sealer, opened.message());
+        for (int i = 0; i < opened.steps().size(); i++) {
+            var step = opened.steps().get(i);
+            sealer.see(step);
+            if (step.outcome() != null && isFromElsewhere(step)) {
+                sealer.see(keysIn(stored.steps().get(i).outcome()), step.outcome());
+            }
+        }
+    }
+
+    private RunSealer of(String run) {
+        var sealer = runs.get(run);
+        if (sealer == null) {
+            sealer = new RunSealer(seals, data);
+            showRecord(sealer, run);
+            runs.put(run, sealer);
+        }
+        return sealer;
+    }
+
+    private static boolean isFromElsewhere(StepRecord step) {
+        return step.kind().equals("ask")
+                || step.kind().equals("next")
+                || step.kind().equals("arrived");
+    }
+
+    private StepRecord step(String run, StepRecord step) {
+        var sealer = of(run);
+        sealer.see(step);
+        if (step.outcome() != null && isFromElsewhere(step)) {
+            sealer.see(step.kind().equals("ask") ? keysOfAnswer(run, step.index()) : keysOfMatch(step), step.outcome());
+        }
+        sealer.takeLinks().forEach((person, messages) -> {
+            for (var key : entities.keysOf(List.of(person))) {
+                messages.forEach(message -> seals.keys().link(key, message));
+            }
+        });
+        return sealer.step(step, entities);
+    }
+
+    private ShardEvent answer(ShardEvent.Answered event) {
+        var open = of(event.run()).open(event.step());
+        // The store ignores a second answer.
+        var outcome = open == null
+                ? of(event.run()).outcome(event.outcome(), entities)
+                : Objects.requireNonNull(step(event.run(), open.ended(event.outcome(), event.at()))
+                        .outcome());
+        return new ShardEvent.Answered(event.run(), event.step(), outcome, event.at());
+    }
+
+    private RunRecord move(RunRecord run) {
+        if (run.error() == null && (run.result() == null || run.result().isNull())) {
+            return run;
+        }
+        var sealed = of(run.id()).run(run, entities);
+        if (run.source().equals(Message.RUNS)) {
+            answers.computeIfAbsent(run.message(), _ -> new TreeSet<>())
+                    .addAll(keysIn(sealed.result(), sealed.error()));
+        }
+        return sealed;
+    }
+
+    // An answer has the keys of the result that it is a copy of. That is in this write, or on another shard's disk.
+    private Set<String> keysOfAnswer(String run, int step) {
+        return answers.computeIfAbsent(run + "." + step, command -> {
+            var names = new TreeSet<String>();
+            await(store.message(Message.RUNS, command))
+                    .ifPresent(found -> found.runs().forEach(one -> names.addAll(keysIn(one.result(), one.error()))));
+            return names;
+        });
+    }
+
+    private Set<String> keysOfMatch(StepRecord wait) {
+        return wait.outcome() instanceof Outcome.Done(var found) && found.has("id")
+                ? await(store.message(found.get("id").asText()))
+                        .map(stored -> seals.namesIn(stored.message().data()))
+                        .orElse(Set.of())
+                : Set.of();
+    }
+
+    private Set<String> keysIn(@Nullable JsonNode result, Outcome.@Nullable Refused error) {
+        var names = new TreeSet<>(seals.namesIn(result));
+        names.addAll(keysIn(error));
+        return names;
+    }
+
+    private Set<String> keysIn(@Nullable Outcome stored) {
+        return switch (stored) {
+            case null -> Set.of();
+            case Outcome.Done(var value) -> seals.namesIn(value);
+            case Outcome.Refused(var _, var detail) -> seals.namesIn(Json.of(detail));
+        };
+    }
+}

@@ -1,0 +1,164 @@
+package kontor.store.personal;
+
+import static kontor.store.personal.Blocking.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.lang.reflect.Modifier;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import kontor.kernel.message.Ids;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.model.Json;
+import kontor.sdk.KontorException;
+import kontor.store.embedded.EmbeddedStore;
+import kontor.store.embedded.Settings;
+import kontor.store.journal.JournalStore;
+import kontor.testkit.contract.StoreFixtures;
+import org.junit.jupiter.api.Test;
+
+/** The contract over the embedded store, and what can happen to a key folder. */
+final class EmbeddedPersonalTest extends PersonalContract {
+    private static final String OLD = "o".repeat(32);
+    private static final String NEW = "n".repeat(32);
+
+    @Override
+    protected JournalStore empty() {
+        return open();
+    }
+
+    private JournalStore open() {
+        return EmbeddedStore.open(files(), List.of(), StoreFixtures.SHARDS, Settings.standard());
+    }
+
+    @Override
+    protected Path files() {
+        return folder.resolve("data");
+    }
+
+    private Path file(String id, String kind) {
+        var name = Ids.hash("person", "Guest", id);
+        return folder.resolve("keys").resolve(name.substring(0, 2)).resolve(name + kind);
+    }
+
+    private void adaArrives() {
+        try (var store = node(open())) {
+            arrive(store, "a", "Ada", "attic");
+        }
+    }
+
+    @Test
+    void aNodeDoesNotStartWithoutItsOwnKeyFolder() throws IOException {
+        adaArrives();
+        Files.move(folder.resolve("keys"), folder.resolve("away"));
+
+        assertThatThrownBy(() -> node(open())).asString().contains("KON-3603", "has no keys");
+        KeyFolder.open(settings(), null, false);
+        assertThatThrownBy(() -> node(open())).asString().contains("KON-3603", "the keys of another store");
+    }
+
+    @Test
+    void aMissingKeyIsAnErrorUntilItsPersonIsForgotten() throws IOException {
+        adaArrives();
+        Files.delete(file("a", ".key"));
+
+        try (var store = node(open())) {
+            assertThatThrownBy(() -> shown(store, "a")).asString().contains("KON-3604", "was not forgotten");
+            assertThat(await(store.forget("Guest", "a"))).isEqualTo(Outcome.done());
+            assertThat(shown(store, "a")).contains("attic");
+        }
+    }
+
+    /** A crash after the store's note leaves the same files as a key folder from before does. */
+    @Test
+    void aStartFinishesAForgettingThatWasCutOff() throws IOException {
+        adaArrives();
+        var key = Files.readAllBytes(file("a", ".key"));
+        try (var store = node(open())) {
+            await(store.forget("Guest", "a"));
+        }
+        Files.delete(file("a", ".forgotten"));
+        var leftOver = Files.createLink(folder.resolve("left-over.part"), Files.write(file("a", ".key"), key));
+
+        try (var store = node(open())) {
+            assertThat(file("a", ".key")).doesNotExist();
+            assertThat(leftOver).hasBinaryContent(new byte[key.length]);
+            assertThat(shown(store, "a")).doesNotContain("Ada");
+        }
+    }
+
+    @Test
+    void aWriteThatArrivesAfterForgettingMakesNoNewKey() {
+        try (var store = node(open())) {
+            arrive(store, "a", "Ada", "attic");
+            var keys = new Keys(settings(), store.plain(), false, true);
+            keys.forget(Ids.hash("person", "Guest", "late"));
+
+            arrive(store, "late", "Latecomer", "cellar");
+
+            assertThat(shown(store, "late")).doesNotContain("Latecomer").contains("cellar");
+            assertThat(file("late", ".key")).doesNotExist();
+        }
+    }
+
+    @Test
+    void aMasterKeyCanBeAddedAndChanged() {
+        adaArrives();
+
+        assertThat(shownWith(OLD)).contains("Ada");
+        assertThatThrownBy(this::shownWith).asString().contains("KON-3608", "none is configured");
+        assertThatThrownBy(() -> shownWith(NEW)).asString().contains("KON-3608", "not the configured one");
+        assertThat(shownWith(NEW, OLD)).contains("Ada");
+        assertThat(shownWith(NEW)).contains("Ada");
+    }
+
+    private String shownWith(String... masterKeys) {
+        try (var store =
+                PersonalStore.ofNode(open(), new PersonalSettings(folder.resolve("keys"), List.of(masterKeys)))) {
+            store.adopt(MODEL);
+            return shown(store, "a");
+        }
+    }
+
+    @Test
+    void anyValueComesBackAndAnAlteredOneIsRefused() {
+        long seed = System.nanoTime();
+        var random = new Random(seed);
+        try (var store = node(open())) {
+            var keys = new Keys(settings(), store.plain(), false, true);
+            var seals = new Seals(keys, keys.folder().id());
+            for (int i = 0; i < 100; i++) {
+                var names = IntStream.rangeClosed(0, random.nextInt(3))
+                        .mapToObj(n -> Ids.hash("key" + n))
+                        .toList();
+                var text = new StringBuilder();
+                random.ints(random.nextInt(i % 10 == 0 ? 30_000 : 30), 1, 0xd000)
+                        .forEach(text::appendCodePoint);
+                var value = Json.object().put("x", text.toString());
+                var sealed = seals.seal(names, value).asText();
+                assertThat(seals.open(sealed)).as("seed %d", seed).isEqualTo(value);
+
+                var altered = new StringBuilder(sealed);
+                int place = random.nextInt(sealed.indexOf(':', 10) + 1, sealed.length() - 2);
+                altered.setCharAt(place, sealed.charAt(place) == 'a' ? ':' : 'a');
+                assertThatThrownBy(() -> seals.open(altered.toString()), "seed %d", seed)
+                        .isInstanceOfSatisfying(
+                                KontorException.class, e -> assertThat(e.code()).isEqualTo("KON-3604"));
+            }
+        }
+    }
+
+    /** A method that the port gains with a default would bypass the store below, or return what it has encrypted. */
+    @Test
+    void theEncryptingStoreDecidesOnEveryMethodOfThePort() {
+        assertThat(Arrays.stream(PersonalStore.class.getMethods())
+                        .filter(method ->
+                                method.getDeclaringClass().isInterface() && !Modifier.isStatic(method.getModifiers())))
+                .isEmpty();
+    }
+}
