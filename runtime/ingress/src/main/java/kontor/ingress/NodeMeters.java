@@ -1,6 +1,7 @@
 package kontor.ingress;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Meters;
@@ -55,7 +57,8 @@ public final class NodeMeters implements Meters {
         }
     }
 
-    private record OfRule(Map<RunState, Counter> ended, Counter retries, Counter skipped, Timer duration) {}
+    private record OfRule(
+            Map<RunState, Counter> ended, Counter retries, Counter skipped, Timer duration, AtomicLong queued) {}
 
     /** Meters for what the model names, all at zero; nothing is told of single messages. */
     public NodeMeters(Model model) {
@@ -102,7 +105,12 @@ public final class NodeMeters implements Meters {
                 rule);
         var skipped = counter(
                 "schedule.ticks.skipped", "Ticks that passed while a run of their rule was going on", "rule", rule);
-        return new OfRule(ended, retries, skipped, took);
+        var queued = new AtomicLong();
+        Gauge.builder("kontor.runs.queued", queued::get)
+                .description("Runs that flow control holds back")
+                .tag("rule", rule)
+                .register(registry);
+        return new OfRule(ended, retries, skipped, took, queued);
     }
 
     private Counter counter(String name, String description, String... tags) {
@@ -150,6 +158,11 @@ public final class NodeMeters implements Meters {
     @Override
     public void skipped(String rule) {
         rules.get(rule).skipped.increment();
+    }
+
+    @Override
+    public void queued(String rule, long change) {
+        rules.get(rule).queued.addAndGet(change);
     }
 
     @Override

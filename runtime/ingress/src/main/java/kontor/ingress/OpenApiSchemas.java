@@ -230,6 +230,8 @@ final class OpenApiSchemas {
                  "moves":{"type":"array","items":{"$ref":"#AnyObject"}},
                 "steps":{"type":"array","items":{"$ref":"#Step"}},
                 "operations":{"type":"array","items":{"$ref":"#Operation"}},
+                "queuedAt":{"type":"object","description":"The gate of flow control that the run waits at","properties":{
+                "option":{"type":"string"},"key":{"type":["string","null"]}}},
                 "each":{"type":"object","description":"How far the each is that the run waits for","properties":{
                 "noun":{"type":"string"},"completed":{"type":"integer"},"failed":{"type":"integer"}}}}}""");
         own("Operation", """
@@ -348,8 +350,14 @@ final class OpenApiSchemas {
                 {"type":"object","properties":{"items":{"type":"array","items":{"type":"object","properties":{
                 "rule":{"type":"string"},"business":{"type":"string"},"builtIn":{"type":"boolean"},"listens":{"type":["string","null"]},
                 "cron":{"type":["string","null"]},"answers":{"type":"boolean"},"open":{"type":"integer"},
+                "queued":{"type":"integer","description":"Runs that flow control holds back"},
+                "flow":{"type":"array","items":{"type":"object","properties":{"option":{"type":"string"},
+                "limit":{"type":"string"},"byKey":{"type":"boolean"},"shared":{"type":["string","null"]},
+                "queued":{"type":"integer"},"permitsInUse":{"type":"integer"},"longest":{"type":"array","items":{
+                "type":"object","properties":{"key":{"type":"string"},"queued":{"type":"integer"}}}}}}},
                 "does":{"type":"array","items":{"type":"object","properties":{
                 "kind":{"enum":["sends","writes","waits","calls"]},"target":{"type":"string"}}}}}}},
+                "complete":{"type":"boolean","description":"False where the queues of a shard are missing"},
                 "cursor":{"type":["string","null"]}}}""");
         own("Figures", """
                 {"type":"object","properties":{"time":{"type":"integer","description":"The node's time, in seconds since 1970"},

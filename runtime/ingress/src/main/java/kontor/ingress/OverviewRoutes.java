@@ -36,13 +36,16 @@ final class OverviewRoutes {
     private Reply rules(Call call) {
         var filter = new RoleFilter(node, call);
         var open = Stages.join(node.store().openRuns());
+        var flow = Stages.join(node.gateway().flow());
         var items = new ArrayList<ObjectNode>();
         for (var rule : BuiltIns.rules(node.model())) {
             if (filter.seesRule(rule.name())) {
-                items.add(rule(rule, open));
+                items.add(rule(rule, open)
+                        .put("queued", flow.queued(node.model().lineage().part(rule.name()).names()))
+                        .set("flow", filter.gates(rule, FlowViews.gates(node.model(), rule, flow))));
             }
         }
-        return Reply.json(200, Views.list(items, null, item -> item));
+        return Reply.json(200, Views.list(items, null, item -> item).put("complete", flow.complete()));
     }
 
     private ObjectNode rule(RuleModel rule, Map<String, Long> open) {

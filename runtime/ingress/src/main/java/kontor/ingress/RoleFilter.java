@@ -1,5 +1,7 @@
 package kontor.ingress;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import kontor.kernel.model.RuleModel;
 import static kontor.kernel.access.Permission.Operation.OPERATE;
 import static kontor.kernel.access.Permission.Operation.READ;
 
@@ -99,11 +101,24 @@ final class RoleFilter {
         call.require(requirements.onRule(OPERATE, rule));
     }
 
+    /** Takes the keys of queues out of a rule's gates, unless the caller may read all that can queue there. */
+    ArrayNode gates(RuleModel rule, ArrayNode gates) {
+        for (var gate : gates) {
+            if (gate.hasNonNull("shared") ? !call.rights().hasAll(READ) : !readsRule(rule.name())) {
+                ((ObjectNode) gate).putArray("longest");
+            }
+        }
+        return gates;
+    }
+
     /** Takes the business's data out of a run's view where the caller may only operate it. */
     ObjectNode run(RunRecord run, ObjectNode view) {
         if (!readsRule(run.rule())) {
             view.putNull("subject").putNull("row").putNull("result");
             view.put("hidden", requirements.onRule(READ, run.rule()).toString());
+            if (view.path("queuedAt") instanceof ObjectNode place) {
+                place.putNull("key");
+            }
             if (view.has("stays")) {
                 view.putNull("stays");
             }

@@ -142,6 +142,13 @@ final class RunsRoutes {
         if (!found.run().state().ended()) {
             Stages.join(node.store().openEach(id)).ifPresent(each -> view.set("each", Views.each(each)));
         }
+        if (found.run().state() == RunState.WAITING && found.run().wakeAt() == null) {
+            var gate =
+                    Stages.join(node.gateway().placeOf(found.run().shard(), id)).gate();
+            if (gate != null) {
+                view.set("queuedAt", FlowViews.place(node.model(), found.run().rule(), gate));
+            }
+        }
         return Reply.json(200, filter.run(found.run(), found.steps(), view));
     }
 }

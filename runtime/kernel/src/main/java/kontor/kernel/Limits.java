@@ -34,6 +34,9 @@ public final class Limits {
     /** The parent's message and steps in a page of an {@code each}: past this the page only names its parent. */
     public static final int EACH_PARENT = 4 * KIB;
 
+    /** The messages of one run of a rule with {@code batch}: with more, the batch ends early. */
+    public static final int BATCH = 1024 * KIB;
+
     /** A page of a list. */
     public static final int PAGE = 2048 * KIB;
 

@@ -163,6 +163,7 @@ public final class KontorNode implements AutoCloseable {
         var candidate = new Candidate(businesses);
         candidate.code().refuseFutileWaits();
         candidate.code().findings().forEach(finding -> LOG.warn("a rule is not the same on every replay: {}", finding));
+        candidate.code().warnings().forEach(LOG::warn);
         return candidate;
     }
 

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from "./lib/hooks.js";
 import { follow, get } from "./api.js";
 import { Failure, Page, State, Table, Time, h, link, short, useLoad } from "./ui.js";
+import { queuedRuns } from "./flow.js";
 import { Plot } from "./plot.js";
 
 const HOUR = 3600;
@@ -31,8 +32,8 @@ async function totals(signal) {
       (answer) => answer.count.toLocaleString(),
       () => null,
     );
-  const [states, held, tasks] = await Promise.all([runStates("", signal), count("Delivery", { state: "held" }), count("Task", { state: "open" })]);
-  return { open: open(states), failed: counted(states.failed), held, tasks };
+  const [states, queued, held, tasks] = await Promise.all([runStates("", signal), queuedRuns(signal), count("Delivery", { state: "held" }), count("Task", { state: "open" })]);
+  return { open: open(states), failed: counted(states.failed), queued, held, tasks };
 }
 
 /** The figures of the last hour; asks only for what is new. */
@@ -153,6 +154,7 @@ export function Overview() {
       h(Tile, { title: "events a second", value: last("messages"), href: "#/events" }),
       h(Tile, { title: "runs running now", value: last("at_work"), href: "#/runs?state=running" }),
       h(Tile, { title: "open runs", value: data?.open, href: "#/runs" }),
+      data?.queued ? h(Tile, { title: "runs queued", value: data.queued, href: "#/rules" }) : null,
       h(Tile, { title: "failed runs", value: data?.failed, href: "#/runs?state=failed" }),
       h(Tile, { title: "deliveries held", value: data?.held, href: "#/deliveries?state=held" }),
       h(Tile, { title: "tasks to decide", value: data?.tasks, href: "#/tasks" }),

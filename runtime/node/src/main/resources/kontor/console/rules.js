@@ -2,6 +2,7 @@
 
 import { useMemo, useState } from "./lib/hooks.js";
 import { get } from "./api.js";
+import { FlowTable } from "./flow.js";
 import { Failure, Page, Table, h, link, options, short, useLoad } from "./ui.js";
 
 const ROW = 30;
@@ -108,6 +109,8 @@ export function Rules({ query }) {
     { title: "Rules" },
     h("div", { class: "filters" }, h("label", null, "Business", h("select", { value: business, onChange: (e) => (setBusiness(e.target.value), setChosen(null)) }, h("option", { value: "" }, "all"), options([...businesses.values()]))), chosen ? h("button", { onClick: () => setChosen(null) }, `Only ${chosen} ×`) : null),
     h(Failure, { error }),
+    h(FlowTable, { rules: own, complete: data?.complete }),
+    own.some((rule) => rule.flow?.length) ? h("h2", null, "All rules") : null,
     own.length ? h("p", { class: "faint" }, "Events and times on the left start the rules in the middle; the rules send, write, call or (dashed) await those on the right. Choose a box to see only what it touches.") : null,
     own.length ? h(Listing, { rules: own, chosen, onChoose }) : null,
     data && !own.length ? h("p", { class: "card" }, "This node has no business of its own yet. Start it with one: ", h("code", null, "./kontor run --business my-business.jar")) : null,

@@ -1,5 +1,6 @@
 import { useState } from "./lib/hooks.js";
 import { encode, get } from "./api.js";
+import { queuedAt } from "./flow.js";
 import { Action, Failure, Json, Page, State, Table, Time, h, link, options, short, span, useLoad, usePages } from "./ui.js";
 import { Bulk, allowed, operate } from "./bulk.js";
 import { Cause } from "./events.js";
@@ -121,6 +122,7 @@ export function RunPage({ id }) {
     ["Row", run.row],
     ["Began", h(Time, { at: run.startedAt })],
     ["Ended", run.endedAt ? [h(Time, { at: run.endedAt }), ` after ${span(new Date(run.endedAt) - new Date(run.startedAt))}`] : null],
+    ["Queued at", run.queuedAt ? queuedAt(run.queuedAt) : null],
     ["Goes on", run.wakeAt ? h(Time, { at: run.wakeAt }) : null],
     ["Tries", run.attempts],
     ["Release", h(Release, { id: run.release })],

@@ -1,11 +1,15 @@
 package kontor.pekko;
 
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.run.RunTrace;
 import kontor.kernel.run.Ticket;
@@ -19,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * nothing refers to it any more, so it is collected where it is parked.
  */
 final class FrontRuns {
+    /** Sharding stops a front by force seven seconds after it was asked to stop. */
+    private static final Duration HANDOVER = Duration.ofSeconds(6);
+
     private final Parts parts;
     private final LocalFronts.Front front;
     private final Map<String, AtWork> atWork = new ConcurrentHashMap<>();
@@ -27,6 +34,7 @@ final class FrontRuns {
     // The rows of a page begin together, and share one read of their parent.
     private final Map<String, CompletableFuture<Optional<ActiveRun>>> parents = new ConcurrentHashMap<>();
     private volatile boolean open = true;
+    private CompletableFuture<Void> limitedCalls = CompletableFuture.completedFuture(null);
 
     FrontRuns(Parts parts, LocalFronts.Front front) {
         this.parts = parts;
@@ -40,6 +48,9 @@ final class FrontRuns {
         final Map<Integer, CompletableFuture<Outcome>> replies = new HashMap<>();
         volatile boolean cancelled;
         volatile boolean over;
+        /** Whether its permit must outlast its call. */
+        volatile boolean limited;
+
         volatile @Nullable Cancellable timeout;
         private @Nullable CompletableFuture<Void> recording;
 
@@ -90,6 +101,7 @@ final class FrontRuns {
         var trace = RunTrace.of(ticket.run(), ticket.message(), spans::samples);
         var host = new PekkoRunHost(parts, this, one, ticket, trace, front);
         var rule = parts.model().ruleOf(ticket.run());
+        one.limited = rule != null && rule.flow().limitsConcurrency();
         if (rule != null && rule.options().timeout() != null) {
             host.limit(rule.options().timeout());
         }
@@ -102,6 +114,17 @@ final class FrontRuns {
         calls.put(run, call);
         var _ = call.thenRun(() -> calls.remove(run, call));
         return call;
+    }
+
+    /** Completes when an attempt that is over may return its permit: a partner still counts the call under way. */
+    CompletableFuture<Void> callEnded(AtWork one) {
+        var call = one.limited ? calls.get(one.run) : null;
+        return call == null ? CompletableFuture.completedFuture(null) : call;
+    }
+
+    /** After {@link #close}: the shard's next front repeats the calls under way, and must not make them beside these. */
+    CompletableFuture<Void> limitedCallsEnded() {
+        return limitedCalls.completeOnTimeout(null, HANDOVER.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     CompletionStage<Optional<ActiveRun>> parent(EachPage page) {
@@ -148,6 +171,10 @@ final class FrontRuns {
     /** Forgets all: the front is going away. */
     void close() {
         open = false;
-        atWork.values().forEach(one -> forget(one.run, one.token));
+        var ending = List.copyOf(atWork.values());
+        ending.forEach(one -> forget(one.run, one.token));
+        limitedCalls = CompletableFuture.allOf(
+                Stream.concat(Stream.of(limitedCalls), ending.stream().map(this::callEnded))
+                        .toArray(CompletableFuture[]::new));
     }
 }

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.flow.FlowFigures;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.RuleModel.Listens;
@@ -36,6 +37,7 @@ final class LocalGateway implements Gateway {
     private final @Nullable Reach reach;
     private final Duplicates duplicates;
     private final Fronts fronts;
+    private final FlowQueries flow;
 
     LocalGateway(Parts parts, Membership membership, @Nullable Reach reach) {
         this.parts = parts;
@@ -43,6 +45,7 @@ final class LocalGateway implements Gateway {
         this.reach = reach;
         this.duplicates = new Duplicates(parts);
         this.fronts = new Fronts(parts, membership, duplicates);
+        this.flow = new FlowQueries(parts, fronts);
     }
 
     // --- messages
@@ -290,6 +293,16 @@ final class LocalGateway implements Gateway {
         var figures = parts.status().figures();
         figures.put("messages_dropped_total", (double) parts.traffic().dropped());
         return figures;
+    }
+
+    @Override
+    public CompletionStage<FlowFigures> flow() {
+        return flow.figures();
+    }
+
+    @Override
+    public CompletionStage<FlowFigures.Place> placeOf(int shard, String run) {
+        return flow.placeOf(shard, run);
     }
 
     @Override

@@ -60,6 +60,7 @@ final class NodeJson {
                 new NamedType(Outcome.Refused.class, "refused"),
                 new NamedType(Envelope.Sent.class, "sent"),
                 new NamedType(Envelope.Reply.class, "reply"),
+                new NamedType(Envelope.Flow.class, "flow"),
                 new NamedType(Envelope.PageDone.class, "page-done"),
                 new NamedType(Envelope.PageCancelled.class, "page-cancelled"),
                 new NamedType(EntityCommand.Create.class, "create"),

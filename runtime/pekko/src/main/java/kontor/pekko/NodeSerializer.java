@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.flow.FlowFigures;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.ShardCommand;
@@ -36,6 +37,10 @@ final class NodeSerializer extends SerializerWithStringManifest {
             Map.entry(Routed.Watch.class, "watch"),
             Map.entry(Routed.Ping.class, "ping"),
             Map.entry(Routed.Take.class, "take"),
+            Map.entry(Routed.Queues.class, "queues"),
+            Map.entry(Routed.PlaceOf.class, "place-of"),
+            Map.entry(FlowFigures.class, "flow-figures"),
+            Map.entry(FlowFigures.Place.class, "place"),
             Map.entry(Routed.Step.class, "step"),
             Map.entry(Routed.Look.class, "look"),
             Map.entry(Routed.Holds.class, "holds"),

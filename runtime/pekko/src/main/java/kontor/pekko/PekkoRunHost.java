@@ -89,8 +89,10 @@ final class PekkoRunHost implements RunHost {
                                 one.over = true;
                                 var end = new End.Threw("KON-5201", "at work for longer than its timeout of " + limit);
                                 traces.ended(end);
-                                front.tell(new ShardCommand.Finish(one.run, one.token, NOTHING, end));
-                                runs.forget(one.run, one.token);
+                                var _ = runs.callEnded(one).thenRun(() -> {
+                                    front.tell(new ShardCommand.Finish(one.run, one.token, NOTHING, end));
+                                    runs.forget(one.run, one.token);
+                                });
                             }
                         },
                         parts.system().executionContext());
@@ -313,6 +315,11 @@ final class PekkoRunHost implements RunHost {
         }
         awaitDurable();
         var call = runs.calling(one.run);
+        // The attempt may have ended before its call was noted.
+        if (one.over) {
+            call.complete(null);
+            abandoned();
+        }
         try {
             return measured(connector, operation, request, key);
         } finally {

@@ -69,6 +69,12 @@ public sealed interface Routed {
     /** One use by a key, at a rate: the shard of the key counts it. */
     record Take(int shard, String key, Rate rate, ActorRef<Allowance> replyTo) implements ForFront {}
 
+    /** Asks for the shard's figures of flow control. */
+    record Queues(int shard, ActorRef<Object> replyTo) implements ForFront {}
+
+    /** Asks at which gate a run waits. */
+    record PlaceOf(int shard, String run, ActorRef<Object> replyTo) implements ForFront {}
+
     /** A step on an entity. */
     record Step(EntityRequest request, ActorRef<EntityAnswer> replyTo) implements ForEntity {
         @Override

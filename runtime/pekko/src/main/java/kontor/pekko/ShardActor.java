@@ -131,6 +131,8 @@ final class ShardActor {
                 handle(new ShardCommand.OperateRun(
                         operate.run(), operate.operation(), operate.by(), operate.replyTo()));
             case Routed.Take take -> take.replyTo().tell(buckets.take(take.key(), take.rate(), System.nanoTime()));
+            case Routed.Queues queues -> queues.replyTo().tell(driver.machine().flowFigures());
+            case Routed.PlaceOf place -> place.replyTo().tell(driver.machine().placeOf(place.run()));
             case Routed.Ping ping -> answer(ping);
             case Routed.Stop _ -> {
                 runs.close();
@@ -187,6 +189,7 @@ final class ShardActor {
         if (command instanceof ShardCommand.Nudge && !incarnation.isOver()) {
             var machine = driver.machine();
             parts.status().stands(shard, machine.liveRuns(), machine.outgoing(), machine.backlog());
+            parts.status().queued(shard, machine.queued());
             if (parts.settings().clustered()) {
                 checkOwner();
             }
@@ -267,7 +270,7 @@ final class ShardActor {
             parts.status().down(shard);
             incarnation.end();
             // Behind the commands in the mailbox, so that their callers are told.
-            self.tell(new Ended());
+            var _ = runs.limitedCallsEnded().thenRun(() -> self.tell(new Ended()));
         }
     }
 

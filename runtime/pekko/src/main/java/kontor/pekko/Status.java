@@ -2,6 +2,7 @@ package kontor.pekko;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,6 +33,7 @@ final class Status {
     private final AtomicIntegerArray live;
     private final AtomicIntegerArray outgoing;
     private final AtomicIntegerArray backlog;
+    private final Map<Integer, Map<String, Long>> queued = new ConcurrentHashMap<>();
     private final Meters meters;
 
     Status(int shards, Meters meters) {
@@ -55,6 +57,7 @@ final class Status {
     void down(int shard) {
         up.remove(shard);
         stands(shard, 0, 0, 0);
+        queued(shard, Map.of());
     }
 
     boolean isUp(int shard) {
@@ -70,6 +73,23 @@ final class Status {
         backlog.set(shard, due);
         live.set(shard, runs);
         outgoing.set(shard, envelopes);
+    }
+
+    /** How many runs of a shard wait at a gate, by rule. */
+    void queued(int shard, Map<String, Long> now) {
+        var before = queued.put(shard, now);
+        var changes = new HashMap<>(now);
+        if (before != null) {
+            before.forEach((rule, runs) -> changes.merge(rule, -runs, Long::sum));
+        }
+        changes.forEach(meters::queued);
+    }
+
+    long queued() {
+        return queued.values().stream()
+                .flatMap(rules -> rules.values().stream())
+                .mapToLong(Long::longValue)
+                .sum();
     }
 
     void accepted(String type) {
@@ -141,6 +161,7 @@ final class Status {
         figures.put("runs_in_memory", (double) sum(live));
         figures.put("outbox_envelopes", (double) sum(outgoing));
         figures.put("due_backlog", (double) sum(backlog));
+        figures.put("runs_queued", (double) queued());
         return figures;
     }
 

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import kontor.kernel.Limits;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.flow.FlowFigures;
 import kontor.kernel.model.Deployment;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Lineage;
@@ -212,6 +213,8 @@ class NodeSerializerTest {
                 Effect.Operated.class,
                 EntityState.class,
                 Allowance.class,
+                FlowFigures.class,
+                FlowFigures.Place.class,
                 ShardActor.ShardStopped.class));
         return all;
     }

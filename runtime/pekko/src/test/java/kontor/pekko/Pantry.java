@@ -54,6 +54,14 @@ public final class Pantry implements Business {
             .timeout(Duration.ofMillis(300))
             .retry(new Retry(3, Duration.ofMillis(1), Duration.ofMillis(1)));
 
+    final Rule rationed = on($.Jar.rationed, use -> Run.current().call("slow", "take", use.amount(), Void.class))
+            .concurrency(3);
+
+    final Rule rushed = on($.Jar.rushed, use -> Run.current().call("slow", "take", use.amount(), Void.class))
+            .timeout(Duration.ofMillis(100))
+            .retry(Retry.never())
+            .concurrency(1);
+
     final Rule labelled = on($.Jar.labelled, use -> {
         var label = new TreeMap<>(Map.of("a", 1L, "b", 2L));
         db.upsert(

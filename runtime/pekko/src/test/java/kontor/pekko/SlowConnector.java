@@ -15,6 +15,18 @@ final class SlowConnector implements Connector {
     /** For each call, how many were under way with it. */
     final List<Integer> together = new CopyOnWriteArrayList<>();
 
+    private volatile boolean hurried;
+
+    /** Further calls take a few milliseconds only. */
+    void hurry() {
+        hurried = true;
+    }
+
+    void startAgain() {
+        hurried = false;
+        together.clear();
+    }
+
     @Override
     public String name() {
         return "slow";
@@ -23,7 +35,7 @@ final class SlowConnector implements Connector {
     @Override
     public JsonNode call(String operation, JsonNode request, String key) {
         together.add(open.incrementAndGet());
-        Range.pass(Duration.ofMillis(request.asLong()));
+        Range.pass(Duration.ofMillis(hurried ? 5 : request.asLong()));
         open.decrementAndGet();
         return Json.of(null);
     }

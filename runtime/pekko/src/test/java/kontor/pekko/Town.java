@@ -24,6 +24,7 @@ final class Town implements AutoCloseable {
             List.of(Kitchen.class, Club.class, Pantry.class),
             _ -> "1");
 
+    final SlowConnector slow = new SlowConnector();
     private final SharedStore store = new SharedStore(MODEL, SHARDS);
     private final List<PekkoNode> nodes = new ArrayList<>();
 
@@ -45,7 +46,7 @@ final class Town implements AutoCloseable {
         var node = PekkoNode.start(
                 MODEL,
                 port0,
-                List.of(),
+                List.of(slow),
                 settings,
                 cluster,
                 new Counts(),

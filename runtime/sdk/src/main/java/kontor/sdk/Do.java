@@ -74,6 +74,16 @@ public final class Do {
         return Collector.made(Rule.On.listening(trigger, body));
     }
 
+    /** Reacts to several events at once: {@code onBatch($.Sale.created, sales -> ...).batch(100, seconds(10))}. */
+    public static <P> Rule.On<P> onBatch(Event<P> event, Body<List<P>> body) {
+        return Collector.made(Rule.On.batching(event, body));
+    }
+
+    /** Reacts to several edges of a field at once. */
+    public static <E> Rule.On<E> onBatch(Trigger<E> trigger, Body<List<E>> body) {
+        return Collector.made(Rule.On.batching(trigger, body));
+    }
+
     /** Listens to many: {@code on($.any($.Account), message -> ...)}. */
     public static <P> Rule.On<Message<P>> on(AnyOf<P> any, Body<Message<P>> body) {
         return Collector.made(Rule.On.listening(any, body));
@@ -323,7 +333,7 @@ public final class Do {
 
     // --- values
 
-    /** Refuses, for good: {@code throw refuse("sold out")}. The run ends as failed and is not tried again. */
+    /** Refuses, for good: {@code throw refuse("sold out")}. The run ends as refused and is not tried again. */
     public static Refusal refuse(String reason) {
         return new Refusal(reason);
     }

@@ -28,6 +28,19 @@ public final class Lambdas {
         void run() throws Exception;
     }
 
+    /** The key of a payload for flow control: a text, a number, an enum or a record. Pure; null is the empty key. */
+    @FunctionalInterface
+    public interface Key<P> {
+        @Nullable
+        Object of(P payload);
+    }
+
+    /** The priority of a payload, higher first. Pure. */
+    @FunctionalInterface
+    public interface Priority<P> {
+        int of(P payload);
+    }
+
     /** A test of a payload: pure, for it may be asked at any time and often. */
     @FunctionalInterface
     public interface Test<P> extends Serializable {

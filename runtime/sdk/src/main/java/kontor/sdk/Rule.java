@@ -2,8 +2,11 @@ package kontor.sdk;
 
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.List;
 import kontor.sdk.Lambdas.Answer;
 import kontor.sdk.Lambdas.Body;
+import kontor.sdk.Lambdas.Key;
+import kontor.sdk.Lambdas.Priority;
 import kontor.sdk.Lambdas.Task;
 import kontor.sdk.Lambdas.Test;
 import kontor.sdk.words.Schedule;
@@ -47,6 +50,8 @@ public abstract sealed class Rule {
         private @Nullable Test<P> when;
         private boolean parallel;
         private boolean inOrder;
+        private final FlowOptions<P> flow = new FlowOptions<>();
+        private @Nullable Body<List<P>> batchBody;
 
         private On(Source<P> source, Answer<P, ? extends @Nullable Object> body, boolean answers, Object lambda) {
             this.source = source;
@@ -66,6 +71,13 @@ public abstract sealed class Rule {
                     },
                     false,
                     body);
+        }
+
+        static <P> On<P> batching(Source<P> source, Body<List<P>> body) {
+            var single = listening(source, payload -> body.run(List.of(payload)));
+            var rule = new On<>(source, single.body, false, body);
+            rule.batchBody = body;
+            return rule;
         }
 
         static <P> On<P> acting(Source<P> source, Body<P> body) {
@@ -99,6 +111,7 @@ public abstract sealed class Rule {
         public On<P> parallel() {
             this.parallel = true;
             this.inOrder = false;
+            flow.setExclusive(null);
             return this;
         }
 
@@ -106,6 +119,7 @@ public abstract sealed class Rule {
         public On<P> serial() {
             this.parallel = false;
             this.inOrder = false;
+            flow.setExclusive(null);
             return this;
         }
 
@@ -117,7 +131,110 @@ public abstract sealed class Rule {
         public On<P> inOrder() {
             this.parallel = false;
             this.inOrder = true;
+            flow.setExclusive(null);
             return this;
+        }
+
+        /**
+         * A run keeps its subject's turn until it has ended: also while it sleeps, waits or is retried, and over restarts. The
+         * others wait in order, and hold no thread.
+         */
+        public On<P> exclusive() {
+            serial().flow.setExclusive(new FlowOptions.Exclusive<>(null));
+            return this;
+        }
+
+        /** The same with turns by a key of the payload, in the whole cluster. */
+        public On<P> exclusive(Key<P> key) {
+            serial().flow.setExclusive(new FlowOptions.Exclusive<>(key));
+            return this;
+        }
+
+        /** At most so many runs execute at a time in the whole cluster. One that sleeps, waits or pauses does not count. */
+        public On<P> concurrency(int runs) {
+            flow.add(new FlowOptions.Concurrency<>(runs, null));
+            return this;
+        }
+
+        /** At most so many runs with the same key execute at a time. */
+        public On<P> concurrency(int runs, Key<P> key) {
+            flow.add(new FlowOptions.Concurrency<>(runs, key));
+            return this;
+        }
+
+        /** At most so many attempts start within any period of this length, in the whole cluster. The others wait. */
+        public On<P> throttle(Rate rate) {
+            flow.add(new FlowOptions.Throttle<>(rate, null));
+            return this;
+        }
+
+        /** The same for each key. */
+        public On<P> throttle(Rate rate, Key<P> key) {
+            flow.add(new FlowOptions.Throttle<>(rate, key));
+            return this;
+        }
+
+        /** Of the messages about one subject only the last one runs, once no other has come for this long. */
+        public On<P> debounce(Duration quiet) {
+            flow.add(new FlowOptions.Debounce<>(quiet, null, null));
+            return this;
+        }
+
+        /** The same for the messages with one key. */
+        public On<P> debounce(Duration quiet, Key<P> key) {
+            flow.add(new FlowOptions.Debounce<>(quiet, null, key));
+            return this;
+        }
+
+        /** Debounces by subject; while messages keep coming, the newest runs {@code atMost} after the first. */
+        public On<P> debounce(Duration quiet, Duration atMost) {
+            flow.add(new FlowOptions.Debounce<>(quiet, atMost, null));
+            return this;
+        }
+
+        /** The same for the messages with one key. */
+        public On<P> debounce(Duration quiet, Duration atMost, Key<P> key) {
+            flow.add(new FlowOptions.Debounce<>(quiet, atMost, key));
+            return this;
+        }
+
+        /** For {@link Do#onBatch}: one run takes {@code size} messages, or those that have come {@code atMost} after the first. */
+        public On<P> batch(int size, Duration atMost) {
+            flow.add(new FlowOptions.Batch<>(size, atMost, null));
+            return this;
+        }
+
+        /** The same with a batch for each key. */
+        public On<P> batch(int size, Duration atMost, Key<P> key) {
+            flow.add(new FlowOptions.Batch<>(size, atMost, key));
+            return this;
+        }
+
+        /** Where runs wait for a concurrency limit or a throttle, those with a higher priority go first; 0 by default. */
+        public On<P> priority(Priority<P> priority) {
+            flow.setPriority(priority);
+            return this;
+        }
+
+        /** One priority for all runs, against those of the other rules that are {@link #shared} with this one. */
+        public On<P> priority(int priority) {
+            flow.setPriority(_ -> priority);
+            return this;
+        }
+
+        /** All rules that give this name count against the same concurrency limits and throttles; each must state them alike. */
+        public On<P> shared(String name) {
+            flow.setGroup(name);
+            return this;
+        }
+
+        public FlowOptions<P> flow() {
+            return flow;
+        }
+
+        /** The body of a rule that takes batches; null for any other. */
+        public @Nullable Body<List<P>> batchBody() {
+            return batchBody;
         }
 
         public Source<P> source() {
@@ -159,6 +276,7 @@ public abstract sealed class Rule {
         private ZoneId zone;
         private Missed missed = Missed.LATEST;
         private boolean overlap;
+        private final FlowOptions<Object> flow = new FlowOptions<>();
 
         Every(Schedule schedule, Task body) {
             this.schedule = schedule;
@@ -194,6 +312,34 @@ public abstract sealed class Rule {
         public Every overlap() {
             this.overlap = true;
             return this;
+        }
+
+        /** At most so many runs execute at a time in the whole cluster; each row of an {@code each} is a run. */
+        public Every concurrency(int runs) {
+            flow.add(new FlowOptions.Concurrency<>(runs, null));
+            return this;
+        }
+
+        /** At most so many attempts start within any period of this length; each row of an {@code each} counts. */
+        public Every throttle(Rate rate) {
+            flow.add(new FlowOptions.Throttle<>(rate, null));
+            return this;
+        }
+
+        /** The priority of its runs against those of the other rules that are {@link #shared} with this one. */
+        public Every priority(int priority) {
+            flow.setPriority(_ -> priority);
+            return this;
+        }
+
+        /** All rules that give this name count against the same concurrency limits and throttles. */
+        public Every shared(String name) {
+            flow.setGroup(name);
+            return this;
+        }
+
+        public FlowOptions<Object> flow() {
+            return flow;
         }
 
         public Schedule schedule() {

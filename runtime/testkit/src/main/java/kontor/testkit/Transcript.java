@@ -135,6 +135,7 @@ public final class Transcript implements Witness {
                     ShardEvent.Awaiting _,
                     ShardEvent.AwaitingOver _,
                     ShardEvent.EachMoved _,
+                    ShardEvent.FlowMoved _,
                     ShardEvent.Ticked _,
                     ShardEvent.Scheduled _,
                     ShardEvent.Skipped _,

@@ -15,6 +15,7 @@ import kontor.kernel.model.Lineage;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.ModelBuilder;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.release.Manifest;
 import kontor.kernel.where.Wanted;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
@@ -27,6 +28,7 @@ public final class BusinessCode {
     private final Model model;
     private final List<DeterminismLint.Finding> findings = new ArrayList<>();
     private final Map<String, Facts> byFingerprint = new HashMap<>();
+    private final Map<String, CheckThenAct.Finding> races = new HashMap<>();
 
     private record Facts(List<Flow.Does> does, Set<String> words, List<WaitScan.Wait> waits) {
         static final Facts NONE = new Facts(List.of(), Set.of(), List.of());
@@ -77,6 +79,7 @@ public final class BusinessCode {
         findings.addAll(rule.findings());
         var fingerprint = rule.fingerprint();
         byFingerprint.put(fingerprint, new Facts(rule.does(wires), words, waits));
+        races.computeIfAbsent(fingerprint, _ -> rule.checkThenAct());
         return fingerprint;
     }
 
@@ -96,6 +99,36 @@ public final class BusinessCode {
     /** The places that would not do the same when they are replayed. */
     public List<DeterminismLint.Finding> findings() {
         return findings;
+    }
+
+    /** Rules that load, and probably do not do what their author means; each text begins with its code. */
+    public List<String> warnings() {
+        var warnings = new ArrayList<String>();
+        for (var rule : model.rules()) {
+            var race = races.get(rule.fingerprint());
+            if (race != null && losesTurn(rule, race) && !Manifest.isBuiltIn(rule.name())) {
+                warnings.add(
+                        "KON-1750 rule " + rule.name() + " looks (line " + race.read() + "), calls outside (line "
+                                + race.call()
+                                + "), then writes (line " + race.write() + "): "
+                                + (rule.options().inOrder()
+                                        ? "while it sleeps or waits"
+                                        : "when the call fails and the run is retried")
+                                + ", other runs of its subject pass, and what it has read may be outdated. Add .exclusive(), or .parallel() where that does no harm");
+            }
+            if (rule.flow().priority() != null && rule.flow().limits().isEmpty()) {
+                warnings.add(
+                        "KON-1751 rule " + rule.name() + " has a priority, which orders only the runs that wait for"
+                                + " concurrency(...) or throttle(...); add one of these, or remove the priority");
+            }
+        }
+        return warnings;
+    }
+
+    private static boolean losesTurn(RuleModel rule, CheckThenAct.Finding race) {
+        return !rule.options().parallel()
+                && !rule.flow().exclusive()
+                && (race.waits() || !rule.options().inOrder());
     }
 
     /** A rule's effects. */

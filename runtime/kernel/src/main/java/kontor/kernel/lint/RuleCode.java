@@ -47,6 +47,10 @@ public final class RuleCode {
             return code == null ? Ids.hash(lambda.getClass().getName()) : Fingerprint.of(code);
         }
 
+        CheckThenAct.@Nullable Finding checkThenAct() {
+            return code == null ? null : CheckThenAct.find(code);
+        }
+
         List<Reachable.Method> methods() {
             return code == null ? List.of() : code.methods();
         }

@@ -3,6 +3,7 @@ package kontor.kernel.message;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.util.List;
+import kontor.kernel.flow.GateSignal;
 import org.jspecify.annotations.Nullable;
 
 /** What travels from shard to shard through outboxes: exactly once, in order. */
@@ -21,6 +22,9 @@ public sealed interface Envelope {
 
     /** The answer to a command, for the step that waits. */
     record Reply(String run, int step, Outcome outcome) implements Envelope {}
+
+    /** From a run to a gate of its flow control, or back. */
+    record Flow(GateSignal signal) implements Envelope {}
 
     /** All runs of one page of an {@code each} are done; some of those that did not complete are named. */
     record PageDone(

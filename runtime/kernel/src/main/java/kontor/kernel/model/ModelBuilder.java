@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import kontor.kernel.flow.FlowControls;
 import kontor.kernel.message.HttpWrite;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.run.EmbedRule;
@@ -59,6 +60,7 @@ public final class ModelBuilder {
         classes.forEach(builder::business);
         builder.forwarding();
         builder.check();
+        FlowControls.requireSameInGroups(builder.rules.values());
         var alone = new Deployment("", 0, builder.lineage, Map.of(), Set.of());
         var model = new Model(builder.nouns, builder.verbs, builder.rules, builder.triggers, builder.businesses, alone);
         builder.lineage.refuseAmbiguity(model);

@@ -1,6 +1,8 @@
 package kontor.kernel.model;
 
 import java.time.Instant;
+import java.util.Objects;
+import kontor.kernel.flow.FlowControls;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.RuleModel.Body;
 import kontor.kernel.model.RuleModel.Listens;
@@ -47,7 +49,25 @@ final class RuleBodies {
                 new Options(rule.retry(), rule.timeout(), rule.isParallel(), rule.isInOrder()),
                 fingerprint,
                 sender == null ? lenient(when) : new SenderFilter(sender, lenient(when)),
-                body);
+                rule.batchBody() == null ? body : batch(rule),
+                FlowControls.of(name, rule, message -> payload(rule.source(), message)));
+    }
+
+    // The message of a batch has the list of all payloads as its data.
+    private static <P> Body batch(Rule.On<P> rule) {
+        var body = Objects.requireNonNull(rule.batchBody());
+        var test = rule.when();
+        return message -> {
+            var payloads = message.data()
+                    .valueStream()
+                    .map(data -> payload(rule.source(), message.as(message.type(), data)))
+                    .filter(payload -> test == null || test.test(payload))
+                    .toList();
+            if (!payloads.isEmpty()) {
+                body.run(payloads);
+            }
+            return Json.of(null);
+        };
     }
 
     // A test that throws starts the run, which then fails where everybody can see it.
@@ -74,7 +94,8 @@ final class RuleBodies {
                 new Options(rule.retry(), rule.timeout(), true),
                 fingerprint,
                 _ -> true,
-                body);
+                body,
+                FlowControls.of(name, rule));
     }
 
     // A schedule without any tick is a slip, like the 30th of February.

@@ -2,6 +2,7 @@ package kontor.kernel.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
+import kontor.kernel.flow.FlowControl;
 import kontor.kernel.message.Message;
 import kontor.kernel.schedule.Cron;
 import kontor.sdk.Missed;
@@ -18,9 +19,23 @@ import org.jspecify.annotations.Nullable;
  * @param fingerprint of its code
  * @param when which messages start a run
  * @param body its body; what it returns is the run's result
+ * @param flow the gates that its runs pass
  */
 public record RuleModel(
-        String name, String business, Listens listens, Options options, String fingerprint, When when, Body body) {
+        String name,
+        String business,
+        Listens listens,
+        Options options,
+        String fingerprint,
+        When when,
+        Body body,
+        FlowControl flow) {
+    /** A rule without flow control. */
+    public RuleModel(
+            String name, String business, Listens listens, Options options, String fingerprint, When when, Body body) {
+        this(name, business, listens, options, fingerprint, when, body, FlowControl.NONE);
+    }
+
     /** What starts a rule. */
     public sealed interface Listens {
         /** Messages of a type; {@code answers} marks the one rule that carries out a command or action. */

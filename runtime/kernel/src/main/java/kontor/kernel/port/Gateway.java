@@ -5,8 +5,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import kontor.kernel.flow.FlowFigures;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.port.Store.LoggedMessage;
@@ -72,6 +74,16 @@ public interface Gateway {
 
     /** Figures about the node for metrics, as name and value. */
     Map<String, Double> figures();
+
+    /** The runs that flow control holds back, in the whole cluster. */
+    default CompletionStage<FlowFigures> flow() {
+        return CompletableFuture.completedStage(FlowFigures.NONE);
+    }
+
+    /** The gate at which a run of a shard waits. */
+    default CompletionStage<FlowFigures.Place> placeOf(int shard, String run) {
+        return CompletableFuture.completedStage(new FlowFigures.Place(null));
+    }
 
     /** The nodes, this one first. */
     List<Member> members();

@@ -28,6 +28,9 @@ public interface Meters {
     /** A rule's tick was skipped, because the run of an earlier one is still going on. */
     default void skipped(String rule) {}
 
+    /** So many more runs of a rule wait at a gate of its flow control; negative for fewer. */
+    default void queued(String rule, long change) {}
+
     /** A step was begun that no record answers. */
     default void began(String kind) {}
 

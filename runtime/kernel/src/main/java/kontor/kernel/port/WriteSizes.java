@@ -20,6 +20,7 @@ public final class WriteSizes {
     private static final int STEP = 200;
     private static final int ENTITY = 500;
     private static final int EVENT = 60;
+    private static final int FLOW_ROW = 800;
 
     private WriteSizes() {}
 
@@ -58,6 +59,7 @@ public final class WriteSizes {
                     case ShardEvent.Stepped(var _, var steps) -> sum(steps, WriteSizes::step);
                     case ShardEvent.Answered(var _, int _, var outcome, var _) -> outcome(outcome);
                     case ShardEvent.Moved(var run) -> run(run);
+                    case ShardEvent.FlowMoved(var _, var row) -> row == null ? 0 : FLOW_ROW;
                     case ShardEvent.EachMoved(var _, int _, var state) -> state == null ? 0 : Sizes.of(state.where());
                     case ShardEvent.Taken _,
                             ShardEvent.Delivered _,
@@ -77,6 +79,7 @@ public final class WriteSizes {
         return switch (envelope) {
             case Envelope.Sent(var message, var _) -> message(message);
             case Envelope.Reply(var _, int _, var outcome) -> outcome(outcome);
+            case Envelope.Flow(var signal) -> signal.bytes();
             case Envelope.PageDone _, Envelope.PageCancelled _ -> EVENT;
         };
     }

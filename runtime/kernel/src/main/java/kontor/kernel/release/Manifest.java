@@ -84,7 +84,8 @@ public record Manifest(
         return manifest;
     }
 
-    static boolean isBuiltIn(String rule) {
+    /** Whether a rule belongs to the node. */
+    public static boolean isBuiltIn(String rule) {
         return rule.startsWith(BuiltIn.class.getSimpleName() + ".")
                 || rule.equals(WriteRule.NAME)
                 || rule.equals(EmbedRule.NAME);

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Message;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
@@ -81,6 +82,10 @@ public interface RowAccess<X extends Exception> {
     void putEach(String run, int step, EachState state) throws X;
 
     void deleteEach(String run, int step) throws X;
+
+    void putFlow(FlowRow row) throws X;
+
+    void deleteFlow(String name) throws X;
 
     void putSchedule(String rule, StoredSchedule schedule) throws X;
 }

@@ -103,6 +103,8 @@ public final class RowChanges<X extends Exception> {
             case ShardEvent.AwaitingOver(var run, var step) -> changes.add(() -> rows.deleteWait(run, step));
             case ShardEvent.EachMoved(var run, var step, var state) ->
                 changes.add(state == null ? () -> rows.deleteEach(run, step) : () -> rows.putEach(run, step, state));
+            case ShardEvent.FlowMoved(var name, var row) ->
+                changes.add(row == null ? () -> rows.deleteFlow(name) : () -> rows.putFlow(row));
             case ShardEvent.Taken(var from, var sequence) -> changes.add(() -> rows.putWatermark(from, sequence));
             case ShardEvent.Posted posted -> changes.add(() -> rows.putEnvelope(posted));
             case ShardEvent.Delivered(var to, var sequence) -> changes.add(() -> rows.deleteEnvelopes(to, sequence));

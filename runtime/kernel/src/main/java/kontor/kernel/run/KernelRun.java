@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import kontor.kernel.entity.EntityCommand;
+import kontor.kernel.flow.FlowControl;
 import kontor.kernel.message.Ids;
+import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
@@ -59,6 +61,7 @@ public final class KernelRun implements Run {
     public static final int MAX_DEPTH = 64;
 
     private final RuleModel rule;
+    private final RunHost host;
     private final Steps steps;
     private final MessageSteps messages;
     private final WaitSteps waits;
@@ -68,6 +71,7 @@ public final class KernelRun implements Run {
 
     private KernelRun(Ticket ticket, RuleModel rule, Model code, RunHost host, @Nullable Trial trial) {
         this.rule = rule;
+        this.host = host;
         this.steps = new Steps(ticket, rule, code, host, trial);
         this.waits = new WaitSteps(ticket, host, steps);
         this.messages = new MessageSteps(ticket, rule, host, steps);
@@ -95,7 +99,13 @@ public final class KernelRun implements Run {
     }
 
     private void body() {
-        steps.end(rule.answers(), () -> rule.body().run(steps.code().translate(steps.message())));
+        steps.end(rule.answers(), () -> rule.body().run(input()));
+    }
+
+    private Message input() {
+        return rule.flow().collect() instanceof FlowControl.Batch
+                ? BatchSteps.load(steps, host)
+                : steps.code().translate(steps.message());
     }
 
     NounModel noun(String name) {

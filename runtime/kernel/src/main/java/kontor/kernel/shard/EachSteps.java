@@ -164,7 +164,7 @@ final class EachSteps {
                 id,
                 now,
                 now,
-                Wire.tree(data),
+                runs.passes().withKeys(Wire.tree(data), parent),
                 Ids.hash(id),
                 null,
                 parent.message().depth() + 1,

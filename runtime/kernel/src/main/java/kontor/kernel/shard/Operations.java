@@ -175,6 +175,7 @@ final class Operations {
             out.event(new ShardEvent.Moved(run));
             // The read that brought the run may have been that of its timer.
             SuspendedRuns.timer(run, out);
+            runs.passes().remind(run.id(), out);
         } else {
             retry(new ActiveRun(run, active.message(), active.steps()), now, out);
         }

@@ -36,6 +36,7 @@ final class Runs {
     private final Ticks ticks;
     private final Endings endings;
     private final SuspendedRuns parked;
+    private final Passes passes;
     private final Turns turns = new Turns();
     private final Map<String, LoadedRun> live = new HashMap<>();
     private final Backlog backlog;
@@ -60,6 +61,7 @@ final class Runs {
         this.ticks = ticks;
         this.endings = new Endings(model, jitter, this);
         this.parked = new SuspendedRuns(model, this, waiters, backlog);
+        this.passes = new Passes(settings, model, outbox, this);
     }
 
     void connect(EachSteps each) {
@@ -83,6 +85,10 @@ final class Runs {
         return parked;
     }
 
+    Passes passes() {
+        return passes;
+    }
+
     void openPage(Message message, int open, int completed, int failed) {
         pages.open(message, open, completed, failed);
     }
@@ -94,15 +100,25 @@ final class Runs {
         if (run.state() == RunState.BLOCKED) {
             parked.blocked(run.id());
         } else {
-            enter(new LoadedRun(run, message, List.of(), LoadedRun.Start.FIRST), out);
+            enter(new LoadedRun(run, message, List.of(), LoadedRun.Start.FIRST), true, out);
         }
     }
 
     /** A run comes into memory: it is started when its turn comes. */
     void enter(LoadedRun one, Out out) {
+        enter(one, false, out);
+    }
+
+    private void enter(LoadedRun one, boolean isNew, Out out) {
         parked.changed(one.run.id());
-        live.put(one.run.id(), one);
         var rule = model.get().ruleOf(one.run);
+        // A run that kept its turn before its rule had gates passes none: runs with permits may be waiting for it.
+        var gated = passes.has(one.run.id()) || (passes.controls(one.run, rule) && !turns.isKept(one.run.id()));
+        if (gated && !passes.admits(one, isNew, out)) {
+            park(one, RunState.WAITING, null, out);
+            return;
+        }
+        live.put(one.run.id(), one);
         var parallel = rule == null || rule.options().parallel() || one.run.row() != null;
         if (parallel || turns.take(key(one.run), one.run.id())) {
             start(one, out);
@@ -225,6 +241,7 @@ final class Runs {
     // The run is not in memory any more; the next of its turn begins.
     private void leave(LoadedRun one, Out out) {
         unload(one);
+        passes.left(one.run, out);
         var next = turns.leave(key(one.run), one.run.id());
         var following = next == null ? null : live.get(next);
         if (following != null) {
@@ -298,7 +315,7 @@ final class Runs {
 
     private boolean isInOrder(RunRecord run) {
         var rule = model.get().ruleOf(run);
-        return rule != null && rule.options().inOrder() && run.row() == null;
+        return rule != null && rule.options().inOrder() && run.row() == null && !passes.has(run.id());
     }
 
     /** A run that is tried again later has its turn back after a crash. */

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
@@ -69,6 +70,9 @@ public sealed interface ShardEvent {
 
     /** How far an {@code each} has come; null state when it is over. */
     record EachMoved(String run, int step, @Nullable EachState state) implements ShardEvent {}
+
+    /** A row of flow control was put, or deleted where it is null. */
+    record FlowMoved(String name, @Nullable FlowRow row) implements ShardEvent {}
 
     /** A rule's tick was run, or left out on purpose. */
     record Ticked(String rule, Instant tick, @Nullable String run) implements ShardEvent {}

@@ -2,7 +2,9 @@ package kontor.kernel.shard;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.DoubleSupplier;
+import kontor.kernel.flow.FlowFigures;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.model.Model;
@@ -79,6 +81,8 @@ public final class ShardMachine {
 
     /** Takes up what was going on when the snapshot was taken. */
     public void recover(ShardSnapshot snapshot, Instant now, Out out) {
+        runs.passes().at(now);
+        runs.passes().recover(snapshot.flow(), out);
         // Pages first: a run of theirs may end while it is taken up.
         snapshot.pages().forEach(page -> runs.openPage(page.message(), page.open(), page.completed(), page.failed()));
         snapshot.waiting().forEach(waiting -> clock.observe(waiting.since()));
@@ -104,6 +108,8 @@ public final class ShardMachine {
     /** Goes on with another release. */
     public void deploy(Model next, Instant now, Out out) {
         model = next;
+        runs.passes().at(now);
+        runs.passes().review(out);
         ticks.deploy(next, now, out);
         runs.parked().unblock();
         beginDue(now, out);
@@ -111,6 +117,7 @@ public final class ShardMachine {
 
     /** Decides about a command. */
     public void handle(ShardCommand command, Instant now, Out out) {
+        runs.passes().at(now);
         switch (command) {
             case ShardCommand.Submit submit -> inbox.submit(submit, now, out);
             case ShardCommand.Watch(var run, var waiter) -> watch(run, waiter, out);
@@ -137,6 +144,8 @@ public final class ShardMachine {
                 handle(new ShardCommand.OperateRun(run.run().id(), operation, by, waiter), now, out);
             case ShardCommand.OperateRun(var run, var operation, var by, var waiter) ->
                 runs.parked().operations().operate(run, new OperationRecord(operation, by, now), waiter, out);
+            case ShardCommand.TickDue(var rule)
+            when rule.equals(Passes.TIMER) -> runs.passes().timerRang();
             case ShardCommand.TickDue(var rule) -> ticks.due(rule, now, out);
             case ShardCommand.TickFound(var asked, var found) -> ticks.found(asked, found, now, out);
             case ShardCommand.TickNow(var rule, var by, var waiter) -> inbox.tickNow(rule, by, waiter, now, out);
@@ -169,6 +178,7 @@ public final class ShardMachine {
 
     private void beginDue(Instant now, Out out) {
         out.boundary();
+        runs.passes().proceed(out);
         for (var due = backlog.next(this::load); due != null; due = backlog.next(this::load)) {
             if (due.message() != null) {
                 outbox.undelay(due.message(), now, out);
@@ -177,6 +187,8 @@ public final class ShardMachine {
                 runs.parked().load(due.run(), out);
             }
         }
+        // A delayed message may have queued its runs.
+        runs.passes().proceed(out);
     }
 
     private int load() {
@@ -194,6 +206,7 @@ public final class ShardMachine {
         switch (envelope) {
             case Envelope.Sent(var message, var stamp) -> inbox.accept(message, stamp, now, out);
             case Envelope.Reply(var run, var step, var outcome) -> runs.replied(run, step, outcome, now, out);
+            case Envelope.Flow(var signal) -> runs.passes().receive(signal, out);
             case Envelope.PageDone done -> each.done(done, now, out);
             case Envelope.PageCancelled page -> runs.cancelPage(page, now, out);
         }
@@ -233,9 +246,27 @@ public final class ShardMachine {
         return backlog.size();
     }
 
+    /** How many of the shard's runs flow control holds back, by rule. */
+    public Map<String, Long> queued() {
+        return runs.passes().queued();
+    }
+
+    /** The same with the queues at the gates that the shard owns. */
+    public FlowFigures flowFigures() {
+        return runs.passes().figures();
+    }
+
+    /** The gate at which one of the shard's runs waits. */
+    public FlowFigures.Place placeOf(String run) {
+        return runs.passes().place(run);
+    }
+
     /** Whether some work continues only with a {@link ShardCommand.Nudge}. */
     public boolean needsNudge() {
-        return outbox.size() > 0 || backlog.size() > 0 || runs.parked().reads().anyFailed();
+        return outbox.size() > 0
+                || backlog.size() > 0
+                || runs.parked().reads().anyFailed()
+                || runs.passes().needsNudge();
     }
 
     /** The refusal of a run that is not there. */

@@ -3,6 +3,7 @@ package kontor.kernel.shard;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Store.Waiting;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param schedules schedules that have ticked or were paused
  * @param waiting runs of this shard that wait for a message
  * @param pages pages of {@code each} steps with runs that are not ended
+ * @param flow all rows of flow control, in any order
  */
 public record ShardSnapshot(
         int shard,
@@ -38,7 +40,27 @@ public record ShardSnapshot(
         List<OpenEach> each,
         List<ScheduleState> schedules,
         List<Waiting> waiting,
-        List<OpenPage> pages) {
+        List<OpenPage> pages,
+        List<FlowRow> flow) {
+    /** A shard without flow control. */
+    public ShardSnapshot(
+            int shard,
+            long sequence,
+            List<ActiveRun> active,
+            List<Message> pending,
+            List<Outgoing> outbox,
+            Map<Integer, Long> posted,
+            Map<Integer, Long> taken,
+            List<DelayedMessage> delayed,
+            List<OpenEach> each,
+            List<ScheduleState> schedules,
+            List<Waiting> waiting,
+            List<OpenPage> pages) {
+        this(
+                shard, sequence, active, pending, outbox, posted, taken, delayed, each, schedules, waiting, pages,
+                List.of());
+    }
+
     /**
      * A run with all that is needed to go on with it.
      *

@@ -82,13 +82,14 @@ final class SuspendedRuns {
         }
     }
 
-    private void goOn(ActiveRun active, RunRecord run, Start start, Out out) {
+    void goOn(ActiveRun active, RunRecord run, Start start, Out out) {
         if (model.get().ruleOf(run) == null) {
             if (active.run().state() != RunState.BLOCKED) {
                 var error = Resumption.blocked(start == Start.INTERRUPTED, "the rule is gone", Resumption.notKept(run));
                 changed(run.id());
                 out.event(new ShardEvent.Moved(run.with(RunState.BLOCKED, null, null, error, null)));
             }
+            runs.passes().left(run.with(RunState.BLOCKED, null, null, null, null), out);
             blocked(run.id());
             return;
         }
@@ -172,6 +173,9 @@ final class SuspendedRuns {
         }
         if (run.isCancelling()) {
             operations.end(active, now, out);
+            return;
+        }
+        if (runs.passes().resumes(active, out)) {
             return;
         }
         switch (run.state()) {

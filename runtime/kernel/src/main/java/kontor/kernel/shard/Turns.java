@@ -27,6 +27,11 @@ final class Turns {
         away.add(run);
     }
 
+    /** Whether a run is away, and has kept its turn or place. */
+    boolean isKept(String run) {
+        return away.contains(run);
+    }
+
     /** Leaves the turn or the queue; who is next, null when nobody is or somebody else is still at work. */
     @Nullable
     String leave(String key, String run) {

@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import kontor.kernel.flow.GateId;
+import kontor.kernel.flow.GateSignal;
 import kontor.kernel.model.Json;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.EachPage;
@@ -55,6 +57,7 @@ class WireTest {
                 new Envelope.Reply("r1", 2, new Outcome.Refused("KON-2404", "there is none")),
                 new Envelope.PageDone("r1", 2, 3, 99, 1),
                 new Envelope.PageDone("r1", 2, 3, 99, 1, List.of(new RowFailure("a", "r2", "KON-5001"))),
+                new Envelope.Flow(new GateSignal.Leave(new GateId("Shop.moved", "throttle", "ada"), "r1", true)),
                 new Envelope.PageCancelled("r1", 2, 3, "ada"));
     }
 

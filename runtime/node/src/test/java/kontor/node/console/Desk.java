@@ -36,6 +36,8 @@ public final class Desk implements Business {
         }
     });
 
+    final Rule digest = asked("digest", _ -> {}).debounce(days(1), Customer::name);
+
     private static Rule.On<Customer> asked(String company, Body<Customer> body) {
         return on($.Customer.signup, body).when(customer -> company.equals(customer.company()));
     }

@@ -22,7 +22,19 @@ public record Jar(String id, long count, @Nullable Object label, List<String> la
      * @param jar the jar
      * @param amount bytes or milliseconds
      */
-    @Verb({"stuffed", "weighed", "swept", "hurried", "awaited", "labelled", "renewed", "counted", "inspected"})
+    @Verb({
+        "stuffed",
+        "weighed",
+        "swept",
+        "hurried",
+        "awaited",
+        "labelled",
+        "renewed",
+        "counted",
+        "inspected",
+        "rationed",
+        "rushed"
+    })
     public record Use(@Subject String jar, int amount) {}
 
     /**

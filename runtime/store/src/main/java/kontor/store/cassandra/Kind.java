@@ -25,7 +25,9 @@ enum Kind {
     /** A wait for a message, and its slot (n) in {@code k_wait}. */
     WAIT(9, true),
     /** An {@code each}'s page with open runs (n); how many completed and failed (m); the type of its message. */
-    PAGE(10, true);
+    PAGE(10, true),
+    /** A row of flow control. */
+    FLOW(11, true);
 
     final int code;
     /** Whether its rows have a body. */

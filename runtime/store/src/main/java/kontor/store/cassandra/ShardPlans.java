@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
 import kontor.kernel.port.Store.Waiting;
@@ -102,7 +103,7 @@ final class ShardPlans implements ShardRows, RowAccess<RuntimeException> {
             case OUTBOX -> lanes.load((int) read.n(), read.m());
             case WAIT -> waits.load(Wire.read(body, Waiting.class), (int) read.n());
             case OPEN -> runs.load(name, body);
-            case HEAD, LANE, DUE, RUN, EACH, PAGE -> {
+            case HEAD, LANE, DUE, RUN, EACH, PAGE, FLOW -> {
                 // Their numbers are all there is to know.
             }
         }
@@ -248,6 +249,16 @@ final class ShardPlans implements ShardRows, RowAccess<RuntimeException> {
     @Override
     public void deleteEach(String run, int step) {
         slots.remove(Kind.EACH, WaitPlans.name(run, step));
+    }
+
+    @Override
+    public void putFlow(FlowRow row) {
+        slots.put(Kind.FLOW, row.name(), 0, 0, Wire.write(row, FlowRow.class));
+    }
+
+    @Override
+    public void deleteFlow(String name) {
+        slots.remove(Kind.FLOW, name);
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
@@ -128,7 +129,10 @@ final class ShardReads {
                         .map(row -> Wire.read(row.body(), Waiting.class))
                         .sorted(BY_RUN)
                         .toList(),
-                parts.pages());
+                parts.pages(),
+                of(Kind.FLOW, own).stream()
+                        .map(row -> Wire.read(row.body(), FlowRow.class))
+                        .toList());
     }
 
     private CompletionStage<List<ActiveRun>> active(Collection<String> ids) {

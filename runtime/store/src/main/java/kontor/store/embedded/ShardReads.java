@@ -62,7 +62,8 @@ final class ShardReads {
                 each(db, shard),
                 schedules(db, shard),
                 db.list(WAITING + "WHERE w.shard = ? ORDER BY w.run, w.step", ShardReads::waiting, shard),
-                pages(db, shard));
+                pages(db, shard),
+                FlowTable.read(db, shard));
     }
 
     private static List<ActiveRun> active(Db db, int shard, Instant horizon) throws SQLException {

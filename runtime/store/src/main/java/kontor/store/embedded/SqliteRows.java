@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Message;
 import kontor.kernel.rows.RowAccess;
 import kontor.kernel.rows.StoredSchedule;
@@ -225,6 +226,16 @@ final class SqliteRows implements RowAccess<SQLException> {
     @Override
     public void deleteEach(String run, int step) throws SQLException {
         db.update("DELETE FROM k_each WHERE run = ? AND step = ?", tables.runs.row(run), step);
+    }
+
+    @Override
+    public void putFlow(FlowRow row) throws SQLException {
+        FlowTable.put(db, shard, row);
+    }
+
+    @Override
+    public void deleteFlow(String name) throws SQLException {
+        FlowTable.delete(db, shard, name);
     }
 
     @Override

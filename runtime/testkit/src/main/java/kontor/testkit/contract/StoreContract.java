@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>The parts: {@link EntityContract}, {@link RowContract}, {@link AggregateContract}, {@link UniqueContract},
  * {@link MeaningContract}, {@link ShardContract}, {@link OperationContract}, {@link LogContract},
- * {@link FoldingContract}, {@link PageContract}, {@link RetentionContract}.
+ * {@link FoldingContract}, {@link PageContract}, {@link RetentionContract}, {@link FlowContract}.
  */
 public abstract class StoreContract
         implements EntityContract,
@@ -25,6 +25,7 @@ public abstract class StoreContract
                 MeaningContract,
                 ShardContract,
                 FoldingContract,
+                FlowContract,
                 OperationContract,
                 LogContract,
                 PageContract,

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Store.Waiting;
@@ -162,6 +163,16 @@ final class MemoryRows implements RowAccess<RuntimeException> {
     @Override
     public void deleteEach(String run, int step) {
         own.each.remove(run + "." + step);
+    }
+
+    @Override
+    public void putFlow(FlowRow row) {
+        own.flow.put(row.name(), Copies.of(row, FlowRow.class));
+    }
+
+    @Override
+    public void deleteFlow(String name) {
+        own.flow.remove(name);
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardSnapshot.DelayedMessage;
@@ -22,6 +23,7 @@ final class ShardRows {
     final Map<Integer, Long> taken = new HashMap<>();
     final Map<String, DelayedMessage> delayed = new LinkedHashMap<>();
     final Map<String, OpenEach> each = new LinkedHashMap<>();
+    final Map<String, FlowRow> flow = new TreeMap<>();
 
     /** The next epoch begins: whatever is written under an earlier one from now on is refused. */
     long own() {

@@ -39,7 +39,8 @@ final class Snapshots {
                 tables.waits.values().stream()
                         .filter(wait -> wait.shard() == shard)
                         .toList(),
-                pages(shard));
+                pages(shard),
+                List.copyOf(rows.flow.values()));
     }
 
     private List<ActiveRun> active(int shard, Instant horizon) {

@@ -1,0 +1,72 @@
+package kontor.kernel.flow;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+import kontor.kernel.message.Message;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The flow control of a rule.
+ *
+ * @param limits in the order in which a run passes them
+ * @param collect how messages are combined before one of their runs executes
+ * @param exclusive whether a run keeps its turn until it has ended
+ * @param turnKey the key by which messages are combined and runs take turns; null for the default
+ * @param priority higher ones pass a limit first
+ * @param group the name under which several rules share their limits
+ */
+public record FlowControl(
+        List<Limit> limits,
+        @Nullable Collect collect,
+        boolean exclusive,
+        @Nullable Function<Message, String> turnKey,
+        @Nullable ToIntFunction<Message> priority,
+        @Nullable String group) {
+    /** Runs execute as they come. */
+    public static final FlowControl NONE = new FlowControl(List.of(), null, false, null, null, null);
+
+    /**
+     * A concurrency limit or a throttle.
+     *
+     * @param name unique in its rule, and the same after its numbers were changed
+     * @param permits how many runs may hold a permit at a time
+     * @param period for a throttle, how long after a start its permit returns
+     * @param key null for one limit over all messages
+     */
+    public record Limit(
+            String name,
+            int permits,
+            @Nullable Duration period,
+            @Nullable Function<Message, String> key) {}
+
+    /** Several messages lead to one run. */
+    public sealed interface Collect {}
+
+    /** The newest message runs after {@code quiet} without a newer one, or {@code atMost} after the first. */
+    public record Debounce(Duration quiet, @Nullable Duration atMost) implements Collect {}
+
+    /** The oldest message runs for all, when there are {@code size}, or {@code atMost} after it came. */
+    public record Batch(int size, Duration atMost) implements Collect {}
+
+    /** Whether runs have to pass gates. */
+    public boolean hasGates() {
+        return exclusive || collect != null || !limits.isEmpty();
+    }
+
+    /** Whether the number of runs that execute at a time is limited. */
+    public boolean limitsConcurrency() {
+        return hasGates() && (exclusive || limits.stream().anyMatch(limit -> limit.period() == null));
+    }
+
+    /** The limit of this name; null where there is none. */
+    public @Nullable Limit limit(String name) {
+        for (var limit : limits) {
+            if (limit.name().equals(name)) {
+                return limit;
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,205 @@
+package kontor.kernel.flow;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.function.Function;
+import kontor.kernel.flow.FlowControl.Collect;
+import kontor.kernel.flow.FlowControl.Limit;
+import kontor.kernel.message.Ids;
+import kontor.kernel.message.Message;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.RuleModel;
+import kontor.sdk.FlowOptions;
+import kontor.sdk.KontorException;
+import kontor.sdk.Lambdas.Key;
+import kontor.sdk.Rate;
+import kontor.sdk.Rule;
+import kontor.sdk.words.Command;
+import org.jspecify.annotations.Nullable;
+
+/** Makes a rule's {@link FlowControl} from its author's options, and refuses options that cannot work. */
+public final class FlowControls<P> {
+    private static final int MOST_IN_BATCH = 1_000;
+
+    /** A throttle keeps a row for each start within its period. */
+    private static final int MOST_IN_PERIOD = 100_000;
+
+    private static final int LONGEST_KEY = 512;
+
+    private final String rule;
+    private final Function<Message, P> payload;
+    private final List<Limit> limits = new ArrayList<>();
+    private @Nullable Collect collect;
+    private @Nullable Key<P> turnKey;
+
+    private FlowControls(String rule, Function<Message, P> payload) {
+        this.rule = rule;
+        this.payload = payload;
+    }
+
+    /** Of a rule that reacts to messages. Refused with KON-1740 or KON-1741. */
+    public static <P> FlowControl of(String name, Rule.On<P> rule, Function<Message, P> payload) {
+        var builder = new FlowControls<>(name, payload);
+        var flow = builder.build(rule.flow());
+        if (flow.collect() != null && rule.source() instanceof Command<?, ?>) {
+            throw builder.misfit("each command needs its own answer, so its messages cannot be debounced or batched;"
+                    + " use concurrency(...) or throttle(...)");
+        }
+        if (rule.batchBody() == null && flow.collect() instanceof FlowControl.Batch) {
+            throw builder.misfit(
+                    "batch(...) needs a body that takes a list; write onBatch(event, all -> ...) for on(...)");
+        }
+        if (rule.batchBody() != null && !(flow.collect() instanceof FlowControl.Batch)) {
+            throw builder.misfit("onBatch(...) needs the size of a batch; add .batch(100, seconds(10))");
+        }
+        return flow;
+    }
+
+    /** Of a rule that runs by a schedule. Refused with KON-1740. */
+    public static FlowControl of(String name, Rule.Every rule) {
+        return new FlowControls<Object>(name, message -> message).build(rule.flow());
+    }
+
+    /** Refuses (KON-1742) rules that share limits under one name, and disagree about them. */
+    public static void requireSameInGroups(Collection<RuleModel> rules) {
+        var first = new HashMap<String, RuleModel>();
+        for (var rule : rules) {
+            var group = rule.flow().group();
+            var other = group == null ? null : first.putIfAbsent(group, rule);
+            if (other != null && !describe(other).equals(describe(rule))) {
+                throw new KontorException(
+                        "KON-1742",
+                        "the rules that share '" + group + "' need the same limits, but " + other.name() + " has "
+                                + describe(other) + " and " + rule.name() + " has " + describe(rule));
+            }
+        }
+    }
+
+    private static List<String> describe(RuleModel rule) {
+        return rule.flow().limits().stream()
+                .map(limit ->
+                        limit.name() + " " + limit.permits() + (limit.period() == null ? "" : " in " + limit.period()))
+                .toList();
+    }
+
+    private FlowControl build(FlowOptions<P> given) {
+        given.options().forEach(this::add);
+        var exclusive = given.exclusive();
+        if (exclusive != null && exclusive.key() != null) {
+            if (collect != null) {
+                throw misfit(
+                        "runs take turns by the key of debounce(...) or batch(...); give the key there, and write exclusive() without one");
+            }
+            turnKey = exclusive.key();
+        }
+        var group = given.group();
+        var priority = given.priority();
+        if (group != null && (group.isBlank() || limits.isEmpty())) {
+            throw misfit("shared(\"" + group + "\") needs a name, and a concurrency(...) or throttle(...) to share");
+        }
+        // A run that waits for its own key's limit must hold no permit that all keys need.
+        limits.sort(Comparator.comparing((Limit limit) -> limit.key() == null)
+                .thenComparing(limit -> limit.period() != null));
+        return new FlowControl(
+                List.copyOf(limits),
+                collect,
+                exclusive != null,
+                key(turnKey),
+                priority == null ? null : message -> priority.of(payload.apply(message)),
+                group);
+    }
+
+    private void add(FlowOptions.Option<P> option) {
+        switch (option) {
+            case FlowOptions.Concurrency<P>(int runs, var key) -> {
+                require(runs >= 1, "concurrency(" + runs + "): expected at least 1");
+                limit("concurrency", runs, null, key);
+            }
+            case FlowOptions.Throttle<P>(var rate, var key) -> {
+                require(
+                        rate.amount() <= MOST_IN_PERIOD,
+                        "throttle of " + rate.amount() + " in " + rate.period() + ": expected at most " + MOST_IN_PERIOD
+                                + " in a period; give the rate for a shorter period");
+                limit("throttle", (int) rate.amount(), rate.period(), key);
+            }
+            case FlowOptions.Debounce<P>(var quiet, var atMost, var key) -> {
+                requireWait("debounce", quiet);
+                if (atMost != null) {
+                    requireWait("debounce", atMost);
+                    require(
+                            atMost.compareTo(quiet) >= 0,
+                            "debounce(" + quiet + ", " + atMost
+                                    + "): expected the pause first, then a longest wait that is not shorter");
+                }
+                collect(new FlowControl.Debounce(quiet, atMost), key);
+            }
+            case FlowOptions.Batch<P>(int size, var atMost, var key) -> {
+                require(
+                        size >= 1 && size <= MOST_IN_BATCH,
+                        "batch of " + size + ": expected 1 to " + MOST_IN_BATCH + " messages");
+                requireWait("batch", atMost);
+                collect(new FlowControl.Batch(size, atMost), key);
+            }
+        }
+    }
+
+    private void limit(String kind, int permits, @Nullable Duration period, @Nullable Key<P> key) {
+        long before = limits.stream()
+                .filter(other -> (other.period() == null) == (period == null) && (other.key() == null) == (key == null))
+                .count();
+        var name = kind + (key == null ? "" : "-by-key") + (before == 0 ? "" : "-" + (before + 1));
+        limits.add(new Limit(name, permits, period, key(key)));
+    }
+
+    private void collect(Collect how, @Nullable Key<P> key) {
+        if (collect != null) {
+            throw misfit("a rule can have only one debounce(...) or batch(...); remove the other");
+        }
+        collect = how;
+        turnKey = key;
+    }
+
+    private @Nullable Function<Message, String> key(@Nullable Key<P> key) {
+        return key == null ? null : message -> text(key.of(payload.apply(message)));
+    }
+
+    /** A key as it is stored: a text itself, any other value as JSON. */
+    static String text(@Nullable Object key) {
+        var text = key instanceof String plain ? plain : json(key);
+        if (text.length() > LONGEST_KEY) {
+            text = text.substring(0, LONGEST_KEY / 4) + "..." + Ids.hash(text);
+        }
+        // Half a character, as substring leaves it, would come back from the store as another key.
+        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+    }
+
+    private static String json(@Nullable Object key) {
+        var json = Json.of(key);
+        if (json.isNumber()) {
+            return json.decimalValue().stripTrailingZeros().toPlainString();
+        }
+        return json.isNull() ? "" : json.isTextual() ? json.asText() : Json.text(json);
+    }
+
+    private void requireWait(String option, Duration wait) {
+        require(
+                wait.isPositive() && wait.compareTo(Rate.LONGEST) <= 0,
+                option + " with a wait of " + wait + ": expected more than zero, and at most " + Rate.LONGEST.toDays()
+                        + " days");
+    }
+
+    private void require(boolean holds, String problem) {
+        if (!holds) {
+            throw new KontorException("KON-1740", "rule " + rule + ": " + problem);
+        }
+    }
+
+    private KontorException misfit(String problem) {
+        return new KontorException("KON-1741", "rule " + rule + ": " + problem);
+    }
+}

@@ -1,0 +1,291 @@
+package kontor.kernel.flow;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import kontor.kernel.Limits;
+import kontor.kernel.flow.GateEntry.State;
+import kontor.kernel.flow.GateSignal.Member;
+import kontor.kernel.model.Model;
+import org.jspecify.annotations.Nullable;
+
+/** A semaphore with a queue. Its numbers come from the newest rule of the entry in question, so a deployment changes them at once. */
+final class Gate {
+    final GateId id;
+
+    /** Orders gates with the same due time. */
+    final long serial;
+
+    /** When it has something to do without a signal; {@link Gates} keeps it. */
+    @Nullable
+    Instant due;
+
+    /** All entries but the cooling ones: a run may ask again while its earlier start is cooling. */
+    private final Map<String, GateEntry> byRun = new HashMap<>(2);
+
+    private final TreeMap<Long, GateEntry> collecting = new TreeMap<>();
+    private final FairQueue waiting = new FairQueue();
+    private final TreeSet<GateEntry> cooling =
+            new TreeSet<>(Comparator.comparing(GateEntry::at).thenComparingLong(GateEntry::number));
+    private int holding;
+    private long collectedBytes;
+
+    Gate(GateId id, long serial) {
+        this.id = id;
+        this.serial = serial;
+    }
+
+    // --- entries
+
+    /** Takes an entry into memory. */
+    void add(GateEntry entry) {
+        switch (entry.state()) {
+            case COLLECTING -> {
+                collecting.put(entry.number(), entry);
+                collectedBytes += item(entry).bytes();
+            }
+            case WAITING -> waiting.add(entry);
+            case HOLDING -> holding++;
+            case COOLING -> cooling.add(entry);
+        }
+        if (entry.state() != State.COOLING) {
+            byRun.put(entry.run(), entry);
+        }
+    }
+
+    private void remove(GateEntry entry) {
+        switch (entry.state()) {
+            case COLLECTING -> {
+                collecting.remove(entry.number());
+                collectedBytes -= item(entry).bytes();
+            }
+            case WAITING -> waiting.remove(entry);
+            case HOLDING -> holding--;
+            case COOLING -> cooling.remove(entry);
+        }
+        if (entry.state() != State.COOLING) {
+            byRun.remove(entry.run());
+        }
+    }
+
+    private void put(GateEntry entry, Gates.Host host) {
+        add(entry);
+        host.store(entry.name(), entry);
+    }
+
+    private void replace(GateEntry entry, GateEntry by, Gates.Host host) {
+        remove(entry);
+        put(by, host);
+    }
+
+    private void delete(GateEntry entry, Gates.Host host) {
+        remove(entry);
+        host.store(entry.name(), null);
+    }
+
+    private static GateRequest.Item item(GateEntry entry) {
+        return Objects.requireNonNull(entry.request().item(), "an entry that is collected has its message");
+    }
+
+    // --- signals
+
+    void enter(long number, GateRequest request, Instant now, Gates.Host host) {
+        var entry = new GateEntry(number, request, State.COLLECTING, 0, now, now);
+        put(request.item() == null ? entry.inRound(waiting.roundFor(request)) : entry, host);
+    }
+
+    /** Gives a permit at once, where one is free and no run waits for it. */
+    boolean tryEnter(long number, GateRequest request, Model model, Instant now, Gates.Host host) {
+        var free = request.item() == null && waiting.size() == 0 && hasRoom(request, model);
+        if (free) {
+            put(new GateEntry(number, request, State.HOLDING, 0, now, now), host);
+        }
+        return free;
+    }
+
+    void leave(String run, boolean used, Instant now, Gates.Host host) {
+        var entry = byRun.get(run);
+        if (entry != null && used) {
+            replace(entry, entry.in(State.COOLING).dated(entry.since(), now), host);
+        } else if (entry != null) {
+            delete(entry, host);
+        }
+    }
+
+    // --- decisions
+
+    /** Makes one decision; returns whether there was one to make. */
+    boolean step(Model model, Instant now, Gates.Host host) {
+        if (isDue(coolsAt(model), now)) {
+            delete(cooling.first(), host);
+            return true;
+        }
+        var collect = collect(model);
+        if (!collecting.isEmpty() && collect == null) {
+            var entry = oldest();
+            replace(entry, entry.inRound(waiting.roundFor(entry.request())), host);
+            return true;
+        }
+        if (collecting.size() > 1 && collect instanceof FlowControl.Debounce) {
+            supersede(host);
+            return true;
+        }
+        var next = waiting.first();
+        if (next != null && hasRoom(next.request(), model)) {
+            admit(next, List.of(), host);
+            return true;
+        }
+        if (isDue(collectedAt(model), now)) {
+            var members = collect instanceof FlowControl.Batch batch ? takeBatch(batch, host) : List.<Member>of();
+            admit(oldest(), members, host);
+            return true;
+        }
+        return false;
+    }
+
+    /** When the next decision is due unless a signal comes first. */
+    @Nullable
+    Instant nextDue(Model model) {
+        return Stream.of(coolsAt(model), collectedAt(model))
+                .filter(Objects::nonNull)
+                .min(Comparator.naturalOrder())
+                .orElse(null);
+    }
+
+    private static boolean isDue(@Nullable Instant at, Instant now) {
+        return at != null && !at.isAfter(now);
+    }
+
+    private GateEntry oldest() {
+        return collecting.firstEntry().getValue();
+    }
+
+    private void admit(GateEntry entry, List<Member> batch, Gates.Host host) {
+        replace(entry, entry.in(State.HOLDING), host);
+        host.send(entry.request().shard(), new GateSignal.Admit(id, entry.run(), batch));
+    }
+
+    private void supersede(Gates.Host host) {
+        var first = oldest();
+        var second = collecting.higherEntry(first.number()).getValue();
+        // One shard's requests arrive in order. Those of two shards may overtake each other.
+        var overtaken = first.request().shard() != second.request().shard()
+                && item(second).accepted().isBefore(item(first).accepted());
+        var newer = overtaken ? first : second;
+        var older = overtaken ? second : first;
+        delete(older, host);
+        replace(newer, newer.dated(first.since(), second.at()), host);
+        host.send(older.request().shard(), new GateSignal.Absorb(older.run(), newer.run(), false));
+    }
+
+    /** Deletes the entries of the next batch except its first, whose run executes for all. */
+    private List<Member> takeBatch(FlowControl.Batch batch, Gates.Host host) {
+        var taken = new ArrayList<GateEntry>();
+        long bytes = 0;
+        for (var entry : collecting.values()) {
+            bytes += item(entry).bytes();
+            if (taken.size() == batch.size() || (bytes > Limits.BATCH && !taken.isEmpty())) {
+                break;
+            }
+            taken.add(entry);
+        }
+        taken.stream().skip(1).forEach(entry -> delete(entry, host));
+        return taken.stream()
+                .map(entry -> new Member(
+                        entry.run(),
+                        entry.request().shard(),
+                        item(entry).source(),
+                        item(entry).id()))
+                .toList();
+    }
+
+    // --- what the rule says
+
+    private boolean hasRoom(GateRequest request, Model model) {
+        return holding + cooling.size() < stage(request, model).permits();
+    }
+
+    private Stage stage(GateRequest request, Model model) {
+        var rule = model.rule(request.rule());
+        if (rule == null) {
+            return request.stage();
+        }
+        if (id.isTurn()) {
+            return new Stage(id, rule.options().parallel() ? Integer.MAX_VALUE : 1, null);
+        }
+        var limit = GateId.scopeOfLimits(model, rule).equals(id.scope())
+                ? rule.flow().limit(id.name())
+                : null;
+        return limit == null ? new Stage(id, Integer.MAX_VALUE, null) : new Stage(id, limit.permits(), limit.period());
+    }
+
+    private FlowControl.@Nullable Collect collect(Model model) {
+        var rule = collecting.isEmpty() ? null : model.rule(oldest().request().rule());
+        return rule == null ? null : rule.flow().collect();
+    }
+
+    private @Nullable Instant coolsAt(Model model) {
+        if (cooling.isEmpty()) {
+            return null;
+        }
+        var first = cooling.first();
+        return first.at()
+                .plus(Objects.requireNonNullElse(stage(first.request(), model).period(), Duration.ZERO));
+    }
+
+    /** When the collected messages run. While the turn is taken they go on being collected. */
+    private @Nullable Instant collectedAt(Model model) {
+        var collect = collect(model);
+        if (collect == null || !hasRoom(oldest().request(), model)) {
+            return null;
+        }
+        var first = oldest();
+        return switch (collect) {
+            case FlowControl.Debounce(var quiet, var atMost) ->
+                atMost == null
+                        ? first.at().plus(quiet)
+                        : earlier(first.at().plus(quiet), first.since().plus(atMost));
+            case FlowControl.Batch(int size, var atMost) ->
+                collecting.size() >= size || collectedBytes >= Limits.BATCH
+                        ? Instant.MIN
+                        : first.at().plus(atMost);
+        };
+    }
+
+    private static Instant earlier(Instant one, Instant other) {
+        return one.isBefore(other) ? one : other;
+    }
+
+    /** The clock went back: waits that began in its future begin now. */
+    void rewind(Instant now) {
+        Stream.concat(collecting.values().stream(), cooling.stream())
+                .filter(entry -> entry.at().isAfter(now))
+                .toList()
+                .forEach(entry -> {
+                    remove(entry);
+                    add(entry.dated(earlier(entry.since(), now), now));
+                });
+    }
+
+    // --- figures
+
+    boolean isEmpty() {
+        return byRun.isEmpty() && cooling.isEmpty();
+    }
+
+    int queued() {
+        return waiting.size() + collecting.size();
+    }
+
+    int permitsInUse() {
+        return holding + cooling.size();
+    }
+}

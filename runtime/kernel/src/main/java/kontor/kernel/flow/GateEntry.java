@@ -1,0 +1,45 @@
+package kontor.kernel.flow;
+
+import java.time.Instant;
+
+/**
+ * A run at a gate, on the gate's shard.
+ *
+ * @param number rises with each entry of the shard
+ * @param round its place in the rotation of lanes
+ * @param since when it came; after debouncing, when the first message that it replaces came
+ * @param at when it came; while it is cooling, when its run started
+ */
+public record GateEntry(long number, GateRequest request, State state, long round, Instant since, Instant at)
+        implements FlowRow {
+    /** Where an entry stands. */
+    public enum State {
+        /** Its message is being debounced or batched. */
+        COLLECTING,
+        WAITING,
+        HOLDING,
+        /** Its run has started, and the throttle's period is not over. */
+        COOLING
+    }
+
+    @Override
+    public String name() {
+        return "entry " + number;
+    }
+
+    String run() {
+        return request.run();
+    }
+
+    GateEntry in(State next) {
+        return new GateEntry(number, request, next, round, since, at);
+    }
+
+    GateEntry inRound(long next) {
+        return new GateEntry(number, request, State.WAITING, next, since, at);
+    }
+
+    GateEntry dated(Instant first, Instant last) {
+        return new GateEntry(number, request, state, round, first, last);
+    }
+}

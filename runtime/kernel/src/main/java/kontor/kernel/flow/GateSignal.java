@@ -1,0 +1,55 @@
+package kontor.kernel.flow;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.util.List;
+
+/** What the shards of runs and the shards of gates tell each other: exactly once and in order, through the outbox. */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
+@JsonSubTypes({
+    @Type(value = GateSignal.Enter.class, name = "enter"),
+    @Type(value = GateSignal.Leave.class, name = "leave"),
+    @Type(value = GateSignal.Admit.class, name = "admit"),
+    @Type(value = GateSignal.Absorb.class, name = "absorb"),
+    @Type(value = GateSignal.Requeue.class, name = "requeue")
+})
+public sealed interface GateSignal {
+    /** To a gate: a run asks for a permit. */
+    record Enter(GateRequest request) implements GateSignal {}
+
+    /** To a gate: a run returns its permit, or waits no longer. {@code used} starts the period of a throttle. */
+    record Leave(GateId gate, String run, boolean used) implements GateSignal {}
+
+    /** To a run: it has the permit. {@code batch} is empty, or begins with the run itself. */
+    record Admit(GateId gate, String run, List<Member> batch) implements GateSignal {}
+
+    /** To a run: the run {@code by} executes in its place, with a newer message or with a batch. */
+    record Absorb(String run, String by, boolean batched) implements GateSignal {}
+
+    /** To a run: the first run of its batch was cancelled, so it asks again. */
+    record Requeue(String run) implements GateSignal {}
+
+    /** A run of a batch, and its message. */
+    record Member(String run, int shard, String source, String message) {}
+
+    /** Its bytes as JSON, about. */
+    default long bytes() {
+        return switch (this) {
+            case Enter(var request) ->
+                400
+                        + 3L
+                                * (request.stage().gate().key().length()
+                                        + request.lane().length());
+            case Admit admit ->
+                200
+                        + admit.batch().stream()
+                                .mapToLong(one -> 80
+                                        + 3L
+                                                * (one.source().length()
+                                                        + one.message().length()))
+                                .sum();
+            case Leave _, Absorb _, Requeue _ -> 200;
+        };
+    }
+}

@@ -1,0 +1,99 @@
+package kontor.kernel.flow;
+
+import java.util.List;
+import kontor.kernel.message.Outcome;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A run's way through its gates, on the run's shard.
+ *
+ * @param route the gates in the order in which it passes them
+ * @param held it has the permits of so many of them
+ * @param end how the run ends, while it is {@link Status#ENDING}
+ */
+public record Pass(
+        String run,
+        String rule,
+        List<Stage> route,
+        int held,
+        Status status,
+        Terms terms,
+        @Nullable Outcome end) implements FlowRow {
+    /** Where a run stands. */
+    public enum Status {
+        /** It waits at the first gate whose permit it lacks. */
+        QUEUED,
+        /** It has all permits, and is to be read from the store. */
+        ADMITTED,
+        EXECUTING,
+        /** It sleeps or waits, and has kept its turn. */
+        SUSPENDED,
+        /** It pauses before its next attempt, and has kept its turn. */
+        RETRYING,
+        /** It is to end without executing. */
+        ENDING
+    }
+
+    /**
+     * What a run needs at its gates, so that it can stay out of memory.
+     *
+     * @param item its message, until that has been debounced or batched
+     * @param start how its attempt before has ended
+     * @param throttled whether an attempt starts, and not only continues after a sleep or wait
+     * @param exclusive as its rule said; it counts only when the rule is gone
+     */
+    public record Terms(
+            String lane,
+            int priority,
+            GateRequest.@Nullable Item item,
+            String start,
+            boolean throttled,
+            boolean exclusive) {}
+
+    /** The name of a run's row. */
+    public static String nameOf(String run) {
+        return "pass " + run;
+    }
+
+    @Override
+    public String name() {
+        return nameOf(run);
+    }
+
+    public boolean holdsTurn() {
+        return held > 0 && route.getFirst().gate().isTurn();
+    }
+
+    /** The gates that know of the run: those whose permits it has, and the one at which it waits. */
+    public List<Stage> entered() {
+        return route.subList(0, status == Status.QUEUED ? held + 1 : held);
+    }
+
+    /** The request for the next gate. */
+    public GateRequest request(int shard) {
+        var stage = route.get(held);
+        // Turns go strictly by arrival.
+        return stage.gate().isTurn()
+                ? new GateRequest(stage, run, shard, rule, "", 0, terms.item())
+                : new GateRequest(stage, run, shard, rule, terms.lane(), terms.priority(), null);
+    }
+
+    public Pass in(Status next) {
+        return new Pass(run, rule, route, held, next, terms, end);
+    }
+
+    /** With the permit of the next gate. */
+    public Pass advanced() {
+        return new Pass(run, rule, route, held + 1, status, terms, end);
+    }
+
+    /** With these permits only, and no gate ahead. */
+    public Pass holding(List<Stage> stages, Status next) {
+        return new Pass(run, rule, stages, stages.size(), next, terms, end);
+    }
+
+    /** For a run that holds no permit. */
+    public Pass ending(Outcome outcome) {
+        return new Pass(run, rule, List.of(), 0, Status.ENDING, terms, outcome);
+    }
+}

@@ -1,0 +1,75 @@
+package kontor.kernel.flow;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Map;
+import java.util.TreeMap;
+import kontor.kernel.message.Message;
+import kontor.kernel.message.Wire;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.RuleModel;
+import kontor.kernel.shard.EachPage;
+
+/**
+ * The keys and the priority of a run's message.
+ *
+ * @param keys by the name of the gate; one that is missing is the empty key
+ */
+public record RunKeys(Map<String, String> keys, int priority) {
+    static final RunKeys NONE = new RunKeys(Map.of(), 0);
+
+    /** The member of a page's data that has the keys of the page's parent. */
+    private static final String INHERITED = "flow";
+
+    /** Calls the author's functions, which may throw. The rows of an {@code each} have the keys of their parent. */
+    public static RunKeys of(Model model, RuleModel rule, Message given) {
+        if (given.type().equals(EachPage.TYPE)) {
+            var inherited = given.data().get(INHERITED);
+            return inherited == null ? NONE : Wire.of(inherited, RunKeys.class);
+        }
+        var flow = rule.flow();
+        var message = model.translate(given);
+        var keys = new TreeMap<String, String>();
+        keys.put(GateId.TURN, turn(model, flow, message));
+        for (var limit : flow.limits()) {
+            if (limit.key() != null) {
+                keys.put(limit.name(), limit.key().apply(message));
+            }
+        }
+        return new RunKeys(keys, flow.priority() == null ? 0 : flow.priority().applyAsInt(message));
+    }
+
+    /** The same for a run that has begun: it must go on, even where newer code cannot read its message. */
+    public static RunKeys orDefault(Model model, RuleModel rule, Message message) {
+        try {
+            return of(model, rule, message);
+        } catch (RuntimeException | LinkageError e) {
+            return rule.flow().turnKey() == null && rule.flow().collect() == null
+                    ? new RunKeys(Map.of(GateId.TURN, message.subject()), 0)
+                    : NONE;
+        }
+    }
+
+    private static String turn(Model model, FlowControl flow, Message message) {
+        if (flow.turnKey() != null) {
+            return flow.turnKey().apply(message);
+        }
+        var forAll =
+                flow.collect() instanceof FlowControl.Batch || (flow.collect() != null && hasNoSubject(model, message));
+        return forAll ? "" : message.subject();
+    }
+
+    private static boolean hasNoSubject(Model model, Message message) {
+        var verb = model.verb(message.type());
+        return verb != null && verb.subject() == null && message.subject().equals(message.id());
+    }
+
+    String key(String gate) {
+        return keys.getOrDefault(gate, "");
+    }
+
+    /** Adds these keys to the data of a page. */
+    public JsonNode addTo(JsonNode page) {
+        return ((ObjectNode) page).set(INHERITED, Wire.tree(this));
+    }
+}

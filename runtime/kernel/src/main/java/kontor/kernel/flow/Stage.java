@@ -1,0 +1,11 @@
+package kontor.kernel.flow;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A gate on a run's route. Its numbers are those of the time when the route was planned; they count only when the rule is gone.
+ *
+ * @param period for a throttle, how long after a start its permit returns
+ */
+public record Stage(GateId gate, int permits, @Nullable Duration period) {}

@@ -1,0 +1,115 @@
+package kontor.kernel.lint;
+
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LineNumber;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds "looks, calls outside, then writes": between the read and the write the run may give up its turn, and another run may
+ * pass the same check. It follows the instructions from top to bottom, into lambdas and the business's own methods.
+ */
+final class CheckThenAct {
+    private static final String DB = "kontor/sdk/Db";
+    private static final Set<String> WRITES = Set.of("create", "update", "upsert", "delete");
+    private static final Set<String> WAITS =
+            Set.of("kontor/sdk/Do.sleep", "kontor/sdk/Do.sleepUntil", "kontor/sdk/Do.next", "kontor/sdk/Users.decide");
+    private static final Set<String> CALLS =
+            Set.of("kontor/sdk/Api.fetch", "kontor/sdk/Ai.generate", "kontor/sdk/Ai.embed");
+
+    private final Reachable code;
+    private final Set<Reachable.Key> entered = new HashSet<>();
+    private final Set<Reachable.Key> idle = new HashSet<>();
+    private final List<Integer> lines = new ArrayList<>();
+    private int line;
+    private int verbs;
+    private boolean waitsSinceRead;
+    private boolean waits;
+
+    /**
+     * The lines of the read, the call and the write.
+     *
+     * @param waits whether the run also sleeps or waits in between, so that {@code inOrder()} does not keep its turn
+     */
+    record Finding(int read, int call, int write, boolean waits) {}
+
+    private CheckThenAct(Reachable code) {
+        this.code = code;
+    }
+
+    static @Nullable Finding find(Reachable code) {
+        var scan = new CheckThenAct(code);
+        code.methods().stream().limit(1).forEach(method -> scan.follow(method.key()));
+        return scan.lines.size() < 3
+                ? null
+                : new Finding(scan.lines.get(0), scan.lines.get(1), scan.lines.get(2), scan.waits);
+    }
+
+    private void follow(Reachable.Key key) {
+        int index = idle.contains(key) ? -1 : code.index(key);
+        if (index < 0 || !entered.add(key)) {
+            return;
+        }
+        int verbsBefore = verbs;
+        int caller = line;
+        code.methods().get(index).model().code().ifPresent(body -> body.forEach(this::take));
+        line = caller;
+        entered.remove(key);
+        // Helpers that call each other would else be followed exponentially often.
+        if (verbs == verbsBefore) {
+            idle.add(key);
+        }
+    }
+
+    private void take(CodeElement element) {
+        switch (element) {
+            case LineNumber number -> line = number.line();
+            case InvokeDynamicInstruction lambda -> Reachable.handles(lambda).forEach(this::call);
+            case InvokeInstruction call ->
+                call(new Reachable.Key(
+                        call.owner().asInternalName(),
+                        call.name().stringValue(),
+                        call.type().stringValue()));
+            default -> {
+                // Neither a verb nor a way to one.
+            }
+        }
+    }
+
+    private void call(Reachable.Key key) {
+        var name = key.owner() + "." + key.name();
+        if (key.owner().equals(DB)) {
+            // tryCreate checks and writes in one step.
+            if (WRITES.contains(key.name())) {
+                waits |= lines.size() >= 2 && waitsSinceRead;
+                reach(2);
+            } else if (!key.name().equals("tryCreate")) {
+                waitsSinceRead = false;
+                reach(0);
+            }
+        } else if (WAITS.contains(name)) {
+            waitsSinceRead = true;
+        } else if (CALLS.contains(name) || isPartner(key.owner())) {
+            reach(1);
+        } else {
+            follow(key);
+        }
+    }
+
+    // Slack's send is a message: it cannot fail the run.
+    private static boolean isPartner(String owner) {
+        return owner.startsWith("kontor/sdk/api/") && owner.endsWith("Api") && !owner.endsWith("/SlackApi");
+    }
+
+    private void reach(int part) {
+        verbs++;
+        if (lines.size() == part) {
+            lines.add(line);
+        }
+    }
+}

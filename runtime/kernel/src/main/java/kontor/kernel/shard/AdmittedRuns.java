@@ -1,0 +1,54 @@
+package kontor.kernel.shard;
+
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
+import java.util.Set;
+
+/**
+ * The runs whose gates are done with them, until they leave memory. They do not go through the {@link Backlog} while they are
+ * few: its window would be a lower limit than their rule's, and their permits would lie idle behind a flood.
+ */
+final class AdmittedRuns {
+    private static final int WINDOW = 64;
+
+    private final SuspendedRuns parked;
+    private final SequencedSet<String> toExecute = new LinkedHashSet<>();
+    private final SequencedSet<String> toEnd = new LinkedHashSet<>();
+    private final Set<String> executing = new HashSet<>();
+    private final Set<String> ending = new HashSet<>();
+
+    AdmittedRuns(SuspendedRuns parked) {
+        this.parked = parked;
+    }
+
+    void add(String run, boolean onlyToEnd) {
+        (onlyToEnd ? toEnd : toExecute).add(run);
+    }
+
+    void remove(String run) {
+        toExecute.remove(run);
+        toEnd.remove(run);
+        executing.remove(run);
+        ending.remove(run);
+    }
+
+    /** Reads those that have room. */
+    void read(Out out) {
+        while (!toExecute.isEmpty()) {
+            var run = toExecute.removeFirst();
+            if (executing.size() < WINDOW) {
+                executing.add(run);
+                parked.load(run, out);
+            } else {
+                parked.answered(run);
+            }
+        }
+        // These end as soon as they are read, so their window cannot stall.
+        while (!toEnd.isEmpty() && ending.size() < WINDOW) {
+            var run = toEnd.removeFirst();
+            ending.add(run);
+            parked.load(run, out);
+        }
+    }
+}

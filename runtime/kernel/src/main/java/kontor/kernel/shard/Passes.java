@@ -1,0 +1,428 @@
+package kontor.kernel.shard;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import kontor.kernel.flow.FlowFigures;
+import kontor.kernel.flow.FlowRow;
+import kontor.kernel.flow.GateEntry;
+import kontor.kernel.flow.GateId;
+import kontor.kernel.flow.GateSignal;
+import kontor.kernel.flow.Gates;
+import kontor.kernel.flow.Pass;
+import kontor.kernel.flow.Pass.Status;
+import kontor.kernel.flow.Routes;
+import kontor.kernel.flow.RunKeys;
+import kontor.kernel.flow.Stage;
+import kontor.kernel.message.Envelope;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.RuleModel;
+import kontor.kernel.run.BatchSteps;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunState;
+import kontor.kernel.shard.LoadedRun.Start;
+import kontor.kernel.shard.ShardMachine.Settings;
+import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Flow control in a shard: takes its runs through their gates, and drives the gates that it owns. A pass, the run's state and
+ * the signal to the gate always change in one record, so no crash can separate them.
+ */
+final class Passes {
+    /** The name of the gates' timer among those of the schedules. No rule has it. */
+    static final String TIMER = "flow control";
+
+    /** So many decisions of gates follow one command; the rest follows the next ones. */
+    private static final int MOST_DECISIONS = 2_000;
+
+    private final Settings settings;
+    private final Supplier<Model> model;
+    private final Outbox outbox;
+    private final Runs runs;
+    private final Gates gates = new Gates();
+    private final AdmittedRuns admitted;
+    private final Map<String, Pass> passes = new LinkedHashMap<>();
+    private final Map<String, Long> queued = new HashMap<>();
+    private Instant now = Instant.EPOCH;
+    private @Nullable Instant timer;
+
+    Passes(Settings settings, Supplier<Model> model, Outbox outbox, Runs runs) {
+        this.settings = settings;
+        this.model = model;
+        this.outbox = outbox;
+        this.runs = runs;
+        this.admitted = new AdmittedRuns(runs.parked());
+    }
+
+    /** The shard begins to decide something at this time. */
+    void at(Instant time) {
+        now = time;
+    }
+
+    // --- a run comes
+
+    /** Whether a run that is about to execute has to pass gates. */
+    boolean controls(RunRecord run, @Nullable RuleModel rule) {
+        return rule != null && (rule.flow().hasGates() || isDraining(run, rule));
+    }
+
+    // A rule has lost its options while runs wait for their turn: new ones stay behind them.
+    private boolean isDraining(RunRecord run, RuleModel rule) {
+        return !gates.isEmpty() && gates.has(GateId.turn(model.get(), rule.name(), run.subject()));
+    }
+
+    boolean has(String run) {
+        return !passes.isEmpty() && passes.containsKey(run);
+    }
+
+    /** Whether a run may execute now. If not, it is queued, and is read again when it may. */
+    boolean admits(LoadedRun one, boolean isNew, Out out) {
+        var pass = passes.get(one.run.id());
+        var rule = model.get().rule(one.run.rule());
+        var status = pass == null ? Status.SUSPENDED : pass.status();
+        if (status == Status.EXECUTING || status == Status.QUEUED || status == Status.ENDING) {
+            return status == Status.EXECUTING;
+        }
+        if (pass == null
+                || status != Status.ADMITTED
+                || (rule != null && !Routes.isCurrent(pass, model.get(), rule, one.run))) {
+            admitted.remove(one.run.id());
+            pass = advance(plan(one, pass, rule, isNew, out), out);
+        }
+        if (pass.status() != Status.ADMITTED) {
+            return false;
+        }
+        var kept = pass.route().stream().filter(stage -> stage.period() == null).toList();
+        release(pass, kept, true, out);
+        save(pass.holding(kept, Status.EXECUTING), out);
+        return true;
+    }
+
+    private Pass plan(LoadedRun one, @Nullable Pass before, @Nullable RuleModel rule, boolean isNew, Out out) {
+        var run = one.run;
+        var route = new ArrayList<Stage>();
+        if (before != null) {
+            route.addAll(before.holdsTurn() ? before.route().subList(0, 1) : List.of());
+            release(before, route, false, out);
+        }
+        int held = route.size();
+        var throttled = before != null && before.status() == Status.ADMITTED
+                ? before.terms().throttled()
+                : isNew || one.start != Start.FIRST;
+        var exclusive = rule == null
+                ? before != null && before.terms().exclusive()
+                : rule.flow().exclusive();
+        var terms = new Pass.Terms("", 0, null, one.start.name(), throttled, exclusive);
+        if (rule == null) {
+            return new Pass(run.id(), run.rule(), route, held, Status.QUEUED, terms, null);
+        }
+        RunKeys keys;
+        try {
+            keys = isNew
+                    ? RunKeys.of(model.get(), rule, one.message)
+                    : RunKeys.orDefault(model.get(), rule, one.message);
+        } catch (RuntimeException | LinkageError e) {
+            return new Pass(run.id(), run.rule(), List.of(), 0, Status.ENDING, terms, noKey(e));
+        }
+        if (held == 0 && Routes.needsTurn(rule, run)) {
+            route.add(Routes.turn(model.get(), rule, keys));
+        }
+        var limits = Routes.limits(model.get(), rule, keys, throttled);
+        route.addAll(limits);
+        var item = isNew && run.row() == null ? Routes.item(rule, one.message) : null;
+        terms = new Pass.Terms(Routes.lane(limits, run), keys.priority(), item, terms.start(), throttled, exclusive);
+        return new Pass(run.id(), run.rule(), List.copyOf(route), held, Status.QUEUED, terms, null);
+    }
+
+    private static Outcome noKey(Throwable cause) {
+        var text = cause.toString()
+                .codePoints()
+                .limit(500)
+                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append);
+        return new Outcome.Refused(
+                "KON-5300",
+                "a key or priority of the rule's flow control threw " + text
+                        + "; it must be a pure function of the payload. Fix it, and retry the run");
+    }
+
+    /** Takes the permits that this shard has free, and asks for the next one. The caller saves a pass that has all. */
+    private Pass advance(Pass from, Out out) {
+        if (from.status() == Status.ENDING) {
+            return due(from, out);
+        }
+        var pass = from;
+        while (pass.held() < pass.route().size()) {
+            var request = pass.request(settings.shard());
+            int owner = request.stage().gate().shard(settings.shards());
+            if (owner != settings.shard() || !gates.tryEnter(request, model.get(), now, new Link(out))) {
+                save(pass, out);
+                send(owner, new GateSignal.Enter(request), out);
+                return pass;
+            }
+            pass = pass.advanced();
+        }
+        return pass.in(Status.ADMITTED);
+    }
+
+    /** Saves the pass of a run that is to be read from the store. */
+    private Pass due(Pass pass, Out out) {
+        save(pass, out);
+        admitted.add(pass.run(), pass.status() == Status.ENDING);
+        return pass;
+    }
+
+    /** Continues with a run that was read because its gates are done with it; false for any other run. */
+    boolean resumes(ActiveRun active, Out out) {
+        var run = active.run();
+        var pass = passes.isEmpty() ? null : passes.get(run.id());
+        if (pass != null && pass.status() == Status.ADMITTED) {
+            runs.parked()
+                    .goOn(
+                            active,
+                            run.starting(run.attempts(), run.fingerprint()),
+                            Start.valueOf(pass.terms().start()),
+                            out);
+            return true;
+        }
+        if (pass != null && pass.status() == Status.ENDING) {
+            var one = new LoadedRun(run, active.message(), active.steps(), Start.FIRST);
+            var error = pass.end() instanceof Outcome.Refused refused ? refused : null;
+            var value = pass.end() instanceof Outcome.Done(var done) ? done : null;
+            runs.end(one, error == null ? RunState.COMPLETED : RunState.FAILED, error, value, now, out);
+            return true;
+        }
+        return false;
+    }
+
+    /** Reads a run again whose read was used up by an operation. */
+    void remind(String run, Out out) {
+        var pass = passes.get(run);
+        if (pass != null && (pass.status() == Status.ADMITTED || pass.status() == Status.ENDING)) {
+            runs.parked().load(run, out);
+        }
+    }
+
+    // --- a run goes
+
+    /** A run has left memory in this state. It returns all permits but a turn that it may keep. */
+    void left(RunRecord run, Out out) {
+        var pass = passes.isEmpty() ? null : passes.get(run.id());
+        if (pass == null) {
+            return;
+        }
+        admitted.remove(run.id());
+        var resting = run.state() == RunState.RETRYING ? Status.RETRYING : Status.SUSPENDED;
+        if (!run.state().ended() && run.state() != RunState.BLOCKED && keepsTurn(pass, resting)) {
+            var turn = List.of(pass.route().getFirst());
+            release(pass, turn, false, out);
+            save(pass.holding(turn, resting), out);
+        } else {
+            drop(pass, out);
+        }
+    }
+
+    private boolean keepsTurn(Pass pass, Status resting) {
+        var rule = model.get().rule(pass.rule());
+        return pass.holdsTurn()
+                && (rule == null
+                        ? pass.terms().exclusive()
+                        : rule.flow().exclusive()
+                                || (resting == Status.RETRYING && rule.options().inOrder()));
+    }
+
+    private void release(Pass pass, List<Stage> except, boolean used, Out out) {
+        for (var stage : pass.entered()) {
+            if (!except.contains(stage)) {
+                send(stage.gate().shard(settings.shards()), new GateSignal.Leave(stage.gate(), pass.run(), used), out);
+            }
+        }
+    }
+
+    private void drop(Pass pass, Out out) {
+        release(pass, List.of(), false, out);
+        count(passes.remove(pass.run()), -1);
+        out.event(new ShardEvent.FlowMoved(pass.name(), null));
+    }
+
+    private void save(Pass pass, Out out) {
+        count(passes.put(pass.run(), pass), -1);
+        count(pass, 1);
+        out.event(new ShardEvent.FlowMoved(pass.name(), pass));
+    }
+
+    private void count(@Nullable Pass pass, long change) {
+        if (pass != null && pass.status() == Status.QUEUED) {
+            queued.merge(pass.rule(), change, (was, more) -> was + more == 0 ? null : was + more);
+        }
+    }
+
+    // --- signals
+
+    private void send(int shard, GateSignal signal, Out out) {
+        outbox.post(shard, new Envelope.Flow(signal), now, out);
+    }
+
+    void receive(GateSignal signal, Out out) {
+        switch (signal) {
+            case GateSignal.Enter(var request) -> gates.enter(request, now, new Link(out));
+            case GateSignal.Leave leave -> gates.leave(leave, now, new Link(out));
+            case GateSignal.Admit admit -> admit(admit, out);
+            case GateSignal.Absorb(var run, var by, var batched) -> {
+                var pass = queuedPass(run);
+                if (pass != null) {
+                    due(
+                            pass.ending(
+                                    new Outcome.Done(Json.object().put(batched ? "batchedInto" : "supersededBy", by))),
+                            out);
+                }
+            }
+            case GateSignal.Requeue(var run) -> {
+                var pass = queuedPass(run);
+                if (pass != null) {
+                    next(pass, out);
+                }
+            }
+        }
+    }
+
+    /** Null where the run was cancelled: then its {@code Leave} is on the way to the gate. */
+    private @Nullable Pass queuedPass(String run) {
+        var pass = passes.get(run);
+        return pass != null && pass.status() == Status.QUEUED ? pass : null;
+    }
+
+    private void admit(GateSignal.Admit admit, Out out) {
+        var pass = queuedPass(admit.run());
+        if (pass != null && !admit.batch().isEmpty()) {
+            out.event(new ShardEvent.Stepped(pass.run(), List.of(BatchSteps.members(admit.batch(), now))));
+            runs.parked().changed(pass.run());
+        }
+        admit.batch().stream()
+                .skip(1)
+                .forEach(member -> send(
+                        member.shard(),
+                        pass == null
+                                ? new GateSignal.Requeue(member.run())
+                                : new GateSignal.Absorb(member.run(), admit.run(), true),
+                        out));
+        if (pass != null) {
+            next(pass.advanced(), out);
+        }
+    }
+
+    private void next(Pass from, Out out) {
+        var pass = advance(from, out);
+        if (pass.status() == Status.ADMITTED) {
+            due(pass, out);
+        }
+    }
+
+    private final class Link implements Gates.Host {
+        private final Out out;
+
+        Link(Out out) {
+            this.out = out;
+        }
+
+        @Override
+        public void store(String name, @Nullable FlowRow row) {
+            out.event(new ShardEvent.FlowMoved(name, row));
+        }
+
+        @Override
+        public void send(int shard, GateSignal signal) {
+            Passes.this.send(shard, signal, out);
+        }
+    }
+
+    // --- the shard's life
+
+    void recover(List<FlowRow> rows, Out out) {
+        for (var row : rows) {
+            switch (row) {
+                case GateEntry entry -> gates.recover(entry);
+                case Pass pass -> {
+                    passes.put(pass.run(), pass);
+                    count(pass, 1);
+                    if (pass.status() == Status.ADMITTED || pass.status() == Status.ENDING) {
+                        admitted.add(pass.run(), pass.status() == Status.ENDING);
+                    }
+                }
+            }
+        }
+        review(out);
+    }
+
+    /** The rules may have changed: a run that rests gives up a turn that it may keep no longer. */
+    void review(Out out) {
+        gates.review();
+        for (var pass : List.copyOf(passes.values())) {
+            var rests = pass.status() == Status.SUSPENDED || pass.status() == Status.RETRYING;
+            if (rests && !keepsTurn(pass, pass.status())) {
+                drop(pass, out);
+                out.boundary();
+            }
+        }
+    }
+
+    void timerRang() {
+        timer = null;
+    }
+
+    /** After each command: the gates decide, and admitted runs are read. */
+    void proceed(Out out) {
+        if (gates.isEmpty() && passes.isEmpty()) {
+            return;
+        }
+        var link = new Link(out);
+        for (int i = 0; i < MOST_DECISIONS && gates.step(model.get(), now, link); i++) {
+            out.boundary();
+        }
+        var due = gates.nextDue();
+        if (due != null && (timer == null || due.isBefore(timer))) {
+            timer = due;
+            out.effect(new Effect.TickTimer(TIMER, due));
+        }
+        admitted.read(out);
+    }
+
+    boolean needsNudge() {
+        return gates.isBusy();
+    }
+
+    // --- figures
+
+    /** How many of this shard's runs wait at a gate, by rule. */
+    Map<String, Long> queued() {
+        return Map.copyOf(queued);
+    }
+
+    FlowFigures figures() {
+        var rules = queued.entrySet().stream()
+                .map(one -> new FlowFigures.RuleCount(one.getKey(), one.getValue()))
+                .toList();
+        return new FlowFigures(gates.figures(), rules, true);
+    }
+
+    FlowFigures.Place place(String run) {
+        var pass = queuedPass(run);
+        return new FlowFigures.Place(
+                pass == null ? null : pass.route().get(pass.held()).gate());
+    }
+
+    /** The data of a page of a run's {@code each}, with the keys that its rows inherit. */
+    JsonNode withKeys(JsonNode page, ActiveRun parent) {
+        var rule = model.get().rule(parent.run().rule());
+        return rule == null || rule.flow().limits().isEmpty()
+                ? page
+                : RunKeys.orDefault(model.get(), rule, parent.message()).addTo(page);
+    }
+}

@@ -1,0 +1,256 @@
+package kontor.testkit;
+
+import static kontor.sdk.Do.*;
+import static kontor.testkit.Performance.join;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import kontor.kernel.message.Admission;
+import kontor.kernel.message.Message;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
+import kontor.kernel.port.Gateway.Operation;
+import kontor.kernel.port.Store;
+import kontor.kernel.port.Write;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunState;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.ShardRecord;
+import kontor.sdk.Business;
+import kontor.sdk.Rate;
+import kontor.sdk.Retry;
+import kontor.sdk.Rule;
+import kontor.sdk.spi.Run;
+import kontor.sdk.words.Event;
+import kontor.testkit.memory.MemoryStore;
+import kontor.testkit.virtual.VirtualNode;
+import kontor.testkit.virtual.Witness;
+import kontor.testkit.words.$;
+import kontor.testkit.words.Tally;
+import kontor.testkit.words.Tally.Hit;
+import org.junit.jupiter.api.Test;
+
+/** Flow control under the faults of {@link SimulatorTest}, with its seeds. It is judged by the states of runs, not by its own rows. */
+class FlowSimulationTest {
+    private static final int SEEDS = 40;
+    private static final Duration PERIOD = Duration.ofMinutes(10);
+    private static final Model MODEL = Companies.model(List.of(Gated.class));
+    private static final List<Event<Hit>> VERBS = List.of(
+            $.Tally.hit, $.Tally.hit, $.Tally.dozed, $.Tally.attempted, $.Tally.toggled, $.Tally.sweep, $.Tally.sweep);
+
+    static void call(Hit hit) {
+        Run.current().call("partner", "ask", hit, Hit.class);
+    }
+
+    static final class Gated implements Business {
+        final Rule limited = on($.Tally.hit, hit -> {
+                    call(hit);
+                    sleep(seconds(hit.number() % 3));
+                    call(hit);
+                })
+                .parallel()
+                .retry(Retry.times(3))
+                .concurrency(2)
+                .concurrency(1, Hit::other)
+                .priority(hit -> (int) hit.number() % 2);
+        final Rule exclusive = on($.Tally.dozed, hit -> {
+                    call(hit);
+                    sleep(minutes(hit.number() % 50));
+                })
+                .exclusive(Hit::other);
+        final Rule throttled = on($.Tally.attempted, FlowSimulationTest::call).throttle(new Rate(2, PERIOD));
+        final Rule debounced = on($.Tally.toggled, FlowSimulationTest::call).debounce(minutes(3));
+        final Rule batched = onBatch($.Tally.sweep, hits -> {
+                    call(hits.getFirst());
+                    hits.forEach(hit -> db.upsert($.Tally, "batches", $.Tally.seen.append(hit.number())));
+                })
+                .batch(3, minutes(2))
+                .concurrency(1);
+    }
+
+    @Test
+    void limitsHoldAndNothingIsStrandedWhateverHappens() {
+        var only = Long.getLong("kontor.seed");
+        var seeds = only == null ? LongStream.range(0, Long.getLong("kontor.seeds", SEEDS)) : LongStream.of(only);
+        seeds.forEach(seed -> {
+            try {
+                new Life(seed).play();
+            } catch (RuntimeException | AssertionError e) {
+                throw new AssertionError("seed " + seed + " fails (-Dkontor.seed=" + seed + "): " + e.getMessage(), e);
+            }
+        });
+    }
+
+    private static final class Life implements Witness {
+        private final Dice dice;
+        private final SplittableRandom random;
+        private final Store store = new MemoryStore(MODEL, Simulation.SHAPE.shards());
+        private final VirtualNode node;
+        private final Map<String, Hit> hits = new HashMap<>();
+        private final Map<String, RunRecord> runs = new LinkedHashMap<>();
+        private final Set<String> executing = new HashSet<>();
+        private final Set<String> begun = new HashSet<>();
+        private final List<Instant> throttledStarts = new ArrayList<>();
+
+        Life(long seed) {
+            dice = new Dice(seed);
+            random = dice.random().split();
+            node = new VirtualNode(Simulation.SHAPE, MODEL, store, this::partner, dice, this, Simulation.START);
+        }
+
+        private JsonNode partner(Call call) throws IOException {
+            if (!dice.calmly() && random.nextInt(4) == 0) {
+                throw new IOException("503");
+            }
+            return call.request();
+        }
+
+        void play() {
+            for (int i = 20 + random.nextInt(60); i > 0; i--) {
+                switch (random.nextInt(16)) {
+                    case 0 -> node.advance(Duration.ofSeconds(random.nextInt(400)));
+                    case 1, 2, 3 -> operate();
+                    case 4 ->
+                        setClocks(
+                                dice.clocksJump
+                                        ? List.of(-86_400, -4, 4, 86_400).get(random.nextInt(4))
+                                        : 0);
+                    default -> submit();
+                }
+                node.work(random.nextInt(40));
+            }
+            dice.calm();
+            setClocks(0);
+            node.advance(Duration.ofDays(3));
+            checkEnd();
+        }
+
+        private void setClocks(int seconds) {
+            IntStream.range(0, Simulation.SHAPE.shards())
+                    .forEach(shard -> node.setClock(shard, Duration.ofSeconds(seconds)));
+        }
+
+        private void submit() {
+            var hit = new Hit("t" + random.nextInt(4), "k" + random.nextInt(3), hits.size());
+            var id = "m" + hit.number();
+            var type = VERBS.get(random.nextInt(VERBS.size())).name();
+            hits.put(id, hit);
+            node.submit(Admission.admit(
+                    MODEL, new Admission.Inbound(id, Message.EVENTS, type, null, node.now(), Json.of(hit), "", null)));
+        }
+
+        private void operate() {
+            var open = runs.values().stream()
+                    .filter(run -> run.state() != RunState.COMPLETED)
+                    .toList();
+            if (!open.isEmpty()) {
+                node.operate(
+                        open.get(random.nextInt(open.size())).id(),
+                        Operation.values()[random.nextInt(Operation.values().length)]);
+            }
+        }
+
+        @Override
+        public void wrote(Write write, Instant at) {
+            if (write instanceof ShardRecord record) {
+                for (var event : record.events()) {
+                    if (event instanceof ShardEvent.Accepted accepted) {
+                        accepted.runs().forEach(run -> runs.put(run.id(), run));
+                    } else if (event instanceof ShardEvent.Moved(var run)) {
+                        runs.put(run.id(), run);
+                    }
+                }
+                // Each attempt begins with a call, so some record ends while it executes.
+                runs.values().forEach(run -> track(run, at));
+                checkLimits();
+            }
+        }
+
+        private void track(RunRecord run, Instant at) {
+            if (run.state() != RunState.RUNNING) {
+                executing.remove(run.id());
+            } else if (executing.add(run.id())) {
+                begun.add(run.id());
+                if (run.rule().equals("Gated.throttled")) {
+                    throttledStarts.add(at);
+                }
+            }
+        }
+
+        private Stream<RunRecord> of(String rule) {
+            return runs.values().stream().filter(run -> run.rule().equals("Gated." + rule));
+        }
+
+        private Hit hit(RunRecord run) {
+            return hits.get(run.message());
+        }
+
+        private void checkLimits() {
+            var limited =
+                    of("limited").filter(run -> executing.contains(run.id())).map(run -> hit(run).other());
+            assertThat(limited)
+                    .as("keys of the runs that execute")
+                    .hasSizeLessThanOrEqualTo(2)
+                    .doesNotHaveDuplicates();
+            var exclusive = of("exclusive")
+                    .filter(run -> begun.contains(run.id()) && !run.state().ended());
+            assertThat(exclusive.map(run -> hit(run).other()))
+                    .as("keys of the exclusive runs")
+                    .doesNotHaveDuplicates();
+        }
+
+        private void checkEnd() {
+            assertThat(runs)
+                    .hasSameSizeAs(hits)
+                    .allSatisfy((_, run) -> assertThat(run.state().ended())
+                            .as("%s has ended", run)
+                            .isTrue());
+            assertThat(FlowPermitsTest.rowsOf(store, Simulation.SHAPE.shards()))
+                    .as("rows that are left")
+                    .isEmpty();
+            // A start is seen when it is written, which may be 50 seconds late, several times over.
+            for (int i = 2; i < throttledStarts.size() && !dice.clocksJump; i++) {
+                assertThat(Duration.between(throttledStarts.get(i - 2), throttledStarts.get(i)))
+                        .isGreaterThan(PERIOD.minusMinutes(3));
+            }
+            var newest = of("debounced")
+                    .collect(Collectors.toMap(RunRecord::subject, Function.identity(), (_, later) -> later));
+            assertThat(newest.values())
+                    .as("the last message about each subject")
+                    .allMatch(run -> run.state() == RunState.CANCELLED || begun.contains(run.id()));
+            checkBatches();
+        }
+
+        private void checkBatches() {
+            var seen = join(store.entity("Tally", "batches"))
+                    .map(found -> Json.as(Json.of(found.state()), Tally.class).seen())
+                    .orElse(List.of());
+            var done = of("batched")
+                    .filter(run -> executor(run).state() == RunState.COMPLETED)
+                    .map(run -> hit(run).number());
+            assertThat(seen).as("messages in batches").doesNotHaveDuplicates().containsAll(done.toList());
+        }
+
+        private RunRecord executor(RunRecord run) {
+            return run.result() != null && run.result().has("batchedInto")
+                    ? runs.get(run.result().get("batchedInto").asText())
+                    : run;
+        }
+    }
+}
