@@ -65,6 +65,7 @@
     <fastcsv.version>4.4.0</fastcsv.version>
     <greenmail.version>2.1.9</greenmail.version>
     <gson.version>2.14.0</gson.version>
+    <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <helidon.version>4.5.0</helidon.version>
     <icu4j.version>79.1</icu4j.version>
     <jackson.version>2.23.0</jackson.version>
@@ -492,6 +493,11 @@
         </exclusions>
       </dependency>
       <dependency>
+        <groupId>org.hdrhistogram</groupId>
+        <artifactId>HdrHistogram</artifactId>
+        <version>${hdrhistogram.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.openjdk.jmh</groupId>
         <artifactId>jmh-core</artifactId>
         <version>${jmh.version}</version>
@@ -637,6 +643,18 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Built with the tests, and by ./kontor bench, which names this profile. ./kontor run does not wait for it. -->
+      <id>harness</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <modules>
+        <module>runtime/harness</module>
+      </modules>
+    </profile>
     <profile>
       <!-- What a build checks beyond the compiler. -Dquick leaves it out: for whoever only wants to run what is here. -->
       <id>checks</id>

@@ -11,7 +11,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>kontor-bench</artifactId>
-  <description>JMH benchmarks and the load harness.</description>
+  <description>The businesses that ./kontor bench loads into a node.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -21,14 +21,6 @@
     <dependency>
       <groupId>kontor</groupId>
       <artifactId>kontor-sdk</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>kontor</groupId>
-      <artifactId>kontor-kernel</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-core</artifactId>
     </dependency>
     <!-- The processor itself; named here so that it is built first. -->
     <dependency>
@@ -54,11 +46,6 @@
             <id>default-compile</id>
             <configuration>
               <annotationProcessorPaths combine.children="append">
-                <path>
-                  <groupId>org.openjdk.jmh</groupId>
-                  <artifactId>jmh-generator-annprocess</artifactId>
-                  <version>${jmh.version}</version>
-                </path>
                 <path>
                   <groupId>kontor</groupId>
                   <artifactId>kontor-vocabulary</artifactId>

@@ -69,7 +69,7 @@ class StyleTest {
 
         /** The command line and the benchmarks speak to a person at a terminal. */
         boolean mayPrint() {
-            return !isTest() && (path.startsWith("runtime/node/") || path.startsWith("runtime/bench/"));
+            return !isTest() && path.matches("runtime/(node|bench|harness)/.*");
         }
     }
 

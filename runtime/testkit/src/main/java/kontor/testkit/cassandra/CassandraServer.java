@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import javax.management.Attribute;
@@ -130,8 +131,13 @@ public final class CassandraServer implements AutoCloseable {
 
     /** Starts it, on the data that are in its folder, and waits until it takes connections. */
     public void start() {
+        start(List.of());
+    }
+
+    /** Starts it with more JVM flags, which win over the usual ones, and returns its process. */
+    public ProcessHandle start(List<String> flags) {
         try {
-            launch();
+            launch(flags);
         } catch (IOException e) {
             throw new UncheckedIOException("Cassandra could not be started in " + folder, e);
         }
@@ -144,9 +150,10 @@ public final class CassandraServer implements AutoCloseable {
             }
             pause();
         }
+        return Objects.requireNonNull(server);
     }
 
-    private void launch() throws IOException {
+    private void launch(List<String> flags) throws IOException {
         for (var part : List.of("conf", "data", "tmp")) {
             Files.createDirectories(folder.resolve(part));
         }
@@ -156,6 +163,7 @@ public final class CassandraServer implements AutoCloseable {
         command.add(Jdk17.java().toString());
         jmxPort = FreePorts.one();
         command.addAll(CassandraConfig.jvm(folder, jmxPort));
+        command.addAll(flags);
         command.addAll(List.of("-cp", classPath(), "org.apache.cassandra.service.CassandraDaemon"));
         var builder =
                 new ProcessBuilder(command).directory(folder.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD);

@@ -1,0 +1,22 @@
+package kontor.bench;
+
+import static kontor.sdk.Do.db;
+import static kontor.sdk.Do.each;
+import static kontor.sdk.Do.on;
+import static kontor.sdk.Do.sleepUntil;
+
+import kontor.bench.words.$;
+import kontor.sdk.Business;
+import kontor.sdk.Rule;
+
+/** The rules of the workloads with a million runs or rows. Both add one, so that work that is done twice shows. */
+public final class BulkBusiness implements Business {
+    final Rule sleep = on($.Sleeper.sleep, sleeper -> {
+        sleepUntil(sleeper.until());
+        db.upsert($.Sleeper, sleeper.id(), $.Sleeper.fired.plus(1));
+    });
+
+    final Rule sweep = on($.Reading.sweep, sweep -> {
+        each($.Reading, reading -> db.update($.Reading, reading.id(), $.Reading.touched.plus(1)));
+    });
+}

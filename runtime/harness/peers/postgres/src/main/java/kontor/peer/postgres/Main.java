@@ -1,0 +1,38 @@
+package kontor.peer.postgres;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import io.javalin.Javalin;
+import java.sql.SQLException;
+
+/** Javalin on virtual threads, HikariCP and PostgreSQL. Arguments: the program's port, and the database's. */
+public final class Main {
+    private static final int CONNECTIONS = 10;
+
+    private Main() {}
+
+    public static void main(String[] arguments) throws SQLException {
+        var config = new HikariConfig();
+        config.setJdbcUrl("jdbc:postgresql://127.0.0.1:" + arguments[1] + "/postgres");
+        config.setUsername("bench");
+        config.setPassword(System.getenv("PGPASSWORD"));
+        config.setMaximumPoolSize(CONNECTIONS);
+        config.setAutoCommit(false);
+        var pool = new HikariDataSource(config);
+        var accounts = new Accounts(pool);
+        var statistics = new Statistics(pool);
+        Thread.ofVirtual().start(accounts::sendMails);
+        Javalin.create(javalin -> {
+                    javalin.useVirtualThreads = true;
+                    javalin.showJavalinBanner = false;
+                })
+                .post(
+                        "/track/{id}",
+                        call -> call.result(Long.toString(accounts.track(call.pathParam("id"), call.body()))))
+                .post("/signup/{id}", call -> accounts.signup(call.pathParam("id"), call.body()))
+                .get("/count/{what}", call -> call.result(statistics.count(call.pathParam("what"))))
+                .get("/metrics", call -> call.result(statistics.metrics()))
+                .get("/settings", call -> call.result(statistics.settings()))
+                .start("127.0.0.1", Integer.parseInt(arguments[0]));
+    }
+}

@@ -1,0 +1,33 @@
+package kontor.harness.contender;
+
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.function.LongUnaryOperator;
+import kontor.harness.report.Sample;
+
+/** A running program that is measured. Closing it ends its processes. */
+public interface Contender extends AutoCloseable {
+    /** Its name in tables. */
+    String name();
+
+    /** Its versions and settings. */
+    String settings();
+
+    /** Where it takes requests. */
+    List<InetSocketAddress> addresses();
+
+    /** Its processes, whose children count too. Fails if one of them has ended. */
+    List<ProcessHandle> processes();
+
+    /** The totals that it counts itself, of commits, fsyncs or allocation, in the units of their figures. */
+    Sample counters();
+
+    /** Durable increments, of the counter that {@code keys} gives for the number of a request. */
+    Job track(LongUnaryOperator keys);
+
+    /** Signups, each of a new customer. */
+    Job signup();
+
+    @Override
+    void close();
+}

@@ -1,0 +1,185 @@
+package kontor.harness.contender;
+
+import static kontor.harness.load.Template.SLOT;
+
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
+import kontor.harness.load.Http;
+import kontor.harness.load.Template;
+import kontor.harness.load.Traffic;
+import kontor.harness.report.Figure;
+import kontor.harness.report.Sample;
+import kontor.harness.system.Usage;
+import org.jspecify.annotations.Nullable;
+
+/** Kontor as a contender: one node, the nodes of a cluster with their store, or a node that somebody else has started. */
+public final class Kontor implements Contender {
+    private static final String WAIT = "Prefer: wait=60";
+    private static final int API_ACCOUNTS = 200;
+
+    private final String name;
+    private final String settings;
+    private final List<Node> nodes;
+    private final List<Http> servers;
+    private final @Nullable ProcessHandle store;
+
+    private Kontor(String name, String settings, List<Node> nodes, List<Http> servers, @Nullable ProcessHandle store) {
+        this.name = name;
+        this.settings = settings;
+        this.nodes = nodes;
+        this.servers = servers;
+        this.store = store;
+    }
+
+    /** Nodes of a build; {@code store} is null for the embedded one. */
+    public static Kontor of(Build build, List<Node> nodes, @Nullable ProcessHandle store) {
+        var servers = nodes.stream().map(Node::http).toList();
+        return new Kontor(build.name(), build.settings(), nodes, servers, store);
+    }
+
+    /** A node that runs already. */
+    public static Kontor at(InetSocketAddress address) {
+        return new Kontor("kontor", "the node at " + address, List.of(), List.of(new Http(address)), null);
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public String settings() {
+        return settings;
+    }
+
+    /** Its first node. */
+    public Node node() {
+        return nodes.getFirst();
+    }
+
+    /** The HTTP API of its first node. */
+    public Http http() {
+        return servers.getFirst();
+    }
+
+    @Override
+    public List<InetSocketAddress> addresses() {
+        return servers.stream().map(Http::address).toList();
+    }
+
+    @Override
+    public List<ProcessHandle> processes() {
+        var all = new ArrayList<>(nodes.stream().map(Node::handle).toList());
+        if (store != null) {
+            all.add(store);
+        }
+        return all;
+    }
+
+    /** The metrics of all its nodes. */
+    public Metrics metrics() {
+        nodes.forEach(Node::handle);
+        return Metrics.of(servers);
+    }
+
+    @Override
+    public Sample counters() {
+        var metrics = metrics();
+        // The counter grows only with a collection; what was allocated since then is in the eden space.
+        double allocated =
+                metrics.sum("jvm_gc_memory_allocated_bytes_total") + metrics.count("jvm_memory_used_bytes", "Eden");
+        var counters = new Sample()
+                .with(Figure.ALLOCATED, allocated / 1024)
+                .with(Figure.COMMITS, metrics.sum("kontor_journal_records_total"));
+        if (store == null) {
+            return counters.with(Figure.FSYNCS, metrics.sum("kontor_store_store_commits"));
+        }
+        var own = nodes.stream().map(Node::handle).toList();
+        return counters.with(Figure.NODE_CPU, Usage.processorSeconds(own) * 1e6)
+                .with(Figure.STORE_CPU, Usage.processorSeconds(List.of(store)) * 1e6);
+    }
+
+    /** The number of a noun's rows that match a condition. */
+    public long count(String noun, String where) {
+        return http().get("/db/" + noun + "/count?where=" + Http.encode(where))
+                .path("count")
+                .asLong();
+    }
+
+    /** Whether no run is at work or about to be retried. */
+    public boolean isIdle() {
+        return List.of("running", "retrying").stream()
+                .allMatch(state ->
+                        http().get("/runs?limit=1&state=" + state).path("items").isEmpty());
+    }
+
+    @Override
+    public Job track(LongUnaryOperator keys) {
+        var request = Template.post("/events", event("Counter.track", "{\"id\":\"k" + SLOT + "\",\"n\":1}"), WAIT);
+        var traffic = new Traffic(number -> request.with(keys.applyAsLong(number)), 200);
+        return new Job(traffic, this::usage, "increments", null);
+    }
+
+    private long usage() {
+        long sum = 0;
+        var cursor = "";
+        do {
+            var page = http().get("/db/Counter?limit=1000" + cursor);
+            for (var row : page.path("items")) {
+                sum += row.path("state").path("usage").asLong();
+            }
+            cursor = page.hasNonNull("cursor")
+                    ? "&cursor=" + Http.encode(page.path("cursor").asText())
+                    : "";
+        } while (!cursor.isEmpty());
+        return sum;
+    }
+
+    @Override
+    public Job signup() {
+        var customer = "{\"id\":\"c" + SLOT + "\",\"email\":\"c" + SLOT + "@example.com\",\"name\":\"Ada\"}";
+        var request = Template.post("/events", event("Customer.signup", customer));
+        return new Job(new Traffic(request::with, 202), () -> count("Account", "{}"), "accounts", this::hasSignedUp);
+    }
+
+    // Each signup ends with a database, an API key, a mail, a note in Slack, and a run that sleeps.
+    private boolean hasSignedUp(long customers) {
+        return isIdle()
+                && count("Database", "{}") >= customers
+                && count("ApiKey", "{}") >= customers
+                && count("Delivery", "{}") >= 2 * customers
+                && metrics().count("kontor_steps_total", "kind=\"sleep\"") >= customers;
+    }
+
+    /** Calls of the API-first business, with the keys of accounts that this creates. */
+    public Job api() {
+        var requests = IntStream.range(0, API_ACCOUNTS)
+                .mapToObj(i -> Template.get("/api/v1/echo?say=hello", "Authorization: Bearer " + apiKey("a" + i))
+                        .with(0))
+                .toList();
+        var traffic = new Traffic(number -> requests.get((int) Traffic.scatter(number, API_ACCOUNTS)), 200);
+        return new Job(
+                traffic, () -> count("Usage", "{}"), "usage rows", calls -> isIdle() && count("Usage", "{}") >= calls);
+    }
+
+    private String apiKey(String account) {
+        http().post("/db/Account", "{\"id\":\"" + account + "\",\"plan\":\"enterprise\",\"status\":\"active\"}");
+        return http().post("/events", event("API.generateKey", "{\"account\":\"" + account + "\"}"), WAIT)
+                .path("result")
+                .path("key")
+                .asText();
+    }
+
+    /** The body of {@code POST /events}. */
+    public static String event(String type, String data) {
+        return "{\"type\":\"" + type + "\",\"data\":" + data + "}";
+    }
+
+    @Override
+    public void close() {
+        nodes.reversed().forEach(Node::close);
+    }
+}

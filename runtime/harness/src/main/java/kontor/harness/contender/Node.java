@@ -1,0 +1,80 @@
+package kontor.harness.contender;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import kontor.harness.load.Http;
+import kontor.harness.system.Child;
+import kontor.harness.system.Time;
+import kontor.testkit.FreePorts;
+
+/** The process of a node, started as people start it. It keeps its port and data when it is started again. */
+public final class Node implements AutoCloseable {
+    private final Path folder;
+    private final List<String> command;
+    private final Map<String, String> environment;
+    private final Http http = Http.local(FreePorts.one());
+    private Child process;
+    private long launched;
+    private double readySeconds;
+
+    /** Starts a node with its data and log in a folder, and waits until it is ready. */
+    public Node(Build build, List<Path> businesses, Path folder, Map<String, String> environment) {
+        this.folder = folder;
+        this.environment = build.environment(environment);
+        command = new ArrayList<>(build.command("run"));
+        command.addAll(List.of("--data", folder.resolve("data").toString()));
+        command.addAll(List.of("--port", Integer.toString(http.address().getPort())));
+        businesses.forEach(jar -> command.addAll(List.of("--business", jar.toString())));
+        launched = System.nanoTime();
+        process = Child.start("node", folder, command, this.environment);
+        awaitReady();
+    }
+
+    private void awaitReady() {
+        // Requests would take processor time from the start.
+        process.awaitReady(() -> process.output().contains("Kontor runs at") && http.answers("/health/ready"));
+        readySeconds = Time.secondsSince(launched);
+    }
+
+    /** Its HTTP API. */
+    public Http http() {
+        return http;
+    }
+
+    /** The seconds from its last launch until it was ready. */
+    public double readySeconds() {
+        return readySeconds;
+    }
+
+    /** Its process; fails if that has ended. */
+    public ProcessHandle handle() {
+        process.requireAlive();
+        return process.handle();
+    }
+
+    /** Ends it with {@code kill -9}. */
+    public void kill() {
+        process.kill();
+    }
+
+    /** Starts it after it was killed, and waits until it is ready. */
+    public void restart() {
+        launched = System.nanoTime();
+        process = Child.start("node", folder, command, environment);
+        awaitReady();
+    }
+
+    /** The heap in use after a full collection, in MB. */
+    public double heapMegabytes() {
+        var jcmd = Child.JAVA_HOME.resolve("bin/jcmd").toString();
+        Child.run("jcmd", folder, List.of(jcmd, Long.toString(handle().pid()), "GC.run"), Map.of());
+        return Metrics.of(List.of(http)).sum("jvm_memory_used_bytes", "area=\"heap\"") / (1 << 20);
+    }
+
+    @Override
+    public void close() {
+        process.close();
+    }
+}

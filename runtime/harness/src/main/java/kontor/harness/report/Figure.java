@@ -1,0 +1,34 @@
+package kontor.harness.report;
+
+/** A column of a table, with its name in JSON. Costs are for one request, row or run. */
+public enum Figure {
+    READY("readySeconds", "ready after s"),
+    RATE("perSecond", "a second"),
+    DONE_RATE("donePerSecond", "all done, a second"),
+    P50("p50Millis", "p50 ms"),
+    P99("p99Millis", "p99 ms"),
+    P999("p999Millis", "p99.9 ms"),
+    CALL("callMicros", "µs a call"),
+    SECONDS("seconds", "took s"),
+    FAILED("failed", "failed"),
+    CPU("cpuMicros", "CPU µs"),
+    NODE_CPU("nodeCpuMicros", "in nodes"),
+    STORE_CPU("storeCpuMicros", "in store"),
+    ALLOCATED("allocatedKilobytes", "allocated KB"),
+    COMMITS("commits", "commits"),
+    FSYNCS("fsyncs", "fsyncs"),
+    FLUSHES("diskFlushes", "disk flushes"),
+    WRITTEN("writtenKilobytes", "written KB"),
+    DISK("diskKilobytes", "disk KB"),
+    HEAP("heapMegabytes", "heap MB"),
+    RESIDENT("residentMegabytes", "resident MB"),
+    GENERATOR("generatorCpuMicros", "generator µs");
+
+    final String key;
+    final String heading;
+
+    Figure(String key, String heading) {
+        this.key = key;
+        this.heading = heading;
+    }
+}

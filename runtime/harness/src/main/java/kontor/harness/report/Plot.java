@@ -1,0 +1,134 @@
+package kontor.harness.report;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** A growth curve as SVG: sizes on a logarithmic axis, a line of medians for each contender, and a bar over its rounds. */
+public final class Plot {
+    // Distinguishable with the common kinds of colour blindness.
+    private static final List<String> COLOURS = List.of("#0072b2", "#d55e00", "#009e73", "#cc79a7", "#e69f00");
+    private static final int WIDTH = 720;
+    private static final int HEIGHT = 380;
+    private static final int LEFT = 70;
+    private static final int RIGHT = 560;
+    private static final int TOP = 50;
+    private static final int BOTTOM = 320;
+    private static final int INSET = 20;
+    private static final int GRID_LINES = 5;
+
+    private final String title;
+    private final String axis;
+    private final Figure figure;
+    private final Map<String, List<Point>> lines = new LinkedHashMap<>();
+
+    private record Point(long size, double median, double least, double most) {}
+
+    /** A plot of a figure over the sizes that {@code axis} names. */
+    public Plot(String title, String axis, Figure figure) {
+        this.title = title;
+        this.axis = axis;
+        this.figure = figure;
+    }
+
+    /** Adds the rows that were measured at a size, which is larger than those before. */
+    public void add(long size, List<Row> rows) {
+        for (var row : rows) {
+            var all = row.values(figure).summaryStatistics();
+            if (all.getCount() > 0) {
+                lines.computeIfAbsent(row.contender(), _ -> new ArrayList<>())
+                        .add(new Point(size, row.median(figure), all.getMin(), all.getMax()));
+            }
+        }
+    }
+
+    /** The document. */
+    public String svg() {
+        var points = lines.values().stream().flatMap(List::stream).toList();
+        var sizes = points.stream().map(Point::size).distinct().sorted().toList();
+        double most = points.stream().mapToDouble(Point::most).max().orElse(0);
+        double step = step(most);
+        int steps = Math.max(1, (int) Math.ceil(most / step));
+        var scale = new Scale(sizes, step * steps);
+        var svg = new StringBuilder();
+        svg.append("<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 " + WIDTH + " " + HEIGHT + "' width='" + WIDTH
+                + "' font-family='sans-serif' font-size='13' fill='#222' role='img'>\n<title>" + escape(title)
+                + "</title>\n<rect width='100%' height='100%' fill='#fff'/>\n");
+        svg.append(text(LEFT, 26, "font-size='16' font-weight='bold'", title));
+        svg.append(text((LEFT + RIGHT) / 2.0, BOTTOM + 45, "text-anchor='middle'", axis));
+        for (int i = 0; i <= steps; i++) {
+            double y = scale.y(i * step);
+            svg.append(line(LEFT, y, RIGHT, y, i == 0 ? "#222" : "#ddd"));
+            svg.append(text(LEFT - 8, y + 4, "text-anchor='end'", Text.number(i * step)));
+        }
+        for (long size : sizes) {
+            svg.append(line(scale.x(size), BOTTOM, scale.x(size), BOTTOM + 5, "#222"));
+            svg.append(text(scale.x(size), BOTTOM + 20, "text-anchor='middle'", Text.count(size)));
+        }
+        int index = 0;
+        for (var line : lines.entrySet()) {
+            svg.append(curve(line.getKey(), line.getValue(), index++, scale));
+        }
+        return svg.append("</svg>\n").toString();
+    }
+
+    private record Scale(List<Long> sizes, double top) {
+        double x(long size) {
+            double span = Math.log((double) sizes.getLast() / sizes.getFirst());
+            double part = span == 0 ? 0.5 : Math.log((double) size / sizes.getFirst()) / span;
+            return LEFT + INSET + part * (RIGHT - LEFT - 2 * INSET);
+        }
+
+        double y(double value) {
+            return BOTTOM - value / top * (BOTTOM - TOP);
+        }
+    }
+
+    /** The distance of grid lines: 1, 2 or 5 times a power of ten. */
+    static double step(double most) {
+        double least = most > 0 ? most / GRID_LINES : 1;
+        double power = Math.pow(10, Math.floor(Math.log10(least)));
+        double factor = least / power;
+        return power * (factor <= 1 ? 1 : factor <= 2 ? 2 : factor <= 5 ? 5 : 10);
+    }
+
+    private static String curve(String name, List<Point> points, int index, Scale scale) {
+        var colour = COLOURS.get(index % COLOURS.size());
+        var corners = points.stream()
+                .map(point -> round(scale.x(point.size)) + "," + round(scale.y(point.median)))
+                .collect(Collectors.joining(" "));
+        var svg = new StringBuilder(
+                "<polyline points='" + corners + "' fill='none' stroke='" + colour + "' stroke-width='2'/>\n");
+        for (var point : points) {
+            double x = scale.x(point.size);
+            svg.append(line(x, scale.y(point.least), x, scale.y(point.most), colour));
+            svg.append(dot(x, scale.y(point.median), colour));
+        }
+        int y = TOP + 22 * index;
+        return svg + dot(RIGHT + 20, y, colour) + text(RIGHT + 32, y + 4, "", name);
+    }
+
+    private static String dot(double x, double y, String colour) {
+        return "<circle cx='" + round(x) + "' cy='" + round(y) + "' r='4' fill='" + colour + "'/>\n";
+    }
+
+    private static String line(double x1, double y1, double x2, double y2, String colour) {
+        return "<path d='M" + round(x1) + " " + round(y1) + "L" + round(x2) + " " + round(y2) + "' stroke='" + colour
+                + "'/>\n";
+    }
+
+    private static String text(double x, double y, String attributes, String text) {
+        return "<text x='" + round(x) + "' y='" + round(y) + "' " + attributes + ">" + escape(text) + "</text>\n";
+    }
+
+    private static String round(double value) {
+        return String.format(Locale.ROOT, "%.1f", value);
+    }
+
+    private static String escape(String text) {
+        return text.replace("&", "&amp;").replace("<", "&lt;");
+    }
+}

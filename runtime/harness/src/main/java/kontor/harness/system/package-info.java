@@ -1,0 +1,5 @@
+/** Processes, folders, and the operating system's counters. */
+@NullMarked
+package kontor.harness.system;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,86 @@
+package kontor.harness.workload;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import kontor.harness.contender.Build;
+import kontor.harness.contender.Cassandra;
+import kontor.harness.contender.Contender;
+import kontor.harness.contender.Kontor;
+import kontor.harness.contender.Node;
+import kontor.harness.contender.Postgres;
+import kontor.harness.contender.Restate;
+import kontor.harness.report.Text;
+import kontor.harness.system.Folders;
+
+/** The contenders that run at the same time. Closing it stops them, and deletes the data that they began without. */
+final class Lineup implements AutoCloseable {
+    private final Session session;
+    private final List<Contender> contenders = new ArrayList<>();
+    private final List<Path> folders = new ArrayList<>();
+
+    Lineup(Session session) {
+        this.session = session;
+    }
+
+    List<Contender> all() {
+        return contenders;
+    }
+
+    /** Starts a node on an empty store, with the benchmarks' businesses. */
+    Kontor kontor(Build build) {
+        return kontorIn(build, folder(build.name()));
+    }
+
+    /** Starts a node on the data in a folder, with the benchmarks' businesses. */
+    Kontor kontorIn(Build build, Path folder) {
+        return node(build, List.of(session.sources.benchJar()), Folders.create(folder));
+    }
+
+    /** Starts a node on an empty store, with one example business. */
+    Kontor example(Build build, String name) {
+        var jars = List.of(session.sources.example("vocabulary"), session.sources.example(name));
+        return node(build, jars, folder(build.name()));
+    }
+
+    private Kontor node(Build build, List<Path> businesses, Path folder) {
+        return add(Kontor.of(build, List.of(new Node(build, businesses, folder, Map.of())), null));
+    }
+
+    Kontor cluster(Cassandra cassandra, Build build, int nodes) {
+        session.report.progress("starting " + Text.count(nodes, "node"));
+        return add(cassandra.cluster(build, nodes, List.of(session.sources.benchJar()), folder(build.name())));
+    }
+
+    /** Starts the peers that were asked for. */
+    void peers() {
+        if (session.options.peers.contains(Options.Peer.POSTGRES)) {
+            add(new Postgres(session.sources, folder("postgres")));
+        }
+        if (session.options.peers.contains(Options.Peer.RESTATE)) {
+            add(new Restate(session.sources, folder("restate"), false));
+            add(new Restate(session.sources, folder("restate-tuned"), true));
+        }
+    }
+
+    <T extends Contender> T add(T contender) {
+        contenders.add(contender);
+        session.report.settings(contender.name(), contender.settings());
+        var ids = contender.processes().stream().map(ProcessHandle::pid).toList();
+        session.report.progress(contender.name() + " is ready on port "
+                + contender.addresses().getFirst().getPort() + (ids.isEmpty() ? "" : ", process ids " + ids));
+        return contender;
+    }
+
+    private Path folder(String name) {
+        folders.add(session.scratch.folder(name));
+        return folders.getLast();
+    }
+
+    @Override
+    public void close() {
+        contenders.forEach(Contender::close);
+        folders.forEach(session.scratch::discard);
+    }
+}

@@ -1,0 +1,82 @@
+package kontor.harness.workload;
+
+import java.time.Duration;
+import kontor.harness.contender.Contender;
+import kontor.harness.contender.Kontor;
+import kontor.harness.report.Figure;
+import kontor.harness.report.Sample;
+import kontor.harness.system.Time;
+import kontor.harness.system.Usage;
+
+/** Measures what a contender uses from now on. */
+final class Meter {
+    private static final Duration GLANCE = Duration.ofMillis(250);
+    private static final int MOST_GLANCES = 20;
+    private static final double IDLE_CORES_A_PROCESS = 0.12;
+
+    private final Session session;
+    private final Contender contender;
+    private final Sample before;
+    private final long began;
+
+    Meter(Session session, Contender contender) {
+        this.session = session;
+        this.contender = contender;
+        // In this order, and the other way round at the end: asking a contender for its counters costs it time.
+        before = contender.counters().with(system());
+        began = System.nanoTime();
+    }
+
+    double seconds() {
+        return Time.secondsSince(began);
+    }
+
+    /** The cost of each of so many requests, rows or runs, and the resident memory. */
+    Sample costs(long units) {
+        return system().with(contender.counters())
+                .since(before, units)
+                .with(Figure.RESIDENT, Usage.residentMegabytes(contender.processes()));
+    }
+
+    /** The same with the time that they took. */
+    Sample rateAndCosts(long units) {
+        double seconds = seconds();
+        return costs(units).with(Figure.RATE, units / seconds).with(Figure.SECONDS, seconds);
+    }
+
+    private Sample system() {
+        var processes = contender.processes();
+        return processes.isEmpty()
+                ? new Sample()
+                : new Sample()
+                        .with(Figure.CPU, Usage.processorSeconds(processes) * 1e6)
+                        .with(Figure.WRITTEN, Usage.bytesWritten(processes) / 1024)
+                        .with(Figure.DISK, Usage.diskBytes(session.scratch.root()) / 1024)
+                        .with(Figure.FLUSHES, Usage.diskFlushes(session.scratch.root()));
+    }
+
+    /** Waits up to five seconds for work that a contender has put off, so that it is charged to it and not to the next one. */
+    static void settle(Contender contender) {
+        var processes = contender.processes();
+        double idle = IDLE_CORES_A_PROCESS * processes.size() * GLANCE.toMillis() / 1e3;
+        for (int i = 0; i < MOST_GLANCES; i++) {
+            double used = Usage.processorSeconds(processes);
+            Time.pause(GLANCE);
+            if (Usage.processorSeconds(processes) - used <= idle) {
+                return;
+            }
+        }
+    }
+
+    /** A node's resident memory, and then its heap after a full collection. */
+    static Sample memory(Kontor kontor) {
+        return new Sample()
+                .with(Figure.RESIDENT, Usage.residentMegabytes(kontor.processes()))
+                .with(Figure.HEAP, kontor.node().heapMegabytes());
+    }
+
+    /** The same with the time that its last start took. */
+    static Sample afterStart(Kontor kontor) {
+        return memory(kontor).with(Figure.READY, kontor.node().readySeconds());
+    }
+}

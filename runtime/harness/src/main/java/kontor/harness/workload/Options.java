@@ -1,0 +1,240 @@
+package kontor.harness.workload;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kontor.harness.system.Time;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The options of the command. */
+public final class Options {
+    private static final int USUAL_ROUNDS = 3;
+    private static final long LARGEST_SIZE = 100_000_000;
+
+    enum Peer {
+        POSTGRES,
+        RESTATE
+    }
+
+    enum Phase {
+        SATURATION,
+        SINGLE,
+        OPEN
+    }
+
+    enum Curve {
+        KEYS,
+        ROWS,
+        SLEEPERS,
+        CONNECTIONS
+    }
+
+    @Option(
+            names = "--peer",
+            split = ",",
+            paramLabel = "PEER",
+            description = "postgres, restate (as it comes and tuned)")
+    List<Peer> peers = List.of();
+
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            description = "rounds for each contender: 3; of sleep-1m and each-1m: 1")
+    @Nullable
+    Integer rounds;
+
+    @Option(names = "--seconds", paramLabel = "S", description = "length of a round: 10")
+    double seconds = 10;
+
+    @Option(
+            names = "--warm-up",
+            paramLabel = "S",
+            description = "seconds of load for each contender before its rounds: 60")
+    double warmUp = 60;
+
+    @Option(names = "--connections", paramLabel = "N", description = "connections of saturation and open load: 64")
+    int connections = 64;
+
+    @Option(names = "--load", split = ",", paramLabel = "LOAD", description = "saturation, single, open: all three")
+    List<Phase> phases = List.of(Phase.values());
+
+    @Option(
+            names = "--rate",
+            split = ",",
+            paramLabel = "N",
+            converter = Count.class,
+            description = "requests a second of the open load: half of the slowest contender's throughput")
+    List<Long> rates = List.of();
+
+    @Option(names = "--keys", paramLabel = "N", converter = Count.class, description = "counters of track: 1000")
+    long keys = 1_000;
+
+    @Option(
+            names = "--size",
+            paramLabel = "N",
+            converter = Count.class,
+            description = "rows or sleeping runs: 1m; of search and growth: 100k")
+    @Nullable
+    Long size;
+
+    @Option(
+            names = "--due",
+            paramLabel = "S",
+            description = "seconds from the start of the fill until the sleepers wake: estimated")
+    @Nullable
+    Double due;
+
+    @Option(
+            names = "--over",
+            split = ",",
+            paramLabel = "CURVE",
+            description = "of growth: keys, rows, sleepers, connections")
+    List<Curve> curves = List.of(Curve.values());
+
+    @Option(
+            names = "--nodes",
+            split = ",",
+            paramLabel = "N",
+            description = "of track and hot: clusters on one Cassandra, such as 1,2,3")
+    List<Integer> nodes = List.of();
+
+    @Option(
+            names = "--kontor",
+            paramLabel = "PATH",
+            description = "the installation or node jar to measure: that of these sources")
+    @Nullable
+    Path kontor;
+
+    @Option(
+            names = "--against",
+            paramLabel = "PATH",
+            description = "a second installation or node jar, which takes turns")
+    @Nullable
+    Path against;
+
+    @Option(names = "--jvm", paramLabel = "FLAGS", description = "JVM flags of the nodes")
+    List<String> jvm = List.of();
+
+    @Option(
+            names = "--against-jvm",
+            paramLabel = "FLAGS",
+            description = "JVM flags of the second one, instead of --jvm")
+    List<String> againstJvm = List.of();
+
+    @Option(names = "--cache", description = "trains the start-up cache, and starts the nodes with it")
+    boolean cache;
+
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            description = "of track and hot: a running node without keys, instead of a new one")
+    @Nullable
+    URI url;
+
+    @Option(names = "--filter", paramLabel = "REGEX", description = "of jmh: only the benchmarks whose names match")
+    Pattern filter = Pattern.compile(".");
+
+    // Many systems keep /tmp in memory, where an fsync is free.
+    @Option(
+            names = "--data",
+            paramLabel = "FOLDER",
+            description = "where the temporary folder goes, on a real disk: /var/tmp")
+    Path data = Path.of("/var/tmp");
+
+    @Option(names = "--keep", description = "leaves the temporary folder behind, with data and logs")
+    boolean keep;
+
+    @Option(
+            names = "--reuse",
+            paramLabel = "FOLDER",
+            description = "keeps the rows of query, each-1m and search for later calls")
+    @Nullable
+    Path reuse;
+
+    @Option(names = "--plots", paramLabel = "FOLDER", description = "where growth writes its plots: target/bench")
+    @Nullable
+    Path plots;
+
+    /** Reads {@code 250000}, {@code 250,000}, {@code 250_000}, {@code 250k} and {@code 1m}. */
+    static final class Count implements ITypeConverter<Long> {
+        private static final Pattern FORM = Pattern.compile("(\\d{1,9}|\\d{1,3}(?:[,_]\\d{3}){1,2})([km]?)");
+
+        @Override
+        public Long convert(String text) {
+            var form = FORM.matcher(text.strip().toLowerCase(Locale.ROOT));
+            long count = !form.matches()
+                    ? 0
+                    : Long.parseLong(form.group(1).replaceAll("\\D", ""))
+                            * (form.group(2).isEmpty() ? 1 : form.group(2).equals("k") ? 1_000 : 1_000_000);
+            if (count < 1 || count > LARGEST_SIZE) {
+                throw new TypeConversionException(
+                        "'" + text + "' is no whole number from 1 to 100m, such as 2500, 100k or 1m");
+            }
+            return count;
+        }
+    }
+
+    /** The reason why these options cannot be used with these workloads, if there is one. */
+    public Optional<String> problem(List<Workload> workloads) {
+        boolean onlyTrack = workloads.stream().allMatch(Workload::isTrack);
+        return Stream.of(
+                        unless(rounds() >= 1, "--rounds is " + rounds + "; expected 1 or more"),
+                        unless(seconds > 0, "--seconds is " + seconds + "; expected more than 0"),
+                        unless(warmUp >= 0, "--warm-up is " + warmUp + "; expected 0 or more"),
+                        unless(due == null || due > 0, "--due is " + due + "; expected more than 0"),
+                        unless(connections >= 1, "--connections is " + connections + "; expected 1 or more"),
+                        unless(nodes.stream().allMatch(n -> n >= 1), "--nodes is " + nodes + "; expected 1 or more"),
+                        unless(
+                                !rates.isEmpty() || !phases.contains(Phase.OPEN) || phases.contains(Phase.SATURATION),
+                                "--load open needs a rate: give --rate, or add saturation to --load"),
+                        unless(
+                                peers.isEmpty() || workloads.stream().anyMatch(Workload::hasPeers),
+                                "the peers have no program for " + workloads
+                                        + ", only for track, hot, signup and growth"),
+                        unless(nodes.isEmpty() || onlyTrack, "--nodes is for track and hot, not for " + workloads),
+                        unless(nodes.isEmpty() || peers.isEmpty(), "--nodes and --peer need a call each"),
+                        unless(url == null || onlyTrack, "--url is for track and hot, not for " + workloads),
+                        unless(
+                                url == null
+                                        || (nodes.isEmpty() && kontor == null && jvm.isEmpty() && !hasSecondBuild()),
+                                "--url starts no node: leave out --nodes, --kontor, --against and JVM flags"),
+                        unless(
+                                url == null || ("http".equals(url.getScheme()) && url.getPort() > 0),
+                                "--url is " + url + "; expected host and port, such as http://127.0.0.1:8080"))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private static Optional<String> unless(boolean fine, String problem) {
+        return fine ? Optional.empty() : Optional.of(problem);
+    }
+
+    boolean hasSecondBuild() {
+        return against != null || !againstJvm.isEmpty();
+    }
+
+    int rounds() {
+        return rounds(USUAL_ROUNDS);
+    }
+
+    int rounds(int usual) {
+        return Objects.requireNonNullElse(rounds, usual);
+    }
+
+    long size(long usual) {
+        return Objects.requireNonNullElse(size, usual);
+    }
+
+    Duration round() {
+        return Time.seconds(seconds);
+    }
+}

@@ -1,0 +1,119 @@
+package kontor.harness.workload;
+
+import static kontor.harness.load.Template.SLOT;
+import static kontor.harness.load.Template.digits;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.LinkedHashMap;
+import java.util.function.BiPredicate;
+import kontor.harness.contender.Build;
+import kontor.harness.contender.Kontor;
+import kontor.harness.load.Http;
+import kontor.harness.load.Template;
+import kontor.harness.load.Traffic;
+import kontor.harness.report.Table;
+import kontor.kernel.model.Json;
+
+/** A table of so many rows of {@code Reading}, and queries on its indexes. A row follows from its number, and so does each answer. */
+record Readings(long size) {
+    static final long USUAL_SIZE = 1_000_000;
+
+    // Each block of rows has its own meters, which take turns: the rows of one are not next to each other in the store.
+    private static final int METERS_A_BLOCK = 100;
+    private static final int BLOCK = 10_000;
+    private static final long FIRST_AMOUNT = 1_000_000_000;
+    private static final int PAGE = 20;
+
+    static void query(Session session, Table table) {
+        var readings = new Readings(session.options.size(USUAL_SIZE));
+        var builds = session.buildsWithLimitedHeap();
+        builds.forEach(build -> readings.dataset(session, table, build));
+        try (var lineup = new Lineup(session)) {
+            var nodes = builds.stream()
+                    .map(build -> lineup.kontorIn(
+                            build, readings.dataset(session, table, build).folder()))
+                    .toList();
+            var kinds = new LinkedHashMap<String, Traffic>();
+            kinds.put("one row by id", readings.byId());
+            kinds.put("list by index, 100 rows", readings.list());
+            kinds.put("count by index, 100 rows", readings.count());
+            kinds.put("sorted range of an index, " + PAGE + " rows", readings.range());
+            Reads.measure(session, table, nodes, kinds, session.options.warmUp);
+        }
+    }
+
+    Dataset dataset(Session session, Table table, Build build) {
+        return Dataset.of(session, table, build, "Reading", size, kontor -> fill(session, kontor, 0));
+    }
+
+    /** Imports the rows from a number on. */
+    void fill(Session session, Kontor kontor, long from) {
+        new Fill(session.report, kontor, from, size)
+                .rows(
+                        "Reading",
+                        row -> "{\"id\":\"r" + digits(row) + "\",\"meter\":\"m" + digits(meterOf(row))
+                                + "\",\"amount\":" + (FIRST_AMOUNT + row) + ",\"touched\":0}");
+    }
+
+    static long meterOf(long row) {
+        return row / BLOCK * METERS_A_BLOCK + row % METERS_A_BLOCK;
+    }
+
+    long meters() {
+        return Math.ceilDiv(size, BLOCK) * METERS_A_BLOCK;
+    }
+
+    long rowsOf(long meter) {
+        long inBlock = Math.min(BLOCK, size - meter / METERS_A_BLOCK * BLOCK);
+        return Math.ceilDiv(inBlock - meter % METERS_A_BLOCK, METERS_A_BLOCK);
+    }
+
+    private Traffic byId() {
+        return traffic("/db/Reading/r" + SLOT, size, (row, body) -> amount(body) == FIRST_AMOUNT + row);
+    }
+
+    Traffic list() {
+        return traffic("/db/Reading?limit=100&where=" + ofMeter(), meters(), (meter, body) -> {
+            var rows = body.path("items");
+            return rows.size() == rowsOf(meter)
+                    && rows.valueStream().allMatch(row -> meterOf(amount(row) - FIRST_AMOUNT) == meter);
+        });
+    }
+
+    private Traffic count() {
+        return traffic(
+                "/db/Reading/count?where=" + ofMeter(),
+                meters(),
+                (meter, body) -> body.path("count").asLong(-1) == rowsOf(meter));
+    }
+
+    private Traffic range() {
+        var where = where("{\"amount\":{\"$gte\":1" + SLOT + "}}");
+        return traffic("/db/Reading?sort=amount&limit=" + PAGE + "&where=" + where, size, (first, body) -> {
+            var rows = body.path("items");
+            return rows.size() == Math.min(PAGE, size - first)
+                    && amount(rows.path(0)) == FIRST_AMOUNT + first
+                    && amount(rows.path(rows.size() - 1)) == FIRST_AMOUNT + first + rows.size() - 1;
+        });
+    }
+
+    private static long amount(JsonNode row) {
+        return row.path("state").path("amount").asLong();
+    }
+
+    private static String ofMeter() {
+        return where("{\"meter\":\"m" + SLOT + "\"}");
+    }
+
+    private static String where(String json) {
+        return Http.encode(json).replace(Http.encode(SLOT), SLOT);
+    }
+
+    private static Traffic traffic(String path, long values, BiPredicate<Long, JsonNode> right) {
+        var request = Template.get(path);
+        return new Traffic(
+                number -> request.with(Traffic.scatter(number, values)),
+                200,
+                (number, body) -> right.test(Traffic.scatter(number, values), Json.parse(body)));
+    }
+}

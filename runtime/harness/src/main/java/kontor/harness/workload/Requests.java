@@ -1,0 +1,120 @@
+package kontor.harness.workload;
+
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.DoubleStream;
+import kontor.harness.contender.Cassandra;
+import kontor.harness.contender.Kontor;
+import kontor.harness.load.Load;
+import kontor.harness.load.Traffic;
+import kontor.harness.report.Figure;
+import kontor.harness.report.Table;
+import kontor.harness.report.Text;
+import kontor.harness.workload.Options.Phase;
+
+/** The workloads that are a stream of requests: throughput at saturation, latency of one connection, latency at a fixed rate. */
+final class Requests {
+    private Requests() {}
+
+    static LongUnaryOperator keys(long count) {
+        return number -> Traffic.scatter(number, count);
+    }
+
+    static void track(Session session, Table table) {
+        count(session, table, keys(session.options.keys));
+    }
+
+    static void hot(Session session, Table table) {
+        count(session, table, keys(1));
+    }
+
+    private static void count(Session session, Table table, LongUnaryOperator keys) {
+        if (!session.options.nodes.isEmpty()) {
+            countInClusters(session, table, keys);
+            return;
+        }
+        try (var lineup = new Lineup(session)) {
+            var url = session.options.url;
+            if (url == null) {
+                session.builds().forEach(lineup::kontor);
+            } else {
+                lineup.add(Kontor.at(new InetSocketAddress(url.getHost(), url.getPort())));
+            }
+            lineup.peers();
+            measure(session, table, "", trackers(session, lineup, keys));
+        }
+    }
+
+    // One size after the other: an idle cluster uses too much of the processor to stand by.
+    private static void countInClusters(Session session, Table table, LongUnaryOperator keys) {
+        session.report.progress("starting Cassandra");
+        var folder = session.scratch.folder("cassandra");
+        try (var cassandra = new Cassandra(session.sources, folder)) {
+            session.report.settings("store", cassandra.settings());
+            for (int nodes : session.options.nodes) {
+                try (var lineup = new Lineup(session)) {
+                    session.buildsWithLimitedHeap().forEach(build -> lineup.cluster(cassandra, build, nodes));
+                    measure(session, table, Text.count(nodes, "node") + ", ", trackers(session, lineup, keys));
+                }
+            }
+        }
+        session.scratch.discard(folder);
+    }
+
+    static List<Driver> trackers(Session session, Lineup lineup, LongUnaryOperator keys) {
+        return lineup.all().stream()
+                .map(contender -> new Driver(session, contender, contender.track(keys)))
+                .toList();
+    }
+
+    static void signup(Session session, Table table) {
+        try (var lineup = new Lineup(session)) {
+            session.builds().forEach(build -> lineup.example(build, "saas"));
+            lineup.peers();
+            var drivers = lineup.all().stream()
+                    .map(contender -> new Driver(session, contender, contender.signup()))
+                    .toList();
+            measure(session, table, "", drivers);
+        }
+    }
+
+    static void api(Session session, Table table) {
+        try (var lineup = new Lineup(session)) {
+            var drivers = session.builds().stream()
+                    .map(build -> lineup.example(build, "apifirst"))
+                    .map(kontor -> new Driver(session, kontor, kontor.api()))
+                    .toList();
+            measure(session, table, "", drivers);
+        }
+    }
+
+    private static void measure(Session session, Table table, String prefix, List<Driver> drivers) {
+        var options = session.options;
+        drivers.forEach(driver -> driver.warmUp(options.connections, options.warmUp));
+        var saturation = prefix + Text.count(options.connections, "connection");
+        if (options.phases.contains(Phase.SATURATION)) {
+            Driver.inTurns(drivers, table, saturation, Load.closed(options.connections, options.round()));
+        }
+        if (options.phases.contains(Phase.SINGLE)) {
+            Driver.inTurns(drivers, table, prefix + "one connection", Load.closed(1, options.round()));
+        }
+        if (options.phases.contains(Phase.OPEN)) {
+            for (long rate : options.rates.isEmpty() ? List.of(halfOfTheSlowest(table, saturation)) : options.rates) {
+                var load = Load.open(options.connections, options.round(), (double) rate);
+                Driver.inTurns(drivers, table, prefix + "open, " + Text.count(rate) + " a second", load);
+            }
+        }
+        drivers.forEach(Driver::check);
+    }
+
+    // Latencies can be compared only at the same rate, and one that every contender sustains.
+    private static long halfOfTheSlowest(Table table, String label) {
+        double slowest = table.rows(label).stream()
+                .flatMapToDouble(row -> DoubleStream.of(row.median(Figure.RATE), row.median(Figure.DONE_RATE)))
+                .filter(Double::isFinite)
+                .min()
+                .orElseThrow();
+        return Math.max(1, Math.round(slowest / 2));
+    }
+}

@@ -1,0 +1,88 @@
+package kontor.harness.workload;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import kontor.harness.contender.Build;
+import kontor.harness.contender.Kontor;
+import kontor.harness.load.Load;
+import kontor.harness.report.Figure;
+import kontor.harness.report.Sample;
+import kontor.harness.report.Table;
+import kontor.harness.system.Time;
+import kontor.harness.system.Usage;
+
+/** {@code start} and {@code recover}: the time until a node is ready, and its {@code track} right after that. */
+final class Restarts {
+    private static final Duration FIRST_SECONDS = Duration.ofSeconds(5);
+
+    private Restarts() {}
+
+    private record Variant(String label, Build build) {}
+
+    static void start(Session session, Table table) {
+        var variants = session.builds().stream()
+                .flatMap(build -> build.hasOwnCache()
+                        ? Stream.of(new Variant("with the cache", build))
+                        : Stream.of(
+                                new Variant("without the cache", build.withoutCache()),
+                                new Variant("with the cache", session.withCache(build))))
+                .toList();
+        for (int round = 0; round < session.options.rounds(); round++) {
+            for (var variant : round % 2 == 0 ? variants : variants.reversed()) {
+                try (var lineup = new Lineup(session)) {
+                    var kontor = lineup.kontor(variant.build);
+                    double idle = Usage.residentMegabytes(kontor.processes());
+                    var driver = driver(session, kontor);
+                    var sample = firstSeconds(session, kontor, driver).with(Figure.RESIDENT, idle);
+                    table.add(variant.label + ", first 5 s", kontor.name(), sample);
+                    driver.check();
+                }
+            }
+        }
+    }
+
+    static void recover(Session session, Table table) {
+        try (var lineup = new Lineup(session)) {
+            Map<Kontor, Driver> drivers = new LinkedHashMap<>();
+            session.builds().stream()
+                    .map(lineup::kontor)
+                    .forEach(kontor -> drivers.put(kontor, driver(session, kontor)));
+            drivers.values().forEach(driver -> driver.warmUp(session.options.connections, session.options.warmUp));
+            for (int round = 0; round < session.options.rounds(); round++) {
+                drivers.forEach((kontor, driver) -> {
+                    killUnderLoad(session, kontor, driver);
+                    kontor.node().restart();
+                    table.add("after kill -9, first 5 s", kontor.name(), firstSeconds(session, kontor, driver));
+                    driver.check();
+                    Meter.settle(kontor);
+                });
+            }
+        }
+    }
+
+    private static void killUnderLoad(Session session, Kontor kontor, Driver driver) {
+        var later = CompletableFuture.delayedExecutor(session.options.round().toNanos(), TimeUnit.NANOSECONDS);
+        var kill = CompletableFuture.runAsync(kontor.node()::kill, later);
+        // The load ends with the node.
+        driver.send(
+                "until the kill", Load.closed(session.options.connections, Time.seconds(session.options.seconds + 60)));
+        kill.join();
+    }
+
+    private static Driver driver(Session session, Kontor kontor) {
+        return new Driver(session, kontor, kontor.track(Requests.keys(session.options.keys)));
+    }
+
+    // Without metrics before it, which would load classes and give the compilers time.
+    private static Sample firstSeconds(Session session, Kontor kontor, Driver driver) {
+        double before = Usage.processorSeconds(kontor.processes());
+        var outcome = driver.send("first 5 s", Load.closed(session.options.connections, FIRST_SECONDS));
+        return Driver.figures(outcome)
+                .with(Figure.READY, kontor.node().readySeconds())
+                .with(Figure.CPU, (Usage.processorSeconds(kontor.processes()) - before) * 1e6 / outcome.succeeded());
+    }
+}

@@ -1,0 +1,57 @@
+package kontor.harness.workload;
+
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import kontor.harness.report.Report;
+import kontor.harness.report.Text;
+import kontor.harness.system.BenchException;
+import kontor.harness.system.Time;
+
+/** Waits for work that takes long, and reports its progress. */
+final class Wait {
+    private static final double REPORT_SECONDS = 10;
+    private static final double STALL_SECONDS = 300;
+
+    private Wait() {}
+
+    /** Until a count has reached a total. */
+    static void forCount(Report report, String what, LongSupplier count, long total) {
+        long began = System.nanoTime();
+        long first = count.getAsLong();
+        until(report, what, count, () -> {
+            long now = count.getAsLong();
+            if (now < total && now > first) {
+                // Reading the metrics costs a node as much as a hundred requests: not while the end is far away.
+                double elapsed = Time.secondsSince(began);
+                double left = elapsed * (total - now) / (now - first);
+                Time.pause(Time.seconds(Math.min(Math.min(elapsed, left / 4), REPORT_SECONDS)));
+            }
+            return now >= total;
+        });
+    }
+
+    /** Until a condition holds; fails if a count stands still for five minutes before that. */
+    static void until(Report report, String what, LongSupplier count, BooleanSupplier done) {
+        long began = System.nanoTime();
+        long reported = began;
+        long moved = began;
+        long last = 0;
+        while (!done.getAsBoolean()) {
+            // Asking costs the contender time: no more often than an error of 2 % needs.
+            Time.pause(Time.seconds(Math.clamp(Time.secondsSince(began) / 50, 0.05, 1)));
+            double seconds = Time.secondsSince(reported);
+            if (seconds >= REPORT_SECONDS) {
+                long now = count.getAsLong();
+                report.progress(
+                        what + ": " + Text.count(now) + ", " + Text.number((now - last) / seconds) + " a second");
+                reported = System.nanoTime();
+                moved = now == last ? moved : reported;
+                last = now;
+            }
+            if (Time.secondsSince(moved) > STALL_SECONDS) {
+                throw BenchException.failed(what + ": the count has stood at " + Text.count(last)
+                        + " for five minutes; run it again with --keep, and read the logs");
+            }
+        }
+    }
+}

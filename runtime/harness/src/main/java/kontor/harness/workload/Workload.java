@@ -1,0 +1,41 @@
+package kontor.harness.workload;
+
+import java.util.Locale;
+import java.util.function.BiConsumer;
+import kontor.harness.report.Table;
+
+/** Everything that can be measured. */
+@SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
+public enum Workload {
+    TRACK(Requests::track),
+    HOT(Requests::hot),
+    SIGNUP(Requests::signup),
+    API(Requests::api),
+    SLEEP_1M(Sleepers::run),
+    EACH_1M(Sweep::run),
+    QUERY(Readings::query),
+    SEARCH(Search::run),
+    RECOVER(Restarts::recover),
+    START(Restarts::start),
+    GROWTH(Growth::run),
+    JMH(Jmh::run);
+
+    final BiConsumer<Session, Table> body;
+
+    Workload(BiConsumer<Session, Table> body) {
+        this.body = body;
+    }
+
+    boolean hasPeers() {
+        return isTrack() || this == SIGNUP || this == GROWTH;
+    }
+
+    boolean isTrack() {
+        return this == TRACK || this == HOT;
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

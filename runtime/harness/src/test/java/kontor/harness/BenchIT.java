@@ -1,0 +1,42 @@
+package kontor.harness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import kontor.kernel.model.Json;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The whole command on the packaged jar, too short to measure anything. */
+class BenchIT {
+    @Test
+    void trackDrivesARealNodeAndItsCountersAddUp(@TempDir Path folder) {
+        var command = Command.run(
+                "track",
+                "--json",
+                "--rounds=1",
+                "--seconds=0.3",
+                "--warm-up=0",
+                "--connections=4",
+                "--jvm=-XX:TieredStopAtLevel=1",
+                "--data=" + folder);
+
+        assertThat(command.exitCode()).as(command.err()).isZero();
+        var lines = command.out().lines().map(Json::parse).toList();
+        assertThat(lines)
+                .filteredOn(line -> line.path("kind").asText().equals("figures"))
+                .hasSize(3)
+                .allSatisfy(line -> {
+                    for (var figure : new String[] {"perSecond", "p99Millis", "cpuMicros", "commits", "fsyncs"}) {
+                        assertThat(line.path("median").path(figure).asDouble())
+                                .as(figure)
+                                .isPositive();
+                    }
+                });
+        assertThat(lines)
+                .filteredOn(line -> line.path("kind").asText().equals("check"))
+                .singleElement()
+                .satisfies(check -> assertThat(check.path("passed").asBoolean()).isTrue());
+        assertThat(folder).isEmptyDirectory();
+    }
+}

@@ -1,0 +1,54 @@
+package kontor.harness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import kontor.harness.micro.AdmissionBenchmark;
+import kontor.harness.micro.EntityBenchmark;
+import kontor.harness.micro.JsonBenchmark;
+import kontor.harness.micro.ShardBenchmark;
+import kontor.harness.micro.WhereBenchmark;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BenchTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            trak                    | sleep-1m
+            track --peer oracle     | oracle
+            track --rounds 0        | expected 1 or more
+            track --load open       | needs a rate
+            sleep-1m --peer restate | no program for [sleep-1m]
+            query --nodes 2         | --nodes is for track and hot
+            """)
+    void wrongUsageIsExplainedBeforeAnythingStarts(String arguments, String explanation) {
+        var command = Command.run(arguments.split(" "));
+
+        assertThat(command.exitCode()).isEqualTo(2);
+        assertThat(command.err()).contains(explanation);
+    }
+
+    @Test
+    void aFolderThatIsNoInstallationIsNamed(@TempDir Path folder) {
+        var command = Command.run("track", "--kontor", folder.toString(), "--data", folder.toString());
+
+        assertThat(command.exitCode()).isEqualTo(1);
+        assertThat(command.err()).contains("KON-1971 " + folder + " is neither");
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void theJmhBenchmarksDoTheirWorkAgainAndAgain() {
+        var shard = new ShardBenchmark();
+        var entity = new EntityBenchmark();
+        for (int i = 0; i < 3; i++) {
+            assertThat(shard.acceptAndFinish().over()).hasSize(1);
+            assertThat(entity.increment()).asString().contains("\"usage\":" + (i + 1));
+        }
+        assertThat(new AdmissionBenchmark().admit().subject()).isEqualTo("k17");
+        assertThat(new JsonBenchmark().readMessage().type()).isEqualTo("Counter.track");
+        assertThat(new WhereBenchmark().test()).isTrue();
+    }
+}

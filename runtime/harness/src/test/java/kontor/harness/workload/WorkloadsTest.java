@@ -1,0 +1,73 @@
+package kontor.harness.workload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class WorkloadsTest {
+    @Test
+    void aLostEffectAndADoubleOneDoNotAddUp() {
+        assertThat(Driver.addsUp(10, 10, 10)).isTrue();
+        assertThat(Driver.addsUp(11, 10, 12))
+                .as("an unacknowledged one has arrived")
+                .isTrue();
+        assertThat(Driver.addsUp(9, 10, 12)).isFalse();
+        assertThat(Driver.addsUp(11, 10, 10)).isFalse();
+        assertThat(Driver.addsUp(0, 0, 10)).as("everything was refused").isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 99, 250, 10_000, 10_001})
+    void theExpectedRowsOfAMeterAreThoseThatWereImported(long size) {
+        var readings = new Readings(size);
+
+        assertThat(LongStream.range(0, readings.meters()).map(readings::rowsOf).sum())
+                .isEqualTo(size);
+        for (long meter = 0; meter < readings.meters(); meter++) {
+            long wanted = meter;
+            var rows = LongStream.range(0, size).filter(row -> Readings.meterOf(row) == wanted);
+            assertThat(readings.rowsOf(meter)).isEqualTo(rows.count());
+        }
+    }
+
+    @Test
+    void aHundredThousandPassagesAreAllDifferent() {
+        assertThat(LongStream.range(0, 100_000)
+                        .mapToObj(Search::text)
+                        .distinct()
+                        .count())
+                .isEqualTo(100_000);
+    }
+
+    @Test
+    void requestsReachEveryKey() {
+        assertThat(LongStream.range(0, 20_000)
+                        .map(Requests.keys(1_000))
+                        .distinct()
+                        .sorted()
+                        .toArray())
+                .isEqualTo(LongStream.range(0, 1_000).toArray());
+    }
+
+    @Test
+    void aCurveGrowsTenfoldUpToItsSize() {
+        assertThat(Growth.sizes(250_000, 3)).containsExactly(2_500L, 25_000L, 250_000L);
+        assertThat(Growth.sizes(10, 3)).containsExactly(1L, 10L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1000000", "1,000,000", "1_000_000", "1000k", "1M"})
+    void aSizeIsReadAsPeopleWriteIt(String text) {
+        assertThat(new Options.Count().convert(text)).isEqualTo(1_000_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "0", "-5", "1.5m", "1,5", "999m"})
+    void anUnclearSizeIsRefused(String text) {
+        assertThatThrownBy(() -> new Options.Count().convert(text)).hasMessageContaining("such as 2500, 100k or 1m");
+    }
+}
