@@ -40,8 +40,12 @@ final class Meter {
 
     /** The same with the time that they took. */
     Sample rateAndCosts(long units) {
-        double seconds = seconds();
-        return costs(units).with(Figure.RATE, units / seconds).with(Figure.SECONDS, seconds);
+        return rateAndCosts(units, seconds());
+    }
+
+    Sample rateAndCosts(long units, double seconds) {
+        // Work that was done while the node started has no rate.
+        return units == 0 ? new Sample() : costs(units).with(Figure.RATE, units / seconds).with(Figure.SECONDS, seconds);
     }
 
     private Sample system() {

@@ -18,6 +18,7 @@ record Sleepers(Session session, Kontor kontor) {
     private static final int SIZE_PER_TRIAL = 20;
     private static final double FILL_MARGIN = 1.2;
     private static final double RESTART_SECONDS_A_SLEEPER = 60e-6;
+    private static final Duration LEAD = Duration.ofSeconds(2);
     private static final Duration COUNTDOWN = Duration.ofSeconds(30);
 
     static void run(Session session, Table table) {
@@ -84,14 +85,24 @@ record Sleepers(Session session, Kontor kontor) {
         if (Instant.now().isAfter(due)) {
             session.report.progress("the sleepers were due before the restart had ended; --due leaves more time");
         }
-        for (Duration left; (left = Duration.between(Instant.now(), due)).isPositive(); ) {
-            session.report.progress("the sleepers wake in " + left.toSeconds() + " s");
-            Time.pause(left.compareTo(COUNTDOWN) < 0 ? left : COUNTDOWN);
-        }
+        // Before the flood, which would hold up the reading of the counters.
+        countDown(due.minus(LEAD));
         var meter = new Meter(session, kontor);
         long early = fired.getAsLong();
+        countDown(due);
+        long began = System.nanoTime();
         Wait.forCount(session.report, kontor.name() + " wakes sleepers", fired, count);
-        table.add("waking", kontor.name(), meter.rateAndCosts(count - early).with(Meter.memory(kontor)));
+        double seconds = Time.secondsSince(began);
+        table.add("waking", kontor.name(), meter.rateAndCosts(count - early, seconds).with(Meter.memory(kontor)));
+    }
+
+    private void countDown(Instant moment) {
+        for (Duration left; (left = Duration.between(Instant.now(), moment)).isPositive(); ) {
+            if (left.compareTo(LEAD) > 0) {
+                session.report.progress("the sleepers wake in " + left.plus(LEAD).toSeconds() + " s");
+            }
+            Time.pause(left.compareTo(COUNTDOWN) < 0 ? left : COUNTDOWN);
+        }
     }
 
     private void check(long count, Instant due) {
