@@ -45,7 +45,9 @@ final class Meter {
 
     Sample rateAndCosts(long units, double seconds) {
         // Work that was done while the node started has no rate.
-        return units == 0 ? new Sample() : costs(units).with(Figure.RATE, units / seconds).with(Figure.SECONDS, seconds);
+        return units == 0
+                ? new Sample()
+                : costs(units).with(Figure.RATE, units / seconds).with(Figure.SECONDS, seconds);
     }
 
     private Sample system() {

@@ -93,13 +93,17 @@ record Sleepers(Session session, Kontor kontor) {
         long began = System.nanoTime();
         Wait.forCount(session.report, kontor.name() + " wakes sleepers", fired, count);
         double seconds = Time.secondsSince(began);
-        table.add("waking", kontor.name(), meter.rateAndCosts(count - early, seconds).with(Meter.memory(kontor)));
+        table.add(
+                "waking",
+                kontor.name(),
+                meter.rateAndCosts(count - early, seconds).with(Meter.memory(kontor)));
     }
 
     private void countDown(Instant moment) {
         for (Duration left; (left = Duration.between(Instant.now(), moment)).isPositive(); ) {
             if (left.compareTo(LEAD) > 0) {
-                session.report.progress("the sleepers wake in " + left.plus(LEAD).toSeconds() + " s");
+                session.report.progress(
+                        "the sleepers wake in " + left.plus(LEAD).toSeconds() + " s");
             }
             Time.pause(left.compareTo(COUNTDOWN) < 0 ? left : COUNTDOWN);
         }
