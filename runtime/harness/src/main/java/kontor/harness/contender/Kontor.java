@@ -4,7 +4,9 @@ import static kontor.harness.load.Template.SLOT;
 
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 import kontor.harness.load.Http;
@@ -124,18 +126,28 @@ public final class Kontor implements Contender {
     }
 
     private long usage() {
-        long sum = 0;
+        return usages().values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** The id of the counter with a number. */
+    public static String counter(long key) {
+        return "k" + Template.digits(key);
+    }
+
+    /** The stored value of each counter. */
+    public Map<String, Long> usages() {
+        var usages = new HashMap<String, Long>();
         var cursor = "";
         do {
             var page = http().get("/db/Counter?limit=1000" + cursor);
             for (var row : page.path("items")) {
-                sum += row.path("state").path("usage").asLong();
+                usages.put(row.path("id").asText(), row.at("/state/usage").asLong());
             }
             cursor = page.hasNonNull("cursor")
                     ? "&cursor=" + Http.encode(page.path("cursor").asText())
                     : "";
         } while (!cursor.isEmpty());
-        return sum;
+        return usages;
     }
 
     @Override

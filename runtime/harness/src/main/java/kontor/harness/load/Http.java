@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URI;
@@ -25,7 +26,7 @@ public record Http(InetSocketAddress address) {
 
     /** A server on a port of the loopback address. */
     public static Http local(int port) {
-        return new Http(new InetSocketAddress("127.0.0.1", port));
+        return new Http(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port));
     }
 
     /** A value as part of a query. */

@@ -141,7 +141,7 @@ public final class Options {
     URI url;
 
     @Option(names = "--filter", paramLabel = "REGEX", description = "of jmh: only the benchmarks whose names match")
-    Pattern filter = Pattern.compile(".");
+    Pattern filter = Pattern.compile(".*");
 
     // Many systems keep /tmp in memory, where an fsync is free.
     @Option(

@@ -100,7 +100,8 @@ record Sleepers(Session session, Kontor kontor) {
     }
 
     private void countDown(Instant moment) {
-        for (Duration left; (left = Duration.between(Instant.now(), moment)).isPositive(); ) {
+        while (Instant.now().isBefore(moment)) {
+            var left = Duration.between(Instant.now(), moment);
             if (left.compareTo(LEAD) > 0) {
                 session.report.progress(
                         "the sleepers wake in " + left.plus(LEAD).toSeconds() + " s");

@@ -3,6 +3,7 @@ package kontor.harness.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,19 @@ class WorkloadsTest {
         assertThat(Driver.addsUp(9, 10, 12)).isFalse();
         assertThat(Driver.addsUp(11, 10, 10)).isFalse();
         assertThat(Driver.addsUp(0, 0, 10)).as("everything was refused").isFalse();
+    }
+
+    @Test
+    void aCounterThatRepeatsAnAcknowledgedValueOrStaysBelowItHasLostAnIncrement() {
+        var acknowledged = new Acknowledgements();
+        acknowledged.add("a", 2);
+        acknowledged.add("a", 1);
+        acknowledged.add("b", 1);
+
+        assertThat(acknowledged.lost(Map.of("a", 3L, "b", 1L))).isZero();
+        assertThat(acknowledged.lost(Map.of("a", 1L))).isEqualTo(2);
+        acknowledged.add("a", 2);
+        assertThat(acknowledged.lost(Map.of("a", 3L, "b", 1L))).isEqualTo(1);
     }
 
     @ParameterizedTest
