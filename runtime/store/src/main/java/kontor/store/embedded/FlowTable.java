@@ -6,30 +6,26 @@ import java.util.List;
 import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Wire;
 
-/** The rows of flow control. They are in {@code k_delayed} under negative shard numbers, which no query for timers reads. */
+/** The rows of flow control. */
 final class FlowTable {
     private FlowTable() {}
 
-    private static int place(int shard) {
-        return -1 - shard;
-    }
-
     static void put(Db db, int shard, FlowRow row) throws SQLException {
         db.update(
-                "INSERT INTO k_delayed(shard, id, due, message) VALUES(?1, ?2, 0, ?3) ON CONFLICT(id, shard) DO UPDATE SET message = ?3",
-                place(shard),
+                "INSERT INTO k_flow(shard, name, row) VALUES(?1, ?2, ?3) ON CONFLICT(shard, name) DO UPDATE SET row = ?3",
+                shard,
                 row.name(),
                 new String(Wire.write(row, FlowRow.class), StandardCharsets.UTF_8));
     }
 
     static void delete(Db db, int shard, String name) throws SQLException {
-        db.update("DELETE FROM k_delayed WHERE id = ? AND shard = ?", name, place(shard));
+        db.update("DELETE FROM k_flow WHERE name = ? AND shard = ?", name, shard);
     }
 
     static List<FlowRow> read(Db db, int shard) throws SQLException {
         return db.list(
-                "SELECT message FROM k_delayed WHERE shard = ?",
+                "SELECT row FROM k_flow WHERE shard = ?",
                 row -> Wire.read(row.getString(1).getBytes(StandardCharsets.UTF_8), FlowRow.class),
-                place(shard));
+                shard);
     }
 }

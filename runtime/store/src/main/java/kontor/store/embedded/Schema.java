@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 final class Schema {
     private static final Logger LOG = LoggerFactory.getLogger(Schema.class);
     /** The format of the tables. A store in a newer format is not opened.  */
-    static final int FORMAT = 5;
+    static final int FORMAT = 6;
     /** How many positions one row of {@code k_block} covers. */
     static final int BLOCK = 4096;
     /** Every how many versions an entity's history is marked. */
@@ -123,6 +123,7 @@ final class Schema {
             since3(db);
             since4(db);
             since5(db);
+            since6(db);
             put(db, "format", Integer.toString(FORMAT));
             put(db, "shards", Integer.toString(shards));
             return;
@@ -148,7 +149,10 @@ final class Schema {
             }
             since3(db);
             since4(db);
-            since5(db);
+            if (format < 5) {
+                since5(db);
+            }
+            since6(db);
             put(db, "format", Integer.toString(FORMAT));
         }
     }
@@ -176,6 +180,12 @@ final class Schema {
                         "CREATE INDEX k_run_asleep ON k_run(shard, wake) WHERE " + ASLEEP,
                         "DROP INDEX IF EXISTS k_run_state",
                         "CREATE INDEX k_run_state ON k_run(state) WHERE " + NOTABLE));
+    }
+
+    /** What format 6 has beside format 5: the queues of flow control. Statements in a log of format 5 still apply. */
+    private static void since6(Db db) throws SQLException {
+        db.exec(
+                "CREATE TABLE IF NOT EXISTS k_flow(shard INTEGER NOT NULL, name TEXT NOT NULL, row TEXT NOT NULL, PRIMARY KEY(shard, name))");
     }
 
     // For an IN with more than two values SQLite builds a table, at each write of a row.

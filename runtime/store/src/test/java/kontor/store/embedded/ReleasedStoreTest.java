@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
@@ -15,6 +16,7 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunRelease;
 import kontor.kernel.run.RunState;
 import kontor.kernel.where.Filter;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,8 +43,17 @@ final class ReleasedStoreTest {
         }
     }
 
+    /** The last write of that store was acknowledged, and is in {@code kontor.db-log} alone. */
+    @Test
+    void theLogOfFormat5IsReplayedIntoTheNewerTables() throws IOException {
+        unpack(5);
+        try (var store = EmbeddedStore.open(folder, List.of(THING), SHARDS, Settings.standard())) {
+            assertThat(got(store.shard(7, Instant.EPOCH)).taken()).containsEntry(1, 42L);
+        }
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {2, 3, 4})
+    @ValueSource(ints = {2, 3, 4, 5})
     void itOpensWholeAgainAndAgain(int format) throws IOException {
         unpack(format);
         for (int start = 0; start < 2; start++) {
