@@ -41,7 +41,10 @@ final class OverviewRoutes {
         for (var rule : BuiltIns.rules(node.model())) {
             if (filter.seesRule(rule.name())) {
                 items.add(rule(rule, open)
-                        .put("queued", flow.queued(node.model().lineage().part(rule.name()).names()))
+                        .put(
+                                "queued",
+                                flow.queued(
+                                        node.model().lineage().part(rule.name()).names()))
                         .set("flow", filter.gates(rule, FlowViews.gates(node.model(), rule, flow))));
             }
         }

@@ -1,16 +1,16 @@
 package kontor.ingress;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import kontor.kernel.model.RuleModel;
 import static kontor.kernel.access.Permission.Operation.OPERATE;
 import static kontor.kernel.access.Permission.Operation.READ;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import kontor.kernel.access.Requirements;
+import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.run.RunRecord;

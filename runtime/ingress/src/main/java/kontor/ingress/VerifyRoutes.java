@@ -13,7 +13,12 @@ final class VerifyRoutes {
 
     List<Route> routes() {
         return List.of(Route.get(
-                "/verify", "Checks the hash chain and the row of every entity", "Verification", this::verify, "noun"));
+                        "/verify",
+                        "Checks the hash chain and the row of every entity",
+                        "Verification",
+                        this::verify,
+                        "noun")
+                .needs(Need.READ_ALL));
     }
 
     private Reply verify(Call call) {

@@ -40,8 +40,8 @@ final class WebhookRoutes {
                 "AnyObject",
                 202,
                 "Accepted");
-        return List.of(Route.of("POST", "/" + AREA + "/{name}", about, this::receive)
-                .needs(Need.NO_CREDENTIAL));
+        return List.of(
+                Route.of("POST", "/" + AREA + "/{name}", about, this::receive).needs(Need.NO_CREDENTIAL));
     }
 
     private Reply receive(Call call) {

@@ -1,5 +1,6 @@
 package kontor.ingress;
 
+import static kontor.kernel.access.Permission.Operation.ADMINISTER;
 import static kontor.kernel.access.Permission.Operation.READ;
 import static kontor.kernel.access.Permission.Operation.WRITE;
 
@@ -38,15 +39,16 @@ final class WriteRoutes {
             routes.add(route("POST", entity, "Creates an entity with this id", "{noun}New", 201, this::create));
             routes.add(route("PATCH", entity, "Changes fields of an entity", "{noun}Change", 200, this::update));
             routes.add(Route.of(
-                    "DELETE",
-                    entity,
-                    new Route.About(
-                            "Deletes an entity; its history stays",
-                            List.of("forget", "Idempotency-Key", "If-Match", "Prefer", "traceparent"),
-                            null,
-                            204,
-                            null),
-                    this::delete));
+                            "DELETE",
+                            entity,
+                            new Route.About(
+                                    "Deletes an entity; its history stays",
+                                    List.of("forget", "Idempotency-Key", "If-Match", "Prefer", "traceparent"),
+                                    null,
+                                    204,
+                                    null),
+                            this::delete)
+                    .needs(Need.noun(WRITE)));
         }
         return routes;
     }
@@ -60,8 +62,9 @@ final class WriteRoutes {
                 204,
                 null);
         return List.of(
-                Route.of("POST", "/db/{noun}/id/{id}/forget", about, this::forget),
-                Route.of("POST", "/db/{noun}/{id}/forget", about, this::forget));
+                Route.of("POST", "/db/{noun}/id/{id}/forget", about, this::forget)
+                        .needs(Need.noun(ADMINISTER)),
+                Route.of("POST", "/db/{noun}/{id}/forget", about, this::forget).needs(Need.noun(ADMINISTER)));
     }
 
     private static Route route(
@@ -97,6 +100,7 @@ final class WriteRoutes {
         if (!call.query().flag("forget")) {
             return write.carriedOut(HttpWrite.delete(noun, id, write.asked()));
         }
+        call.require(Permission.noun(ADMINISTER, noun.name()));
         if (!node.model().personal().isPerson(noun)) {
             throw Erasure.noPerson(node.model().personal(), noun).thrown();
         }

@@ -52,7 +52,7 @@ class RoleLeaksTest {
                         answered.add(target.split("/", -1)[1]);
                     }
                 }));
-        assertThat(answered).containsOnly("", "console", "health", "api", "auth", "mcp");
+        assertThat(answered).containsOnly("", "console", "health", "api", "auth", "mcp", "webhooks");
     }
 
     @Test
@@ -70,6 +70,19 @@ class RoleLeaksTest {
         needs("read", other.get("/inventory/rows/Account"));
         assertThat(other.get("/db").each("noun")).containsExactly("Usage");
         assertThat(other.command("export").text()).doesNotContain("\"noun\":\"Account\"");
+    }
+
+    @Test
+    void forgettingAndSubscribingAreNotForWriters() {
+        var writer = office.as("writer");
+        needs("administer:Account", writer.post("/db/Account/" + ADA + "/forget", ""));
+        needs("administer:Account", writer.send("DELETE", "/db/Account/" + ADA + "?forget", ""));
+        needs("administer", writer.post("/subscriptions", "{}"));
+        assertThat(office.as("administer:Account")
+                        .post("/db/Account/" + ADA + "/forget", "")
+                        .at("/code"))
+                .as("allowed, but an account has no personal data")
+                .isEqualTo("KON-3606");
     }
 
     @Test
