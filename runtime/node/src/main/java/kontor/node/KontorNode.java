@@ -128,7 +128,15 @@ public final class KontorNode implements AutoCloseable {
             deployments.listen(deployed, webhooks.before(ingress::serve));
             ingress.keepFigures(config.data(), cluster == null ? null : cluster.host() + "-" + cluster.port());
             return new KontorNode(
-                    config, store, pekko, vendors, ingress, deployments, webhooks, spans, cluster == null ? keys : keys.follow());
+                    config,
+                    store,
+                    pekko,
+                    vendors,
+                    ingress,
+                    deployments,
+                    webhooks,
+                    spans,
+                    cluster == null ? keys : keys.follow());
         } catch (RuntimeException | InterruptedException e) {
             if (pekko != null) {
                 pekko.close();

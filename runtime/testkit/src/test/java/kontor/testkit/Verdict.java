@@ -130,6 +130,7 @@ final class Verdict {
         }
         snapshots.forEach((number, shard) -> {
             assertThat(shard.active()).as("active in shard %s", number).isEmpty();
+            assertThat(shard.sleepers()).as("asleep in shard %s", number).isEmpty();
             assertThat(shard.pending()).as("pending in shard %s", number).isEmpty();
             assertThat(shard.outbox()).as("outbox of shard %s", number).isEmpty();
             assertThat(shard.delayed()).as("delayed in shard %s", number).isEmpty();

@@ -5,6 +5,7 @@ import java.util.Collection;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Undo;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,9 @@ public final class Erasure {
 
     /** The error that ends a run whose record has lost data; null where it is complete. A replay without it could take other paths. */
     public static Outcome.@Nullable Refused ofRun(Message message, Collection<StepRecord> steps, RunPersons persons) {
-        if (!message.hash().equals(HASH)
+        // The message of a batch's run is only one of its members.
+        var isBatch = steps.stream().anyMatch(step -> step.kind().equals(BatchSteps.MEMBERS));
+        if ((isBatch || !message.hash().equals(HASH))
                 && steps.stream().noneMatch(step -> step.hash().equals(HASH))) {
             return null;
         }

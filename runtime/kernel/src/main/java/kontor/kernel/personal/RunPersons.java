@@ -1,6 +1,7 @@
 package kontor.kernel.personal;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
@@ -10,9 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
+import kontor.kernel.model.Json;
+import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.StepRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +81,11 @@ public final class RunPersons {
             var entities = entities(step, value);
             entities.forEach(
                     one -> layout.forEach(one, null, entities.size() == 1 ? this::identified : this::declared));
+        } else if (step.kind().equals(BatchSteps.DATA)) {
+            value.forEach(member -> {
+                forEachInMember(step.target(), member, this::declared);
+                see(copiedInto(member), member.path("data"));
+            });
         } else if (step.kind().equals("ask")) {
             seeAnswer(step.target(), value);
         } else if (step.kind().equals("next") && value.has("data")) {
@@ -86,6 +95,28 @@ public final class RunPersons {
                 payload.forEach(
                         value.get("data"), Persons.anonymous(value.get("id").asText(), accepted), this::declared);
             }
+        }
+    }
+
+    /** A message as a batch's step records it: its data, and what else tells whose that is. */
+    public static JsonNode member(Message message) {
+        var member = Json.object().<ObjectNode>set("data", message.data());
+        var copied = PersonalData.copiedInto(message);
+        return copied.isEmpty()
+                ? member.put("anonymous", Persons.anonymous(message))
+                : member.set("copied", Json.of(copied));
+    }
+
+    /** The persons whose values a rule has copied into a batch's member. */
+    public static List<String> copiedInto(JsonNode member) {
+        return member.path("copied").valueStream().map(JsonNode::asText).toList();
+    }
+
+    /** Visits the declared personal values of a batch's member, each with its person. */
+    public void forEachInMember(String type, JsonNode member, BiConsumer<String, JsonNode> visitor) {
+        var layout = data.ofPayload(type);
+        if (layout != null && member.has("data")) {
+            layout.forEach(member.get("data"), member.path("anonymous").textValue(), visitor::accept);
         }
     }
 

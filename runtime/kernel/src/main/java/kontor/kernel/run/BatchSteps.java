@@ -9,11 +9,16 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Translation;
+import kontor.kernel.personal.Erasure;
+import kontor.kernel.personal.RunPersons;
 
 /** The two steps with which a batch's run begins: which messages it has, and their data. */
 public final class BatchSteps {
-    private static final String MEMBERS = "batch";
-    private static final String DATA = "payloads";
+    /** The kind of the step that lists the messages. */
+    public static final String MEMBERS = "batch";
+
+    /** The kind of the step that has their data, each as {@link RunPersons#member}. Its target is their type. */
+    public static final String DATA = "payloads";
 
     private BatchSteps() {}
 
@@ -36,10 +41,13 @@ public final class BatchSteps {
         var members = Values.done(steps.read(
                 MEMBERS, "", Json.object(), _ -> new Done(Json.list().add(identity(own.source(), own.id())))));
         // Recorded, because retention may delete the other messages while this run sleeps.
-        var recorded = Values.done(steps.read(DATA, "", Json.object(), _ -> read(members, host)));
+        var recorded = Values.done(steps.read(DATA, own.type(), Json.object(), _ -> read(members, host)));
         var verb = steps.code().verb(own.type());
         var payloads = Json.list();
-        recorded.forEach(data -> payloads.add(verb == null ? data : Translation.value(verb.shape(), data)));
+        for (var member : recorded) {
+            var data = member.get("data");
+            payloads.add(verb == null ? data : Translation.value(verb.shape(), data));
+        }
         return own.as(own.type(), payloads);
     }
 
@@ -58,7 +66,11 @@ public final class BatchSteps {
                         "the message '" + members.get(i).get("id").asText() + "' of this batch was deleted by retention"
                                 + " before the batch ran; send the messages of its first step again, and dismiss this run");
             }
-            payloads.add(found.get().message().data());
+            var message = found.get().message();
+            // Its person was forgotten while it was queued. The others are still owed their run.
+            if (!message.hash().equals(Erasure.HASH)) {
+                payloads.add(RunPersons.member(message));
+            }
         }
         return new Done(payloads);
     }

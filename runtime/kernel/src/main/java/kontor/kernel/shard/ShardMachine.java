@@ -91,6 +91,7 @@ public final class ShardMachine {
             runs.parked().recover(run, now, out);
             out.boundary();
         }
+        snapshot.sleepers().forEach(due -> out.effect(new Effect.Timer(due)));
         snapshot.pending().forEach(message -> inbox.recover(message, now, out));
         snapshot.delayed().forEach(delayed -> outbox.recoverDelayed(delayed, out));
         outbox.resend(out);

@@ -6,6 +6,7 @@ import java.util.Map;
 import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
+import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
@@ -27,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param waiting runs of this shard that wait for a message
  * @param pages pages of {@code each} steps with runs that are not ended
  * @param flow all rows of flow control, in any order
+ * @param sleepers the timers of sleeping runs that the store has left out of {@code active}. A million may be due within the horizon,
+ *     and nothing else of them is needed before then
  */
 public record ShardSnapshot(
         int shard,
@@ -41,7 +44,8 @@ public record ShardSnapshot(
         List<ScheduleState> schedules,
         List<Waiting> waiting,
         List<OpenPage> pages,
-        List<FlowRow> flow) {
+        List<FlowRow> flow,
+        List<Due> sleepers) {
     /** A shard without flow control. */
     public ShardSnapshot(
             int shard,
@@ -58,7 +62,7 @@ public record ShardSnapshot(
             List<OpenPage> pages) {
         this(
                 shard, sequence, active, pending, outbox, posted, taken, delayed, each, schedules, waiting, pages,
-                List.of());
+                List.of(), List.of());
     }
 
     /**

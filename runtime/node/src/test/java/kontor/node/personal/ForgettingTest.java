@@ -128,6 +128,24 @@ final class ForgettingTest {
     }
 
     @Test
+    void aBatchLosesEachForgottenMemberAndKeepsTheOthers() throws IOException {
+        var run = desk.send("Client.greet", "{'id':'b-1','name':'Gustavine Quillfeather'}");
+        desk.send("Client.greet", "{'id':'b-2','name':'Halcyone Brambleworth'}");
+        assertThat(forget("Client", "b-1").exit()).isZero();
+        desk.send("Client.greet", "{'id':'b-3','name':'Ivorine Thistledown'}");
+
+        assertThat(desk.awaitState(run, "completed").toString())
+                .contains("Halcyone", "Ivorine")
+                .doesNotContain("Gustavine");
+        await(() -> desk.count("Delivery", "{'subject':{'$startsWith':'Greeting'}}"), count -> count == 2);
+
+        assertThat(forget("Client", "b-3").exit()).isZero();
+        assertThat(desk.get("/runs/" + run).toString()).contains("Halcyone").doesNotContain("Ivorine");
+        assertThat(Practice.filesWith(folder, List.of("Gustavine", "Halcyone", "Ivorine")))
+                .isEmpty();
+    }
+
+    @Test
     void aWaitFindsAMessageByAPersonalValue() {
         var dora = new Person("dora", "Dorothea Erxleben");
         Practice.register(desk, dora);

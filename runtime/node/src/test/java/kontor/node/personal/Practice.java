@@ -27,6 +27,7 @@ public final class Practice {
                 @Verb({"remind", "gossip", "leave", "complain", "expect", "compare"}) public record About(String client) {}
                 @Verb(reply = Text.class) public record Describe(String client) {}
                 @Verb public record Confirm(String id, String email) {}
+                @Verb public record Greet(String id, String name) {}
                 @Verb public record Circular(String plan) {}
                 @Verb public record Mention(String id, String text) {}
                 public record Text(String text) {}
@@ -81,6 +82,9 @@ public final class Practice {
                     each($.Client, where($.Client.name.in(all.stream().map(Client::name).toList())), client ->
                             send($.Email.send, Mail.text(client.email(), "Circular", "Dear " + client.name())));
                 });
+                final Rule greet = onBatch($.Client.greet, all -> all.forEach(one ->
+                        send($.Email.send, Mail.text("desk@example.com", "Greeting " + one.id(), "Hello " + one.name()))))
+                        .batch(3, days(1));
                 final Rule leave = on($.Client.leave, about -> db.forget($.Client, about.client()));
             }
             """;

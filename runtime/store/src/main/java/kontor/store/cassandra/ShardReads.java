@@ -132,7 +132,9 @@ final class ShardReads {
                 parts.pages(),
                 of(Kind.FLOW, own).stream()
                         .map(row -> Wire.read(row.body(), FlowRow.class))
-                        .toList());
+                        .toList(),
+                // A timer's slot does not say why its run waits.
+                List.of());
     }
 
     private CompletionStage<List<ActiveRun>> active(Collection<String> ids) {

@@ -1,6 +1,5 @@
 package kontor.store.embedded;
 
-import java.util.stream.Collectors;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.sdk.KontorException;
@@ -134,7 +134,8 @@ final class Nouns {
     }
 
     /** The columns of a noun's fields; the definitions of those that its table lacks go to {@code added}. */
-    private List<Column> columns(Db db, int number, NounModel model, Set<String> taken, List<String> added) throws SQLException {
+    private List<Column> columns(Db db, int number, NounModel model, Set<String> taken, List<String> added)
+            throws SQLException {
         var kept = new HashMap<String, String[]>();
         db.list(
                 "SELECT field, kind, name FROM k_column WHERE noun = ?",

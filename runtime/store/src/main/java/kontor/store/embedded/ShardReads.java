@@ -24,6 +24,11 @@ import kontor.kernel.shard.ShardSnapshot.ScheduleState;
 final class ShardReads {
     private static final String ACTIVE = "SELECT r.run, " + Rows.RUN + ", " + Rows.MESSAGE
             + " FROM k_run r JOIN k_message m ON m.position = r.message ";
+    private static final String DUE = "shard = ? AND " + Schema.ASLEEP + " AND wake <= ?";
+
+    /** A sleeper that nobody has operated needs only its timer; one that is being cancelled ends at the recovery. */
+    private static final String UNDISTURBED = "(state = 'sleeping' AND operations IS NULL)";
+
     private static final int RUN_AT = 2;
     private static final int MESSAGE_AT = RUN_AT + 19;
 
@@ -63,7 +68,12 @@ final class ShardReads {
                 schedules(db, shard),
                 db.list(WAITING + "WHERE w.shard = ? ORDER BY w.run, w.step", ShardReads::waiting, shard),
                 pages(db, shard),
-                FlowTable.read(db, shard));
+                FlowTable.read(db, shard),
+                db.list(
+                        "SELECT id, wake FROM k_run WHERE " + DUE + " AND " + UNDISTURBED,
+                        row -> new Due(Times.there(row, 2), row.getString(1), null),
+                        shard,
+                        Times.of(horizon)));
     }
 
     private static List<ActiveRun> active(Db db, int shard, Instant horizon) throws SQLException {
@@ -71,10 +81,7 @@ final class ShardReads {
         found.addAll(
                 db.list(ACTIVE + "WHERE r.shard = ? AND r.state IN ('running', 'blocked')", ShardReads::found, shard));
         found.addAll(db.list(
-                ACTIVE + "WHERE r.shard = ? AND " + Schema.ASLEEP + " AND r.wake <= ?",
-                ShardReads::found,
-                shard,
-                Times.of(horizon)));
+                ACTIVE + "WHERE r." + DUE + " AND NOT " + UNDISTURBED, ShardReads::found, shard, Times.of(horizon)));
         found.sort(Comparator.comparingLong(Found::row));
         var result = new ArrayList<ActiveRun>(found.size());
         for (var one : found) {

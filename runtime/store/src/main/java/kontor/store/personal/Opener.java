@@ -152,7 +152,7 @@ final class Opener {
         return switch (stored) {
             case Envelope.Sent(var message, var stamp) -> new Envelope.Sent(message(message), stamp);
             case Envelope.Reply(var run, var step, var outcome) -> new Envelope.Reply(run, step, outcome(outcome));
-            case Envelope.PageDone _, Envelope.PageCancelled _ -> stored;
+            case Envelope.PageDone _, Envelope.PageCancelled _, Envelope.Flow _ -> stored;
         };
     }
 
@@ -242,6 +242,8 @@ final class Opener {
                 stored.pages().stream()
                         .map(one -> new ShardSnapshot.OpenPage(
                                 message(one.message()), one.open(), one.completed(), one.failed()))
-                        .toList());
+                        .toList(),
+                stored.flow(),
+                stored.sleepers());
     }
 }

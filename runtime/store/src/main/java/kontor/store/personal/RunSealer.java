@@ -15,6 +15,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.personal.Erasure;
 import kontor.kernel.personal.PersonalData;
 import kontor.kernel.personal.RunPersons;
+import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Undo;
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 final class RunSealer {
     /** Steps whose requests are the kernel's own. */
     private static final Set<String> OWN_REQUESTS = Set.of("sleep", Undo.BEGUN, Undo.DONE);
+
+    /** Steps that return ids of messages, or a count of rows. */
+    private static final Set<String> OWN_OUTCOMES = Set.of("send", "each", BatchSteps.MEMBERS);
 
     /** The members of a write's answer that a repeated request needs. */
     private static final Set<String> OF_WRITES = Set.of("status", "id", "version", "code");
@@ -115,9 +119,13 @@ final class RunSealer {
         if (!(outcome instanceof Outcome.Done(var value))) {
             return outcome(outcome, entities);
         }
+        if (step.kind().equals(BatchSteps.DATA)) {
+            var members = Json.list();
+            value.forEach(member -> members.add(member(step.target(), member, entities)));
+            return new Outcome.Done(members);
+        }
         if (!persons.returnsEntities(step)) {
-            // The one returns the id of its message, the other counts rows.
-            return step.kind().equals("send") || step.kind().equals("each") ? outcome : outcome(outcome, entities);
+            return OWN_OUTCOMES.contains(step.kind()) ? outcome : outcome(outcome, entities);
         }
         if (!value.isArray()) {
             return new Outcome.Done(entity(step, value, value, entities));
@@ -125,6 +133,12 @@ final class RunSealer {
         var rows = Json.list();
         value.forEach(row -> rows.add(entity(step, row, RunPersons.entity(step, row), entities)));
         return new Outcome.Done(rows);
+    }
+
+    private JsonNode member(String type, JsonNode member, EntitySealer entities) {
+        var names = new TreeSet<>(entities.keysOf(RunPersons.copiedInto(member)));
+        persons.forEachInMember(type, member, (person, value) -> names.addAll(entities.keysFor(person, value)));
+        return seals.seal(names, member);
     }
 
     private JsonNode entity(StepRecord step, JsonNode whole, JsonNode state, EntitySealer entities) {

@@ -93,6 +93,7 @@ final class WriteSealer {
                         : new ShardEvent.EachMoved(
                                 run, step, EachPages.with(state, of(run).condition(state.where(), entities)));
             case ShardEvent.Taken _,
+                    ShardEvent.FlowMoved _,
                     ShardEvent.Delivered _,
                     ShardEvent.Undelayed _,
                     ShardEvent.Cancelling _,
@@ -161,7 +162,7 @@ final class WriteSealer {
                                 new Outcome.Refused(code, seals.seal(names, detail));
                         });
             }
-            case Envelope.PageDone _, Envelope.PageCancelled _ -> envelope;
+            case Envelope.PageDone _, Envelope.PageCancelled _, Envelope.Flow _ -> envelope;
         };
     }
 

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
@@ -174,8 +175,11 @@ public interface ShardContract extends StoreUnderTest {
         accepted(++sequence, run("r-for-ever", 3, waiting, RunState.WAITING, null), waiting);
         var blocked = message("blocked", "x", 0);
         accepted(++sequence, run("r-blocked", 3, blocked, RunState.BLOCKED, null), blocked);
-        assertThat(shard().active())
-                .extracting(active -> active.run().id())
+        var snapshot = shard();
+        assertThat(snapshot.sleepers()).isSubsetOf(new Due(at(10), "r-SLEEPING10", null));
+        assertThat(Stream.concat(
+                        snapshot.sleepers().stream().map(Due::run),
+                        snapshot.active().stream().map(active -> active.run().id())))
                 .containsExactly("r-SLEEPING10", "r-WAITING10", "r-RETRYING10", "r-blocked");
         var due = got(store().due(3, at(1000), at(2000)));
         assertThat(due)

@@ -6,6 +6,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.run.RunState;
@@ -40,14 +42,26 @@ final class Snapshots {
                         .filter(wait -> wait.shard() == shard)
                         .toList(),
                 pages(shard),
-                List.copyOf(rows.flow.values()));
+                List.copyOf(rows.flow.values()),
+                needed(shard, horizon)
+                        .filter(Snapshots::needsOnlyItsTimer)
+                        .map(row -> new Due(Objects.requireNonNull(row.run.wakeAt()), row.run.id(), null))
+                        .toList());
     }
 
     private List<ActiveRun> active(int shard, Instant horizon) {
-        return tables.runs.all().stream()
-                .filter(row -> row.run.shard() == shard && isActive(row, horizon))
+        return needed(shard, horizon)
+                .filter(row -> !needsOnlyItsTimer(row))
                 .map(RunRows.Row::active)
                 .toList();
+    }
+
+    private Stream<RunRows.Row> needed(int shard, Instant horizon) {
+        return tables.runs.all().stream().filter(row -> row.run.shard() == shard && isActive(row, horizon));
+    }
+
+    private static boolean needsOnlyItsTimer(RunRows.Row row) {
+        return row.run.state() == RunState.SLEEPING && row.run.operations().isEmpty();
     }
 
     private static boolean isActive(RunRows.Row row, Instant horizon) {
