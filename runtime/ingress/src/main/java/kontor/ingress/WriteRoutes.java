@@ -43,7 +43,7 @@ final class WriteRoutes {
                             entity,
                             new Route.About(
                                     "Deletes an entity; its history stays",
-                                    List.of("forget", "Idempotency-Key", "If-Match", "Prefer", "traceparent"),
+                                    List.of("Idempotency-Key", "If-Match", "Prefer", "traceparent", "forget"),
                                     null,
                                     204,
                                     null),
@@ -109,7 +109,6 @@ final class WriteRoutes {
 
     private Reply forget(Call call) {
         var noun = node.noun(call.variable("noun"));
-
         var id = call.variable("id");
         var write = new Write(call, noun, id);
         return write.carriedOut(HttpWrite.forget(noun, id, false, write.asked()));

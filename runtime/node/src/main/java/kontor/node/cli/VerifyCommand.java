@@ -73,7 +73,9 @@ final class VerifyCommand extends NodeCommand {
             throw new Unreachable("the connection to the node broke: " + e.getMessage(), e);
         } catch (Unreachable e) {
             // A store that is damaged is most often one whose node does not start.
-            if (hasUrl() || !Files.exists(folder.config().data().resolve("kontor.db"))) {
+            var isNamed =
+                    hasUrl() || !System.getenv().getOrDefault("KONTOR_URL", "").isBlank();
+            if (isNamed || !Files.exists(folder.config().data().resolve("kontor.db"))) {
                 throw e;
             }
             err().println("no node answers; reading " + folder.config().data().toAbsolutePath());

@@ -205,6 +205,25 @@ final class ForgettingTest {
     }
 
     @Test
+    void neitherARepeatedMessageNorAHeldMailBringsAPersonBack() {
+        var register =
+                "{'type':'Client.register','id':'ida-1','data':{'id':'ida','name':'Idalia Noddack','email':'idalia@example.org'}}";
+        desk.awaitState(desk.write("POST", "/events", register).at("/runs/0/id").asText(), "completed");
+        desk.awaitMails("idalia@example.org", List.of("Welcome"));
+        var mail = desk.get("/db/Delivery?" + where("{'to':'idalia@example.org'}"))
+                .at("/items/0/id")
+                .asText();
+        forget("Client", "ida");
+
+        assertThat(desk.write("POST", "/events", register).path("duplicate").asBoolean())
+                .isTrue();
+        desk.awaitState(desk.send("Delivery.release", "{'id':'" + mail + "'}"), "completed");
+
+        assertThat(desk.get("/events/ida-1").get("data")).isEqualTo(json("{'id':'ida','name':null,'email':null}"));
+        assertThat(state("Delivery", mail).get("state").asText()).isEqualTo("failed");
+    }
+
+    @Test
     void aValueFollowsItsVisitToAnotherClient() {
         desk.write("POST", "/db/Client/wrong", "{'name':'Wrong'}");
         desk.write("POST", "/db/Client/right", "{'name':'Right'}");

@@ -118,10 +118,12 @@ public final class Practice {
 
     /** Registers a client, and waits for the two mails about that. */
     public static void register(Operator desk, Person person) {
-        long before = desk.count("Delivery", "{}");
+
         var data = "{'id':'%s','name':'%s','email':'%s'}".formatted(person.id(), person.name(), person.email());
         desk.awaitState(desk.send("Client.register", data), "completed");
-        Operator.await(() -> desk.count("Delivery", "{}"), count -> count >= before + 2);
+        desk.awaitMails(person.email(), List.of("Welcome"));
+        var announcement = "{'body':'" + new StringBuilder(person.name()).reverse() + "'}";
+        Operator.await(() -> desk.count("Delivery", announcement), count -> count == 1);
     }
 
     /** Registers a client and has every rule copy their values. Returns the run that sleeps. */
