@@ -19,6 +19,11 @@ public interface Contender extends AutoCloseable {
     /** Its processes, whose children count too. Fails if one of them has ended. */
     List<ProcessHandle> processes();
 
+    /** Those of its processes that are the store of a cluster. */
+    default List<ProcessHandle> store() {
+        return List.of();
+    }
+
     /** The totals that it counts itself, of commits, fsyncs or allocation, in the units of their figures. */
     Sample counters();
 

@@ -14,7 +14,6 @@ import kontor.harness.load.Template;
 import kontor.harness.load.Traffic;
 import kontor.harness.report.Figure;
 import kontor.harness.report.Sample;
-import kontor.harness.system.Usage;
 import org.jspecify.annotations.Nullable;
 
 /** Kontor as a contender: one node, the nodes of a cluster with their store, or a node that somebody else has started. */
@@ -75,9 +74,7 @@ public final class Kontor implements Contender {
     @Override
     public List<ProcessHandle> processes() {
         var all = new ArrayList<>(nodes.stream().map(Node::handle).toList());
-        if (store != null) {
-            all.add(store);
-        }
+        all.addAll(store());
         return all;
     }
 
@@ -96,12 +93,13 @@ public final class Kontor implements Contender {
         var counters = new Sample()
                 .with(Figure.ALLOCATED, allocated / 1024)
                 .with(Figure.COMMITS, metrics.sum("kontor_journal_records_total"));
-        if (store == null) {
-            return counters.with(Figure.FSYNCS, metrics.sum("kontor_store_store_commits"));
-        }
-        var own = nodes.stream().map(Node::handle).toList();
-        return counters.with(Figure.NODE_CPU, Usage.processorSeconds(own) * 1e6)
-                .with(Figure.STORE_CPU, Usage.processorSeconds(List.of(store)) * 1e6);
+        // Cassandra does not say how often it syncs.
+        return store == null ? counters.with(Figure.FSYNCS, metrics.sum("kontor_store_store_commits")) : counters;
+    }
+
+    @Override
+    public List<ProcessHandle> store() {
+        return store == null ? List.of() : List.of(store);
     }
 
     /** The number of a noun's rows that match a condition. */

@@ -55,5 +55,7 @@ public final class Scratch implements AutoCloseable {
     private synchronized void clean() {
         Child.killAll();
         discard(root);
+        // After Ctrl-C the benchmark's own thread goes on, and may have started another.
+        Child.killAll();
     }
 }

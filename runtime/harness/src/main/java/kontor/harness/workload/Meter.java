@@ -52,13 +52,18 @@ final class Meter {
 
     private Sample system() {
         var processes = contender.processes();
-        return processes.isEmpty()
-                ? new Sample()
-                : new Sample()
-                        .with(Figure.CPU, Usage.processorSeconds(processes) * 1e6)
-                        .with(Figure.WRITTEN, Usage.bytesWritten(processes) / 1024)
-                        .with(Figure.DISK, Usage.diskBytes(session.scratch.root()) / 1024)
-                        .with(Figure.FLUSHES, Usage.diskFlushes(session.scratch.root()));
+        if (processes.isEmpty()) {
+            return new Sample();
+        }
+        double all = Usage.processorSeconds(processes) * 1e6;
+        double store = contender.store().isEmpty() ? Double.NaN : Usage.processorSeconds(contender.store()) * 1e6;
+        return new Sample()
+                .with(Figure.CPU, all)
+                .with(Figure.NODE_CPU, all - store)
+                .with(Figure.STORE_CPU, store)
+                .with(Figure.WRITTEN, Usage.bytesWritten(processes) / 1024)
+                .with(Figure.DISK, Usage.diskBytes(session.scratch.root()) / 1024)
+                .with(Figure.FLUSHES, Usage.diskFlushes(session.scratch.root()));
     }
 
     /** Waits up to five seconds for work that a contender has put off, so that it is charged to it and not to the next one. */
