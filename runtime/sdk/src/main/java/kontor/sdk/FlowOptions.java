@@ -3,15 +3,15 @@ package kontor.sdk;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import kontor.sdk.Lambdas.Key;
-import kontor.sdk.Lambdas.Priority;
+import kontor.sdk.Lambdas.KeyFunction;
+import kontor.sdk.Lambdas.PriorityFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The flow control of a rule, as its author wrote it. The node checks it when it loads the business. */
 public final class FlowOptions<P> {
     private final List<Option<P>> options = new ArrayList<>();
     private @Nullable Exclusive<P> exclusive;
-    private @Nullable Priority<P> priority;
+    private @Nullable PriorityFunction<P> priority;
     private @Nullable String group;
 
     FlowOptions() {}
@@ -20,27 +20,27 @@ public final class FlowOptions<P> {
     public sealed interface Option<P> {
         /** Null where the author gave none. */
         @Nullable
-        Key<P> key();
+        KeyFunction<P> key();
     }
 
     /** At most so many runs execute at a time. */
-    public record Concurrency<P>(int runs, @Nullable Key<P> key) implements Option<P> {}
+    public record Concurrency<P>(int runs, @Nullable KeyFunction<P> key) implements Option<P> {}
 
     /** At most so many attempts start in a period. */
-    public record Throttle<P>(Rate rate, @Nullable Key<P> key) implements Option<P> {}
+    public record Throttle<P>(Rate rate, @Nullable KeyFunction<P> key) implements Option<P> {}
 
     /** Only the last message before a pause runs. */
     public record Debounce<P>(
             Duration quiet,
             @Nullable Duration atMost,
-            @Nullable Key<P> key) implements Option<P> {}
+            @Nullable KeyFunction<P> key) implements Option<P> {}
 
     /** One run takes several messages. */
     public record Batch<P>(
-            int size, Duration atMost, @Nullable Key<P> key) implements Option<P> {}
+            int size, Duration atMost, @Nullable KeyFunction<P> key) implements Option<P> {}
 
     /** A run keeps its turn until it has ended. */
-    public record Exclusive<P>(@Nullable Key<P> key) {}
+    public record Exclusive<P>(@Nullable KeyFunction<P> key) {}
 
     void add(Option<P> option) {
         options.add(option);
@@ -50,7 +50,7 @@ public final class FlowOptions<P> {
         exclusive = value;
     }
 
-    void setPriority(Priority<P> value) {
+    void setPriority(PriorityFunction<P> value) {
         priority = value;
     }
 
@@ -67,7 +67,7 @@ public final class FlowOptions<P> {
         return exclusive;
     }
 
-    public @Nullable Priority<P> priority() {
+    public @Nullable PriorityFunction<P> priority() {
         return priority;
     }
 

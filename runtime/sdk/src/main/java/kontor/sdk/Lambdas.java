@@ -30,14 +30,14 @@ public final class Lambdas {
 
     /** The key of a payload for flow control: a text, a number, an enum or a record. Pure; null is the empty key. */
     @FunctionalInterface
-    public interface Key<P> {
+    public interface KeyFunction<P> {
         @Nullable
         Object of(P payload);
     }
 
     /** The priority of a payload, higher first. Pure. */
     @FunctionalInterface
-    public interface Priority<P> {
+    public interface PriorityFunction<P> {
         int of(P payload);
     }
 

@@ -5,8 +5,8 @@ import java.time.ZoneId;
 import java.util.List;
 import kontor.sdk.Lambdas.Answer;
 import kontor.sdk.Lambdas.Body;
-import kontor.sdk.Lambdas.Key;
-import kontor.sdk.Lambdas.Priority;
+import kontor.sdk.Lambdas.KeyFunction;
+import kontor.sdk.Lambdas.PriorityFunction;
 import kontor.sdk.Lambdas.Task;
 import kontor.sdk.Lambdas.Test;
 import kontor.sdk.words.Schedule;
@@ -145,7 +145,7 @@ public abstract sealed class Rule {
         }
 
         /** The same with turns by a key of the payload, in the whole cluster. */
-        public On<P> exclusive(Key<P> key) {
+        public On<P> exclusive(KeyFunction<P> key) {
             serial().flow.setExclusive(new FlowOptions.Exclusive<>(key));
             return this;
         }
@@ -157,7 +157,7 @@ public abstract sealed class Rule {
         }
 
         /** At most so many runs with the same key execute at a time. */
-        public On<P> concurrency(int runs, Key<P> key) {
+        public On<P> concurrency(int runs, KeyFunction<P> key) {
             flow.add(new FlowOptions.Concurrency<>(runs, key));
             return this;
         }
@@ -169,7 +169,7 @@ public abstract sealed class Rule {
         }
 
         /** The same for each key. */
-        public On<P> throttle(Rate rate, Key<P> key) {
+        public On<P> throttle(Rate rate, KeyFunction<P> key) {
             flow.add(new FlowOptions.Throttle<>(rate, key));
             return this;
         }
@@ -181,7 +181,7 @@ public abstract sealed class Rule {
         }
 
         /** The same for the messages with one key. */
-        public On<P> debounce(Duration quiet, Key<P> key) {
+        public On<P> debounce(Duration quiet, KeyFunction<P> key) {
             flow.add(new FlowOptions.Debounce<>(quiet, null, key));
             return this;
         }
@@ -193,7 +193,7 @@ public abstract sealed class Rule {
         }
 
         /** The same for the messages with one key. */
-        public On<P> debounce(Duration quiet, Duration atMost, Key<P> key) {
+        public On<P> debounce(Duration quiet, Duration atMost, KeyFunction<P> key) {
             flow.add(new FlowOptions.Debounce<>(quiet, atMost, key));
             return this;
         }
@@ -205,13 +205,13 @@ public abstract sealed class Rule {
         }
 
         /** The same with a batch for each key. */
-        public On<P> batch(int size, Duration atMost, Key<P> key) {
+        public On<P> batch(int size, Duration atMost, KeyFunction<P> key) {
             flow.add(new FlowOptions.Batch<>(size, atMost, key));
             return this;
         }
 
         /** Where runs wait for a concurrency limit or a throttle, those with a higher priority go first; 0 by default. */
-        public On<P> priority(Priority<P> priority) {
+        public On<P> priority(PriorityFunction<P> priority) {
             flow.setPriority(priority);
             return this;
         }

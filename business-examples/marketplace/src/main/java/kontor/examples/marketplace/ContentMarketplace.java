@@ -47,32 +47,37 @@ public final class ContentMarketplace implements Business {
     // Creator onboarding
     static final class Creators {
         final Rule apply = on($.Creator.applies, application -> {
-            // Who is a creator already stays one
-            if (db.find($.Creator, application.email()).isPresent()) {
-                return;
-            }
+                    // Who is a creator already stays one
+                    if (db.find($.Creator, application.email()).isPresent()) {
+                        return;
+                    }
 
-            // Review application
-            var review = ai.model("gpt-5")
-                    .generate(
-                            "Review this creator application and decide if they should be approved: " + application,
-                            Review.class);
+                    // Review application
+                    var review = ai.model("gpt-5")
+                            .generate(
+                                    "Review this creator application and decide if they should be approved: "
+                                            + application,
+                                    Review.class);
 
-            if (review.approved()) {
-                var creator = db.create($.Creator, creator(application));
+                    if (review.approved()) {
+                        var creator = db.create($.Creator, creator(application));
 
-                // Send approval email
-                send($.Email.send, Mail.to(creator.id(), "creator-approved").with("name", nameOf(application)));
+                        // Send approval email
+                        send(
+                                $.Email.send,
+                                Mail.to(creator.id(), "creator-approved").with("name", nameOf(application)));
 
-                // Setup payment account
-                var account = api.stripe.createConnectedAccount(creator.id(), "express");
-                db.update($.Creator, creator.id(), $.Creator.stripeAccount.to(account.id()));
-            } else {
-                send(
-                        $.Email.send,
-                        Mail.to(application.email(), "creator-rejected", review).with("name", nameOf(application)));
-            }
-        });
+                        // Setup payment account
+                        var account = api.stripe.createConnectedAccount(creator.id(), "express");
+                        db.update($.Creator, creator.id(), $.Creator.stripeAccount.to(account.id()));
+                    } else {
+                        send(
+                                $.Email.send,
+                                Mail.to(application.email(), "creator-rejected", review)
+                                        .with("name", nameOf(application)));
+                    }
+                })
+                .inOrder();
 
         // Tell Stripe who is paid: the site asks for the page when the creator clicks
         final Rule onboard = on($.Creator.onboard, wanted -> {
@@ -87,26 +92,27 @@ public final class ContentMarketplace implements Business {
 
         // Upload content
         final Rule upload = on($.Content.uploaded, content -> {
-            Upload.keep(content);
+                    Upload.keep(content);
 
-            // Generate metadata with AI
-            var metadata = ai.model("claude-sonnet-4.5")
-                    .generate(
-                            Upload.beginning(content.text())
-                                    + "\n\nAnalyze this content and generate title, description, tags, and category",
-                            CreativeWork.class);
+                    // Generate metadata with AI
+                    var metadata = ai.model("claude-sonnet-4.5")
+                            .generate(
+                                    Upload.beginning(content.text())
+                                            + "\n\nAnalyze this content and generate title, description, tags, and category",
+                                    CreativeWork.class);
 
-            db.update(
-                    $.Content,
-                    content.id(),
-                    $.Content.title.to(metadata.title()),
-                    $.Content.description.to(metadata.description()),
-                    $.Content.keywords.to(metadata.keywords()),
-                    $.Content.category.to(metadata.category()));
+                    db.update(
+                            $.Content,
+                            content.id(),
+                            $.Content.title.to(metadata.title()),
+                            $.Content.description.to(metadata.description()),
+                            $.Content.keywords.to(metadata.keywords()),
+                            $.Content.category.to(metadata.category()));
 
-            // Notify moderators
-            send($.Moderation.queue, new Queue(content.id()));
-        });
+                    // Notify moderators
+                    send($.Moderation.queue, new Queue(content.id()));
+                })
+                .inOrder();
 
         // Ask a moderator: one question a content at a time
         final Rule moderate = on($.Moderation.queue, queued -> {
@@ -172,39 +178,40 @@ public final class ContentMarketplace implements Business {
 
         // Purchase content
         final Rule purchase = on($.Purchase.initiated, purchase -> {
-            // What was bought already is paid
-            if (Sale.isMade(purchase)) {
-                return;
-            }
-            var content = Sale.of(purchase);
+                    // What was bought already is paid
+                    if (Sale.isMade(purchase)) {
+                        return;
+                    }
+                    var content = Sale.of(purchase);
 
-            // Process payment
-            var payment = api.stripe.createPaymentIntent(purchase.amount(), purchase.buyer());
+                    // Process payment
+                    var payment = api.stripe.createPaymentIntent(purchase.amount(), purchase.buyer());
 
-            if (payment.succeeded()) {
-                undo(() -> api.stripe.refund(payment.id(), purchase.amount()));
+                    if (payment.succeeded()) {
+                        undo(() -> api.stripe.refund(payment.id(), purchase.amount()));
 
-                // Grant access to content
-                db.create($.License, Sale.licence(purchase, payment));
-                undo(() -> db.delete($.License, purchase.id()));
-                db.update($.Content, content.id(), $.Content.purchases.plus(1));
-                undo(() -> db.update($.Content, content.id(), $.Content.purchases.minus(1)));
+                        // Grant access to content
+                        db.create($.License, Sale.licence(purchase, payment));
+                        undo(() -> db.delete($.License, purchase.id()));
+                        db.update($.Content, content.id(), $.Content.purchases.plus(1));
+                        undo(() -> db.update($.Content, content.id(), $.Content.purchases.minus(1)));
 
-                // Pay creator (85% revenue share)
-                var share = cents(purchase.amount().multiply(money("0.85")));
-                var transfer = Sale.transfer(content.creator(), share, payment.id());
-                var status = transfer == null ? DUE : PAID;
-                db.upsert($.Payout, new Payout(purchase.id(), content.creator(), share, status, transfer));
-            }
+                        // Pay creator (85% revenue share)
+                        var share = cents(purchase.amount().multiply(money("0.85")));
+                        var transfer = Sale.transfer(content.creator(), share, payment.id());
+                        var status = transfer == null ? DUE : PAID;
+                        db.upsert($.Payout, new Payout(purchase.id(), content.creator(), share, status, transfer));
+                    }
 
-            // Send confirmation
-            var template = payment.succeeded() ? "purchase-confirmation" : "purchase-declined";
-            addressOf(purchase.buyer())
-                    .ifPresent(address -> send(
-                            $.Email.send,
-                            Mail.to(address, template, Teaser.of(content), payment)
-                                    .with("purchase", purchase)));
-        });
+                    // Send confirmation
+                    var template = payment.succeeded() ? "purchase-confirmation" : "purchase-declined";
+                    addressOf(purchase.buyer())
+                            .ifPresent(address -> send(
+                                    $.Email.send,
+                                    Mail.to(address, template, Teaser.of(content), payment)
+                                            .with("purchase", purchase)));
+                })
+                .inOrder();
 
         // End what was sold for 30 days
         final Rule expiry = on($.License.created, license -> {

@@ -151,53 +151,55 @@ public final class EcommerceBusiness implements Business {
 
         // Fulfill order
         final Rule fulfillment = on($.Order.fulfill, wanted -> {
-            var order = orderOf(wanted.id());
-            require(order, PAID);
+                    var order = orderOf(wanted.id());
+                    require(order, PAID);
 
-            // Create shipment
-            var shipment = api.shippo.createShipment(order.shippingAddress(), warehouse, order.parcels());
+                    // Create shipment
+                    var shipment = api.shippo.createShipment(order.shippingAddress(), warehouse, order.parcels());
 
-            var shipped = db.update(
-                    $.Order,
-                    order.id(),
-                    $.Order.status.to(SHIPPED),
-                    $.Order.tracking.to(shipment.trackingNumber()),
-                    $.Order.carrier.to(shipment.carrier()),
-                    $.Order.refundable.to(order.total()));
+                    var shipped = db.update(
+                            $.Order,
+                            order.id(),
+                            $.Order.status.to(SHIPPED),
+                            $.Order.tracking.to(shipment.trackingNumber()),
+                            $.Order.carrier.to(shipment.carrier()),
+                            $.Order.refundable.to(order.total()));
 
-            // Notify customer
-            send($.Email.send, Mail.to(order.customer().email(), "order-shipped", shipped, shipment));
-        });
+                    // Notify customer
+                    send($.Email.send, Mail.to(order.customer().email(), "order-shipped", shipped, shipment));
+                })
+                .inOrder();
 
         // Handle returns
         final Rule returns = on($.Return.requested, wanted -> {
-            var order = orderOf(wanted.order());
-            require(order, SHIPPED);
-            if (db.find($.Return, wanted.id()).isPresent()) {
-                return;
-            }
-            var back = Return.of(wanted);
-            setAside(order, back.amount());
-            db.create($.Return, back);
-            undo(() -> db.delete($.Return, back.id()));
+                    var order = orderOf(wanted.order());
+                    require(order, SHIPPED);
+                    if (db.find($.Return, wanted.id()).isPresent()) {
+                        return;
+                    }
+                    var back = Return.of(wanted);
+                    setAside(order, back.amount());
+                    db.create($.Return, back);
+                    undo(() -> db.delete($.Return, back.id()));
 
-            // Create return label
-            var label = api.shippo.createReturnLabel(new NewReturn(
-                    requireNonNull(order.tracking()), order.shippingAddress(), warehouse, order.parcels()));
-            db.update($.Return, back.id(), $.Return.label.to(label.trackingNumber()));
+                    // Create return label
+                    var label = api.shippo.createReturnLabel(new NewReturn(
+                            requireNonNull(order.tracking()), order.shippingAddress(), warehouse, order.parcels()));
+                    db.update($.Return, back.id(), $.Return.label.to(label.trackingNumber()));
 
-            // Send return instructions
-            send(
-                    $.Email.send,
-                    Mail.to(order.customer().email(), "return-label", order)
-                            .with("returnRequest", back)
-                            .with("label", label));
+                    // Send return instructions
+                    send(
+                            $.Email.send,
+                            Mail.to(order.customer().email(), "return-label", order)
+                                    .with("returnRequest", back)
+                                    .with("label", label));
 
-            // Process refund when return received
-            next($.Return.received, $.Return.id.is(back.id()));
-            db.update($.Return, back.id(), $.Return.status.to(RECEIVED));
-            send($.Refund.process, new Refund.Process(back.id(), order.id(), back.amount()));
-        });
+                    // Process refund when return received
+                    next($.Return.received, $.Return.id.is(back.id()));
+                    db.update($.Return, back.id(), $.Return.status.to(RECEIVED));
+                    send($.Refund.process, new Refund.Process(back.id(), order.id(), back.amount()));
+                })
+                .inOrder();
 
         final Rule refunded = on($.Refund.status.becomes(SUCCEEDED), refund -> {
             if (db.find($.Return, refund.id()).isPresent()) {

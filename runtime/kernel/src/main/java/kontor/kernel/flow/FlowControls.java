@@ -16,7 +16,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.RuleModel;
 import kontor.sdk.FlowOptions;
 import kontor.sdk.KontorException;
-import kontor.sdk.Lambdas.Key;
+import kontor.sdk.Lambdas.KeyFunction;
 import kontor.sdk.Rate;
 import kontor.sdk.Rule;
 import kontor.sdk.words.Command;
@@ -35,7 +35,7 @@ public final class FlowControls<P> {
     private final Function<Message, P> payload;
     private final List<Limit> limits = new ArrayList<>();
     private @Nullable Collect collect;
-    private @Nullable Key<P> turnKey;
+    private @Nullable KeyFunction<P> turnKey;
 
     private FlowControls(String rule, Function<Message, P> payload) {
         this.rule = rule;
@@ -148,7 +148,7 @@ public final class FlowControls<P> {
         }
     }
 
-    private void limit(String kind, int permits, @Nullable Duration period, @Nullable Key<P> key) {
+    private void limit(String kind, int permits, @Nullable Duration period, @Nullable KeyFunction<P> key) {
         long before = limits.stream()
                 .filter(other -> (other.period() == null) == (period == null) && (other.key() == null) == (key == null))
                 .count();
@@ -156,7 +156,7 @@ public final class FlowControls<P> {
         limits.add(new Limit(name, permits, period, key(key)));
     }
 
-    private void collect(Collect how, @Nullable Key<P> key) {
+    private void collect(Collect how, @Nullable KeyFunction<P> key) {
         if (collect != null) {
             throw misfit("a rule can have only one debounce(...) or batch(...); remove the other");
         }
@@ -164,7 +164,7 @@ public final class FlowControls<P> {
         turnKey = key;
     }
 
-    private @Nullable Function<Message, String> key(@Nullable Key<P> key) {
+    private @Nullable Function<Message, String> key(@Nullable KeyFunction<P> key) {
         return key == null ? null : message -> text(key.of(payload.apply(message)));
     }
 

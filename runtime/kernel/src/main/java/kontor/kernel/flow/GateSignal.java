@@ -1,18 +1,17 @@
 package kontor.kernel.flow;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
-import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
 
 /** What the shards of runs and the shards of gates tell each other: exactly once and in order, through the outbox. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 @JsonSubTypes({
-    @Type(value = GateSignal.Enter.class, name = "enter"),
-    @Type(value = GateSignal.Leave.class, name = "leave"),
-    @Type(value = GateSignal.Admit.class, name = "admit"),
-    @Type(value = GateSignal.Absorb.class, name = "absorb"),
-    @Type(value = GateSignal.Requeue.class, name = "requeue")
+    @JsonSubTypes.Type(value = GateSignal.Enter.class, name = "enter"),
+    @JsonSubTypes.Type(value = GateSignal.Leave.class, name = "leave"),
+    @JsonSubTypes.Type(value = GateSignal.Admit.class, name = "admit"),
+    @JsonSubTypes.Type(value = GateSignal.Absorb.class, name = "absorb"),
+    @JsonSubTypes.Type(value = GateSignal.Requeue.class, name = "requeue")
 })
 public sealed interface GateSignal {
     /** To a gate: a run asks for a permit. */

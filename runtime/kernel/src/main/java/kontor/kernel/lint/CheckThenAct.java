@@ -86,7 +86,7 @@ final class CheckThenAct {
         if (key.owner().equals(DB)) {
             // tryCreate checks and writes in one step.
             if (WRITES.contains(key.name())) {
-                waits |= lines.size() >= 2 && waitsSinceRead;
+                waits |= lines.size() == 2 && waitsSinceRead;
                 reach(2);
             } else if (!key.name().equals("tryCreate")) {
                 waitsSinceRead = false;

@@ -114,9 +114,10 @@ final class Passes {
             release(before, route, false, out);
         }
         int held = route.size();
-        var throttled = before != null && before.status() == Status.ADMITTED
-                ? before.terms().throttled()
-                : isNew || one.start != Start.FIRST;
+        var throttled = isNew || one.start != Start.FIRST;
+        if (before != null && before.status() == Status.ADMITTED) {
+            throttled = before.terms().throttled();
+        }
         var exclusive = rule == null
                 ? before != null && before.terms().exclusive()
                 : rule.flow().exclusive();
