@@ -131,7 +131,7 @@ class ConsolePagesTest {
     void whatIsBuiltInComesAfterWhatTheBusinessesBrought() {
         try (var window = console.open()) {
             var page = window.go("rules");
-            assertThat(page.locator("tbody tr").first()).containsText("AcmeAnalytics.");
+            assertThat(page.locator(".picture + .scroll tbody tr").first()).containsText("AcmeAnalytics.");
             var builtIn = page.locator("tbody tr").filter(hasText("BuiltIn.Mail.send"));
             assertThat(builtIn).isHidden();
             page.locator("summary").filter(hasText("Built in")).click();
