@@ -43,7 +43,12 @@ public final class Kontor implements Contender {
 
     /** A node that runs already. */
     public static Kontor at(InetSocketAddress address) {
-        return new Kontor("kontor", "the node at " + address, List.of(), List.of(new Http(address)), null);
+        return new Kontor(
+                "kontor",
+                "the node at " + address.getHostString() + ":" + address.getPort(),
+                List.of(),
+                List.of(new Http(address)),
+                null);
     }
 
     @Override

@@ -72,11 +72,9 @@ record Sleepers(Session session, Kontor kontor) {
                                 + number + "\",\"data\":{\"id\":\"s" + number + "\",\"until\":\"" + until + "\"}}",
                         deadline);
         LongSupplier asleep = () -> kontor.metrics().count("kontor_steps_total", "kind=\"sleep\"");
-        Wait.until(
-                session.report,
-                kontor.name() + " puts runs to sleep",
-                asleep,
-                () -> asleep.getAsLong() >= reached && kontor.isIdle());
+        var what = kontor.name() + " puts runs to sleep";
+        Wait.forCount(session.report, what, asleep, reached);
+        Wait.until(session.report, what, asleep, kontor::isIdle);
         return reached;
     }
 

@@ -10,6 +10,7 @@ import kontor.harness.system.Time;
 /** Waits for work that takes long, and reports its progress. */
 final class Wait {
     private static final double REPORT_SECONDS = 10;
+    private static final double LEAST_PAUSE_SECONDS = 0.5;
     private static final double STALL_SECONDS = 300;
 
     private Wait() {}
@@ -20,11 +21,11 @@ final class Wait {
         long first = count.getAsLong();
         until(report, what, count, () -> {
             long now = count.getAsLong();
-            if (now < total && now > first) {
+            if (now < total) {
                 // Reading the metrics costs a node as much as a hundred requests: not while the end is far away.
                 double elapsed = Time.secondsSince(began);
-                double left = elapsed * (total - now) / (now - first);
-                Time.pause(Time.seconds(Math.min(Math.min(elapsed, left / 4), REPORT_SECONDS)));
+                double left = elapsed * (total - now) / Math.max(1, now - first);
+                Time.pause(Time.seconds(Math.clamp(Math.min(elapsed, left / 2), LEAST_PAUSE_SECONDS, REPORT_SECONDS)));
             }
             return now >= total;
         });
