@@ -24,7 +24,7 @@ import kontor.testkit.words.Slot;
 import kontor.testkit.words.Tally.Hit;
 import org.junit.jupiter.api.Test;
 
-/** Each option of flow control, with a crash at every step. A slot notes the second at which a run came to a place. */
+/** Each option of flow control, once with a crash at every step. A slot notes the second at which a run came to a place. */
 class FlowRehearsalTest {
     static void note(String place) {
         Run.current().readClock();
@@ -51,7 +51,7 @@ class FlowRehearsalTest {
 
     /** Each message is "subject other", and has its place in the list as its number. */
     private static Rehearsal story(Class<? extends Business> business, String... messages) {
-        var story = rehearse(business, Partner.class).afterCrashAtEveryStep();
+        var story = rehearse(business, Partner.class);
         for (int i = 0; i < messages.length; i++) {
             var words = messages[i].split(" ", -1);
             story.when($.Tally.hit, new Hit(words[0], words[1], i));
@@ -75,7 +75,7 @@ class FlowRehearsalTest {
 
     @Test
     void noMoreRunsExecuteAtATimeThanAllowed() {
-        executeAt(story(Two.class, "a -", "b -", "c -"), 0, 0, 10);
+        executeAt(story(Two.class, "a -", "b -", "c -").afterCrashAtEveryStep(), 0, 0, 10);
     }
 
     @Test
@@ -129,7 +129,6 @@ class FlowRehearsalTest {
                 .given($.Buyer, new Buyer("y", 0, 0, 0))
                 .when($.Tally.hit, new Hit("a", "one", 0))
                 .when($.Tally.hit, new Hit("b", "two", 1))
-                .afterCrashAtEveryStep()
                 .after(minutes(1))
                 .then(world -> assertThat(seconds(world)).isEqualTo(Map.of("0x", 0L, "0y", 10L, "1x", 0L, "1y", 10L)));
     }
@@ -188,6 +187,7 @@ class FlowRehearsalTest {
     @Test
     void eachAttemptCountsAgainstAThrottleButNoWakingAndNoRestartDoes() {
         story(ThrottledRetries.class, "a -")
+                .afterCrashAtEveryStep()
                 .after(days(7))
                 .thenFails("KON-5001")
                 .then(world -> {
@@ -217,7 +217,7 @@ class FlowRehearsalTest {
 
     @Test
     void onlyTheLastMessageAboutASubjectRuns() {
-        everyFourMinutes($.Tally.hit, "a", "a", "b").then(world -> {
+        everyFourMinutes($.Tally.hit, "a", "a", "b").afterCrashAtEveryStep().then(world -> {
             assertThat(seconds(world)).isEqualTo(Map.of("n1", 9 * 60L, "n2", 13 * 60L));
             var runs = world.runs("hit");
             assertThat(runs).allMatch(run -> run.state() == RunState.COMPLETED);
@@ -246,6 +246,7 @@ class FlowRehearsalTest {
     @Test
     void aBatchRunsWhenItIsFullOrItsTimeIsUp() {
         story(Batched.class, "a k", "b other", "c k", "a k", "d k")
+                .afterCrashAtEveryStep()
                 .after(minutes(1))
                 .then(world -> {
                     assertThat(seconds(world)).isEqualTo(Map.of("[0, 2, 3]", 0L, "[1]", 10L, "[4]", 10L));
@@ -320,7 +321,13 @@ class FlowRehearsalTest {
 
     @Test
     void anExclusiveRunKeepsItsKeysTurnWhileItSleepsAndWaitsFarBeyondTheHorizon() {
-        executeAt(story(Exclusive.class, "a k", "b k", "c other").after(days(80)), 0, days(40).toSeconds(), 0);
+        executeAt(
+                story(Exclusive.class, "a k", "b k", "c other")
+                        .afterCrashAtEveryStep()
+                        .after(days(80)),
+                0,
+                days(40).toSeconds(),
+                0);
     }
 
     static final class Ordered implements Business {

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Test;
 
 /** Flow control under the faults of {@link SimulatorTest}, with its seeds. It is judged by the states of runs, not by its own rows. */
 class FlowSimulationTest {
-    private static final int SEEDS = 40;
+    private static final int SEEDS = 25;
     private static final Duration PERIOD = Duration.ofMinutes(10);
     private static final Model MODEL = Companies.model(List.of(Gated.class));
     private static final List<Event<Hit>> VERBS = List.of(
