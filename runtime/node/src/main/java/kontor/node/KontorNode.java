@@ -2,6 +2,7 @@ package kontor.node;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -98,17 +99,17 @@ public final class KontorNode implements AutoCloseable {
         var meters = new NodeMeters(candidate.code().model(), spans);
         var cluster = config.cluster() == null ? null : config.cluster().get();
         var store = PersonalStore.ofNode(OpenStore.withoutNouns(config, meters), config.personalKeys());
-        Deployments deployments = null;
-        Vendors vendors = null;
-        PekkoNode pekko = null;
-        NodeWebhooks webhooks = null;
+        var opened = new ArrayDeque<Runnable>(List.of(store::close));
         try {
             var keys = JournalKeyRing.keysOfNode(config, store);
             var embedder = new MiniLm();
-            vendors = Vendors.open(config);
-            deployments = new Deployments(config, store, candidate);
-            webhooks = new NodeWebhooks(config.connectors().webhooks(), store, deployments.live(), cluster != null);
-            pekko = PekkoNode.start(
+            var vendors = Vendors.open(config);
+            opened.push(vendors::close);
+            var deployments = new Deployments(config, store, candidate);
+            opened.push(deployments::close);
+            var webhooks = new NodeWebhooks(config.connectors().webhooks(), store, deployments.live(), cluster != null);
+            opened.push(webhooks::close);
+            var pekko = PekkoNode.start(
                     deployments.live(),
                     store,
                     connectors(config, deployments, embedder, vendors, webhooks),
@@ -116,6 +117,7 @@ public final class KontorNode implements AutoCloseable {
                     cluster,
                     meters,
                     system -> StoreExtension.get(system).install(store, PekkoNode.CLOCK));
+            opened.push(pekko::close);
             if (!pekko.awaitReady(START)) {
                 throw new KontorException(
                         "KON-1034",
@@ -138,19 +140,7 @@ public final class KontorNode implements AutoCloseable {
                     spans,
                     cluster == null ? keys : keys.follow());
         } catch (RuntimeException | InterruptedException e) {
-            if (pekko != null) {
-                pekko.close();
-            }
-            if (webhooks != null) {
-                webhooks.close();
-            }
-            if (deployments != null) {
-                deployments.close();
-            }
-            if (vendors != null) {
-                vendors.close();
-            }
-            store.close();
+            opened.forEach(Runnable::run);
             throw e;
         }
     }
