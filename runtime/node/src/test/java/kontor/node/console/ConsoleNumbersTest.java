@@ -8,9 +8,7 @@ import static kontor.node.console.Find.hasText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -99,14 +97,9 @@ class ConsoleNumbersTest {
     void aNodeForDevelopmentSaysWhatItMakesUp() {
         try (var window = console.open()) {
             var page = window.page();
-            page.route("**/schedules", route -> {
-                var answer = route.fetch();
-                var headers = new HashMap<>(answer.headers());
-                headers.put("kontor-made-up", "payments, parcels");
-                route.fulfill(new Route.FulfillOptions().setResponse(answer).setHeaders(headers));
-            });
             window.go("schedules");
-            assertThat(page.getByRole(AriaRole.NOTE)).containsText("payments, parcels are made up");
+            assertThat(page.getByRole(AriaRole.NOTE))
+                    .hasText("Development: payments, parcels, answers of language models are made up.");
         }
     }
 
