@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PlantedBugsTest {
     private static final Path KERNEL = Path.of("../kernel/src/main/java/kontor/kernel");
     private static final String CLASS_PATH = System.getProperty("java.class.path");
+
+    /** Where the search begins for a bug that few seeds find. It only saves time: all seeds of a build are tried if need be. */
+    private static final Map<Bug, Integer> FIRST_SEED = Map.of(
+            Bug.FORGOTTEN_STEP_KEY, 72,
+            Bug.TICK_NAMED_BY_THE_WALL_CLOCK, 13,
+            Bug.EVENT_DATED_BEFORE_ITS_RUN, 138,
+            Bug.ANSWER_THAT_LEAVES_TOO_EARLY, 15,
+            Bug.STEP_OF_A_LOST_RUN, 73,
+            Bug.STAMP_OF_THE_WALL_CLOCK, 58);
 
     /** Everything but Kontor is loaded and compiled once for all bugs. */
     private static final ClassLoader LIBRARIES = new ClassLoader(null) {
@@ -91,8 +101,8 @@ class PlantedBugsTest {
             var simulate = loader.loadClass(SimulatorTest.class.getName()).getDeclaredMethod("simulate", long.class);
             simulate.setAccessible(true);
             assertThatThrownBy(() -> {
-                        for (long seed = 0; seed < SimulatorTest.SEEDS; seed++) {
-                            simulate.invoke(null, seed);
+                        for (long i = 0; i < SimulatorTest.SEEDS; i++) {
+                            simulate.invoke(null, (FIRST_SEED.getOrDefault(bug, 0) + i) % SimulatorTest.SEEDS);
                         }
                     })
                     .cause()

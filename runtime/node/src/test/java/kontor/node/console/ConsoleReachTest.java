@@ -53,6 +53,10 @@ class ConsoleReachTest {
               return (Math.max(a, b) + 0.05) / (Math.min(a, b) + 0.05);
             }""";
 
+    /** The texts of those among the first five elements that have too little of it. */
+    private static final String FAINT =
+            "all => all.slice(0, 5).filter(one => !((" + CONTRAST + ")(one) > 4.5)).map(one => one.textContent)";
+
     private final Console console;
 
     ConsoleReachTest(Console console) {
@@ -97,11 +101,9 @@ class ConsoleReachTest {
             for (var place : places()) {
                 var page = window.goFilled(place);
                 for (var part : List.of("h1", "main a", "main .faint", "main .state", "nav a", "main button:enabled")) {
-                    for (var one : page.locator(part).all().stream().limit(5).toList()) {
-                        assertThat(((Number) one.evaluate(CONTRAST)).doubleValue())
-                                .as(place + " " + part + " " + one.textContent())
-                                .isGreaterThan(4.5);
-                    }
+                    assertThat((List<?>) page.locator(part).evaluateAll(FAINT))
+                            .as(place + " " + part)
+                            .isEmpty();
                 }
             }
             var dark = scheme == ColorScheme.DARK;

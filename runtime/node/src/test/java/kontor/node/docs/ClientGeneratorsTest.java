@@ -45,12 +45,13 @@ class ClientGeneratorsTest {
             shell.run("curl -s %s/openapi.json -o openapi.json".formatted(node.url()));
             shell.run("mvn -q -B %s dependency:copy -Dartifact=%s -DoutputDirectory=. -Dmdep.stripVersion=true"
                     .formatted(local(), GENERATOR));
-            shell.run("$JAVA_HOME/bin/java -XX:TieredStopAtLevel=1 -jar openapi-generator-cli.jar batch --fail-fast "
-                    + String.join(
-                            " ",
-                            CLIENTS.keySet().stream()
-                                    .map(name -> name + ".json")
-                                    .toList()));
+            shell.run(
+                    "$JAVA_HOME/bin/java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar openapi-generator-cli.jar batch --fail-fast "
+                            + String.join(
+                                    " ",
+                                    CLIENTS.keySet().stream()
+                                            .map(name -> name + ".json")
+                                            .toList()));
         }
         try (var shell = Shell.start(folder, Map.of("JAVA_HOME", System.getProperty("java.home")))) {
             // The generator's own jar has the libraries that its clients use, but for this annotation.
@@ -59,10 +60,10 @@ class ClientGeneratorsTest {
                     echo 'package javax.annotation; public @interface Generated { String value(); String date() default ""; String comments() default ""; }' \\
                         > java/src/main/java/javax/annotation/Generated.java
                     find java/src/main/java -name '*.java' > sources
-                    $JAVA_HOME/bin/javac -J-XX:TieredStopAtLevel=1 -nowarn -proc:none -cp openapi-generator-cli.jar -d classes @sources""");
+                    $JAVA_HOME/bin/javac -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -nowarn -proc:none -cp openapi-generator-cli.jar -d classes @sources""");
             shell.run("""
                     npm install --prefer-offline --no-audit --no-fund --no-save --silent %s
-                    npx --no-install tsc --noEmit --strict --target es2022 --module nodenext --lib es2022,dom typescript-fetch/index.ts""".formatted(TYPESCRIPT));
+                    npx --no-install tsc --skipLibCheck --noEmit --strict --target es2022 --module nodenext --lib es2022,dom typescript-fetch/index.ts""".formatted(TYPESCRIPT));
         }
         assertThat(folder.resolve("python/openapi_client/models")).isNotEmptyDirectory();
         assertThat(folder.resolve("go/client.go")).isNotEmptyFile();

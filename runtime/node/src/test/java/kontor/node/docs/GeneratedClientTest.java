@@ -93,8 +93,9 @@ class GeneratedClientTest {
             shell.run(
                     "sed '%s' signup.ts > %s && ! cmp -s signup.ts %s".formatted(mistake.getValue(), program, program));
         }
-        var said = shell.run("npx --no-install tsc --noEmit --strict --target es2022 --module nodenext --types node "
-                + programs + " || true");
+        var said = shell.run(
+                "npx --no-install tsc --skipLibCheck --noEmit --strict --target es2022 --module nodenext --types node "
+                        + programs + " || true");
         assertThat(mistakes.keySet()).allSatisfy(name -> assertThat(said).containsPattern("(?m)^" + name + "\\.ts\\("));
     }
 
