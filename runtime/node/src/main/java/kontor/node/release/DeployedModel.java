@@ -20,7 +20,8 @@ public final class DeployedModel {
         var releases = new ReleaseStore(store.plain());
         var catalog = releases.read().catalog();
         var newest = catalog.newest().filter(release -> !release.jars().isEmpty());
-        var businesses = newest.map(release -> new KeptReleases(releases, scratch).get(release.id()).businesses)
+        // Not KeptReleases.get: that closes the jars once its own model is garbage, and this is another model.
+        var businesses = newest.map(release -> Businesses.load(new KeptReleases(releases, scratch).jars(release.id())))
                 .orElseGet(otherwise);
         var candidate = new Candidate(businesses);
         return candidate.code.model().in(catalog.deploymentOf(candidate.id, releases::manifest));

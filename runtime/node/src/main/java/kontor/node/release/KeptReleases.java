@@ -6,6 +6,7 @@ import java.lang.ref.Cleaner;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import kontor.kernel.lint.BusinessCode;
@@ -69,7 +70,7 @@ final class KeptReleases {
         if (meanwhile != null) {
             return meanwhile;
         }
-        var jars = entry(id).jars().stream().map(this::file).toList();
+        var jars = jars(id);
         try {
             var businesses = Businesses.load(jars);
             var one = new Loaded(businesses, businesses.code());
@@ -83,6 +84,11 @@ final class KeptReleases {
             throw new KontorException(
                     "KON-1035", "the release " + id + " cannot be loaded by this version of Kontor: " + e, e);
         }
+    }
+
+    /** A release's jars as files. */
+    List<Path> jars(String id) {
+        return entry(id).jars().stream().map(this::file).toList();
     }
 
     private Catalog.Release entry(String id) {

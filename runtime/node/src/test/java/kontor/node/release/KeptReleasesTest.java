@@ -2,8 +2,10 @@ package kontor.node.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import java.io.IOException;
+import java.lang.ref.Cleaner;
 import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import kontor.kernel.release.Catalog;
 import kontor.node.Businesses;
 import kontor.node.change.Choir;
@@ -58,6 +61,29 @@ class KeptReleasesTest {
             sweepTwice(deployments);
             assertThat(operator.get("/releases").findValuesAsText("id")).containsExactly(newest);
             assertThat(folder.resolve("data/releases")).isEmptyDirectory();
+        }
+    }
+
+    @Test
+    void theJarsOfTheDeployedModelStayOpenAfterAGarbageCollection() throws Exception {
+        new Stage(folder, Choir.then("")).close();
+        try (var store = EmbeddedStore.open(folder.resolve("data"), List.of(), 8, Settings.standard())) {
+            var model = DeployedModel.of(store, folder, () -> fail("the store has the jars"));
+
+            // A cleaner that was registered later has had its turn, several times over.
+            for (int i = 0; i < 3; i++) {
+                var cleaned = new AtomicBoolean();
+                Cleaner.create().register(new Object(), () -> cleaned.set(true));
+                Operator.await(
+                        () -> {
+                            System.gc();
+                            return cleaned.get();
+                        },
+                        isCleaned -> isCleaned);
+            }
+
+            var singer = Objects.requireNonNull(model.noun("Singer")).noun().type();
+            assertThat(singer.getResource("Singer.class")).isNotNull();
         }
     }
 
