@@ -1,8 +1,6 @@
 package kontor.node.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,10 +12,8 @@ import kontor.kernel.release.Inventory;
 import kontor.node.Businesses;
 import kontor.node.OpenStore;
 import kontor.node.config.NodeConfig;
-import kontor.node.dev.Folders;
 import kontor.node.release.Candidate;
 import kontor.node.release.StoreInventory;
-import kontor.sdk.KontorException;
 import kontor.store.cassandra.CassandraStore;
 import kontor.store.embedded.Backups;
 import kontor.store.personal.PersonalStore;
@@ -92,25 +88,13 @@ final class CheckCommand extends NodeCommand {
                 return check(candidate, new StoreInventory(store));
             }
         }
-        // Opening a store writes to it.
-        try {
-            var copy = Files.createTempDirectory("kontor-check");
-            try {
-                Backups.copyForReading(config.data(), copy);
-                try (var store = PersonalStore.ofCommand(
-                        OpenStore.withoutNouns(config.withData(copy), Meters.NONE), config.personalKeys())) {
-                    return check(candidate, new StoreInventory(store));
-                }
-            } finally {
-                Folders.delete(copy);
+        return ScratchFolder.use(config, copy -> {
+            Backups.copyForReading(config.data(), copy);
+            try (var store = PersonalStore.ofCommand(
+                    OpenStore.withoutNouns(config.withData(copy), Meters.NONE), config.personalKeys())) {
+                return check(candidate, new StoreInventory(store));
             }
-        } catch (IOException e) {
-            throw new KontorException(
-                    "KON-3005",
-                    "the store in " + config.data() + " cannot be copied to the temporary folder: " + e
-                            + "; make room there, or ask a node with --url",
-                    e);
-        }
+        });
     }
 
     private ChangeReport check(Candidate candidate, Inventory store) {

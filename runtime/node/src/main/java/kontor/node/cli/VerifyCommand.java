@@ -15,7 +15,6 @@ import kontor.kernel.port.Meters;
 import kontor.node.Businesses;
 import kontor.node.OpenStore;
 import kontor.node.config.NodeConfig;
-import kontor.node.dev.Folders;
 import kontor.node.release.DeployedModel;
 import kontor.sdk.KontorException;
 import kontor.store.cassandra.CassandraSettings;
@@ -84,25 +83,12 @@ final class VerifyCommand extends NodeCommand {
     }
 
     private List<String> ofStore(NodeConfig config) {
-        try {
-            var scratch = Files.createTempDirectory("kontor-verify");
-            try {
-                return config.cassandra() == null
-                        ? embedded(config, scratch)
-                        : cassandra(config, config.cassandra(), scratch);
-            } finally {
-                Folders.delete(scratch);
-            }
-        } catch (IOException e) {
-            throw new KontorException(
-                    "KON-3005",
-                    "the store in " + config.data() + " cannot be copied to the temporary folder: " + e
-                            + "; make room there, or ask a node with --url",
-                    e);
-        }
+        var cassandra = config.cassandra();
+        return ScratchFolder.use(
+                config,
+                scratch -> cassandra == null ? embedded(config, scratch) : cassandra(config, cassandra, scratch));
     }
 
-    // Opening a store writes to it, so a copy is opened.
     private List<String> embedded(NodeConfig config, Path scratch) throws IOException {
         Backups.copyForReading(config.data(), scratch);
         try (var store = OpenStore.withoutNouns(config.withData(scratch), Meters.NONE)) {
