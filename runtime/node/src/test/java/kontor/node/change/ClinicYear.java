@@ -10,6 +10,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -60,14 +61,25 @@ public final class ClinicYear {
         return Clinic.after(Edit.NONE).jar(folder);
     }
 
+    /** Deploys the ten edits one by one. */
     public void pass(Site site) throws IOException {
+        pass(site, EnumSet.complementOf(EnumSet.of(Edit.NONE)));
+    }
+
+    /** Deploys the ten edits in three releases. */
+    public void passInThreeReleases(Site site) throws IOException {
+        pass(site, EnumSet.of(Edit.LOOP_TURNED_ROUND, Edit.FIELD_ADDED, Edit.VERB_AND_CONSTANT_RENAMED));
+    }
+
+    /** Each release has all edits up to the one that names it. */
+    private void pass(Site site, Set<Edit> deployed) throws IOException {
         var last = Edit.NONE;
         releases.put(last, site.operator().get("/releases").get("running").asText());
-        for (var edit : EnumSet.complementOf(EnumSet.of(last))) {
+        for (var edit : deployed) {
             come(site.operator(), "long", last);
             var brief = come(site.operator(), "brief", last);
             var jar = Clinic.after(edit).jar(folder);
-            releases.put(edit, check(site.operator(), jar, edit));
+            releases.put(edit, check(site.operator(), jar, last, edit));
             deployUnderLoad(site, jar, edit);
             wake(site.operator(), brief, edit);
             last = edit;
@@ -102,9 +114,10 @@ public final class ClinicYear {
     }
 
     /** The check must say what {@link #wake} then finds; returns the id of the release. */
-    private String check(Operator operator, Path jar, Edit edit) {
+    private String check(Operator operator, Path jar, Edit last, Edit edit) {
+        boolean dropsFax = edit.has(Edit.FIELD_DROPPED) && !last.has(Edit.FIELD_DROPPED);
         var printed = operator.check(jar);
-        assertThat(printed.exit()).as("%s: %s", edit, printed).isEqualTo(edit == Edit.FIELD_DROPPED ? 1 : 0);
+        assertThat(printed.exit()).as("%s: %s", edit, printed).isEqualTo(dropsFax ? 1 : 0);
         var report = printed.json();
         for (var rule : List.of("remind", "dun", "noShow")) {
             long moves = asleep.stream()
@@ -126,7 +139,7 @@ public final class ClinicYear {
                         .valueStream()
                         .map(one -> one.get("field").asText() + " " + one.get("rows"))
                         .toList())
-                .isEqualTo(edit == Edit.FIELD_DROPPED ? List.of("fax 16") : List.of());
+                .isEqualTo(dropsFax ? List.of("fax " + 2 * releases.size()) : List.of());
         return report.get("release").asText();
     }
 

@@ -44,7 +44,7 @@ class ClusterChaosIT {
     /** {@code -Dkontor.chaos=long} does what would make every build six minutes longer, too. */
     private static final String LONG = "kontor.chaos";
 
-    private static final boolean IS_LONG = "long".equals(System.getProperty(LONG));
+    static final boolean IS_LONG = "long".equals(System.getProperty(LONG));
     /** Seconds that a node stands still: longer than a takeover. */
     private static final int STILL = IS_LONG ? 90 : 30;
     /** Seconds without Cassandra: longer than any time-out. */
