@@ -1,17 +1,17 @@
-# What the try.sh scripts of the examples share: sourced, not run. Needs bash and curl.
+# Functions shared by the try.sh scripts: sourced, not run. Needs bash and curl.
 #
-#   KONTOR_URL  where the node is (http://127.0.0.1:8080)
-#   KONTOR_KEY  an API key, for a node that asks for one
+#   KONTOR_URL  the node's address (http://127.0.0.1:8080)
+#   KONTOR_KEY  a key, if the node requires one
 #
-# A script ends with 1 at the first thing that is not as expected. Functions that print are called as
-# `answer=$(get …) || exit 1`: a subshell can end itself only.
+# A script exits with 1 at the first unexpected result. Functions that print are called as
+# `answer=$(get …) || exit 1`: a subshell cannot exit its parent.
 set -euo pipefail
 
 url=${KONTOR_URL:-http://127.0.0.1:8080}
 auth=()
 [ -z "${KONTOR_KEY:-}" ] || auth=(-H "Authorization: Bearer $KONTOR_KEY")
 
-# A suffix for ids and addresses, another one each time.
+# A suffix for ids and addresses, unique to each call.
 tag=$(date +%s)-$$
 
 step() { printf '\n\033[1m%s\033[0m\n' "$*"; }
@@ -31,7 +31,7 @@ call() {
         fail "no answer from $url; start a node with ./kontor run, or set KONTOR_URL"
 }
 
-# expect STATUS METHOD PATH [curl options]: the body of an answer that has this status, a pattern such as 200|202 or 2??.
+# expect STATUS METHOD PATH [curl options]: the body of a response that must have this status, a pattern such as 200|202 or 2??.
 shopt -s extglob
 expect() {
     local status=$1 answer
@@ -42,10 +42,10 @@ expect() {
     printf '%s' "${answer%$'\n'*}"
 }
 
-# get PATH [curl options]: the body of what must be there.
+# get PATH [curl options]: the body of a response that must be 200.
 get() { expect 200 GET "$@"; }
 
-# post EVENT [curl options]: the body of what must be taken. With -H 'Prefer: wait=10' it waits for the runs' outcome.
+# post EVENT [curl options]: the response to an event that must be accepted. With -H 'Prefer: wait=10' it waits for the runs' outcome.
 post() {
     local event=$1
     shift
@@ -61,7 +61,7 @@ has() {
     done
 }
 
-# until_has WHAT PATH PATTERN... [-- curl options]: asks again until the answer has the patterns, for ten seconds.
+# until_has WHAT PATH PATTERN... [-- curl options]: polls until the response matches the patterns, for up to ten seconds.
 until_has() {
     local what=$1 path=$2 patterns=() answer=
     shift 2

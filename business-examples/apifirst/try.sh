@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # Plays the story of a customer of the API against a running node: a key, calls, the report, the rate limit, a wrong key,
-# the month's invoice. Needs curl. Exits with 1 at the first thing that is not as expected.
+# the month's invoice. Needs curl. Exits with 1 at the first unexpected result.
 #
-#   KONTOR_URL  where the node is (http://127.0.0.1:8080)
-#   KONTOR_KEY  an API key, for a node that asks for one
+#   KONTOR_URL  the node's address (http://127.0.0.1:8080)
+#   KONTOR_KEY  a key, if the node requires one
 set -euo pipefail
 # shellcheck source=../try-lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../try-lib.sh"
@@ -27,21 +27,21 @@ say "$account"
 
 step "2. Its key, which is shown once"
 answer=$(post "{\"type\":\"API.generateKey\",\"data\":{\"account\":\"$account\"}}" -H 'Prefer: wait=10') || exit 1
-key=$(grep -Eo '"key" *: *"[^"]+"' <<<"$answer" | cut -d'"' -f4) || fail "it answers a key" "$answer"
+key=$(grep -Eo '"key" *: *"[^"]+"' <<<"$answer" | cut -d'"' -f4) || fail "it returns a key" "$answer"
 id=${key%%.*}
 say "the key $id.…"
 answer=$(get "/db/ApiKey/$id") || exit 1
-has "$answer" '"hash" *: *"[0-9a-f]{64}"' && ! grep -Fq "${key#*.}" <<<"$answer" || fail "only its hash is kept" "$answer"
-say "of which only the hash is kept"
+has "$answer" '"hash" *: *"[0-9a-f]{64}"' && ! grep -Fq "${key#*.}" <<<"$answer" || fail "only its hash is stored" "$answer"
+say "of which only the hash is stored"
 
 step "3. Calls"
 answer=$(api GET "/v1/echo?say=hello" "$key") || exit 1
 answers 200 "$answer" && has "$answer" '"say" *: *"hello"' || fail "the call is answered" "$answer"
 has "$(tr '[:upper:]' '[:lower:]' <<<"$answer")" 'x-ratelimit-limit: 60' 'x-ratelimit-remaining: [0-9]+' ||
-    fail "it tells the rate and what is left" "$answer"
+    fail "it reports the limit and the remaining calls" "$answer"
 say "GET /api/v1/echo?say=hello: {\"say\":\"hello\"}, $(grep -i '^x-ratelimit-remaining' <<<"$answer" | tr -d '\r')"
 answer=$(api POST /v1/echo "$key" -H 'Content-Type: application/json' -d '{"n":1}') || exit 1
-answers 200 "$answer" && has "$answer" '"n" *: *1' || fail "what is posted comes back" "$answer"
+answers 200 "$answer" && has "$answer" '"n" *: *1' || fail "the posted body is echoed" "$answer"
 answer=$(api GET /v1/nonsense "$key") || exit 1
 answers 404 "$answer" || fail "an unknown endpoint is 404" "$answer"
 say "GET /api/v1/nonsense: 404"
@@ -49,7 +49,7 @@ say "GET /api/v1/nonsense: 404"
 step "4. Each call is counted"
 until_has "three calls" /db/Usage/count '"count" *: *3\b' -- -G --data-urlencode "where={\"account\":\"$account\"}"
 answer=$(api GET /v1/report "$key") || exit 1
-answers 200 "$answer" && has "$answer" '"/v1/echo" *: *2' || fail "the report tells the calls by endpoint" "$answer"
+answers 200 "$answer" && has "$answer" '"/v1/echo" *: *2' || fail "the report lists the calls by endpoint" "$answer"
 say "$(grep -o '{.*}' <<<"$answer")"
 
 step "5. Too many calls"
@@ -65,7 +65,7 @@ for _ in $(seq 20); do
     answers 429 "$answer" && break
 done
 has "$(tr '[:upper:]' '[:lower:]' <<<"$answer")" 'retry-after: 1' 'x-ratelimit-remaining: 0' ||
-    fail "it tells when to try again" "$answer"
+    fail "it says when to retry" "$answer"
 say "$(grep -i '^retry-after' <<<"$answer" | tr -d '\r')"
 
 step "6. No key, a wrong one, one that was deleted"

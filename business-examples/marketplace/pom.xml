@@ -31,7 +31,7 @@
       <artifactId>kontor-testkit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Its business answers the built-in words in rehearsals, as on a node. -->
+    <!-- Its business handles the built-in words in rehearsals, as on a node. -->
     <dependency>
       <groupId>kontor</groupId>
       <artifactId>kontor-connectors</artifactId>

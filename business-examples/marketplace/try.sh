@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # Plays the story of a marketplace against a running node and says what happened: a creator applies and uploads, a
-# moderator approves, a buyer searches and buys, the creator is paid. Needs curl. Exits with 1 at the first thing that is
-# not as expected.
+# moderator approves, a buyer searches and buys, the creator is paid. Needs curl. Exits with 1 at the first unexpected
+# result.
 #
-#   KONTOR_URL  where the node is (http://127.0.0.1:8080)
-#   KONTOR_KEY  an API key, for a node that asks for one
+#   KONTOR_URL  the node's address (http://127.0.0.1:8080)
+#   KONTOR_KEY  a key, if the node requires one
 set -euo pipefail
 # shellcheck source=../try-lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../try-lib.sh"
@@ -36,7 +36,7 @@ until_has "her application is approved, and she has an account to be paid" "/db/
     '"status" *: *"active"' '"stripeAccount" *: *"acct_'
 until_mailed "$creator" creator-approved
 
-step "2. Ada uploads three contents, and a moderator approves them"
+step "2. Ada uploads three items, and a moderator approves them"
 upload swing "Learn to play swing on the keyboard" 9.99
 upload garden "Grow tomatoes on the balcony" 3.50
 upload master "Jazz piano lessons: a masterclass in twelve parts" 199.00
@@ -46,25 +46,25 @@ approve master
 until_has "the model has given it a title" "/db/Content/swing-$tag" '"title" *: *"[^"]'
 
 step "3. Bob searches for jazz piano lessons, for 20 at most"
-# A content can be found a moment after it was written.
+# Content can be found a moment after it was written.
 query="{\"text\":\"jazz piano lessons\",\"limit\":3,\"where\":{\"creator\":\"$creator\"}}"
 for attempt in $(seq 50); do
     found=$(expect 200 POST /db/Content/search "${json[@]}" -d "$query") || exit 1
     ! has "$found" "swing-$tag" "garden-$tag" "master-$tag" || break
-    [ "$attempt" -lt 50 ] || fail "the contents can be searched" "$found"
+    [ "$attempt" -lt 50 ] || fail "the content can be searched" "$found"
     sleep 0.2
 done
 answer=$(post "{\"type\":\"Buyer.searches\",\"data\":{\"buyer\":\"$buyer\",\"text\":\"jazz piano lessons\",\"maxPrice\":20}}" \
     -H 'Prefer: wait=10') || exit 1
 hits=$(grep -Eo '"content" *: *"[^"]+"' <<<"$answer" | cut -d'"' -f4)
-# Earlier tries have left contents with the same texts.
+# Earlier runs of this script have left items with the same texts.
 [[ $(head -n 1 <<<"$hits") == swing-* ]] || fail "the course on swing comes first" "$answer"
 ! grep -q '^master-' <<<"$hits" || fail "nothing costs more than 20" "$answer"
 say "found, nearest first: $(tr '\n' ' ' <<<"$hits")"
 
-step "4. Bob looks at it"
+step "4. Bob views it"
 post "{\"type\":\"Content.viewed\",\"data\":{\"id\":\"swing-$tag\"}}" >/dev/null
-until_has "the look is counted" "/db/Content/swing-$tag" '"views" *: *1\b'
+until_has "the view is counted" "/db/Content/swing-$tag" '"views" *: *1\b'
 
 step "5. Bob buys it"
 expect 201 POST /db/Person "${json[@]}" -d "{\"id\":\"$buyer\",\"email\":\"$buyer@example.com\",\"name\":\"Bob\"}" >/dev/null
@@ -96,7 +96,7 @@ answer=$(get "/events/License.created%2Fp-$tag%2F1") || exit 1
 wake "$(run_of "$answer" 'ContentMarketplace\.Buyers\.expiry')"
 until_has "the licence has ended" "/db/License/p-$tag" '"status" *: *"expired"'
 
-step "9. The readers hear what is looked at most"
+step "9. Subscribers get the most viewed content"
 expect 201 POST /db/Person "${json[@]}" -d "{\"id\":\"$reader\",\"email\":\"$reader@example.com\",\"subscription\":\"paid\"}" >/dev/null
 expect '2??' POST /schedules/ContentMarketplace.Revenue.promote/run >/dev/null
 until_mailed "$reader@example.com" trending-content

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # Plays a week of the newsletter against a running node and says what happened: a draft is written, an editor approves it,
-# paid subscribers get all of it and free ones the beginning. Needs curl. Exits with 1 at the first thing that is not as
-# expected. Everybody who subscribes on the node gets these mails.
+# paid subscribers get all of it and free ones the beginning. Needs curl. Exits with 1 at the first unexpected
+# result. Every subscriber on the node gets these mails.
 #
-#   KONTOR_URL  where the node is (http://127.0.0.1:8080)
-#   KONTOR_KEY  an API key, for a node that asks for one
+#   KONTOR_URL  the node's address (http://127.0.0.1:8080)
+#   KONTOR_KEY  a key, if the node requires one
 set -euo pipefail
 # shellcheck source=../try-lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../try-lib.sh"
@@ -16,7 +16,7 @@ subscribe() { expect 201 POST /db/Person "${json[@]}" -d "{\"id\":\"$1-$tag\",\"
 # first_id TEXT: the first id in an answer.
 first_id() { grep -Eo '"id" *: *"[^"]+"' <<<"$1" | head -n 1 | cut -d'"' -f4; }
 
-# count WHAT NUMBER NOUN WHERE: as many rows there are.
+# count WHAT NUMBER NOUN WHERE: waits until that many rows match.
 count() { until_has "$1" "/db/$3/count" "\"count\" *: *$2\\b" -- -G --data-urlencode "where=$4"; }
 
 step "1. Ada pays for the newsletter, Bob does not"
@@ -31,7 +31,7 @@ answer=$(get "/runs/$run") || exit 1
 article=$(grep -Eo '"target" *: *"Article/[^"]+"' <<<"$answer" | head -n 1 | cut -d/ -f2 | tr -d '"')
 until_has "the article $article is a draft" "/db/Article/$article" '"status" *: *"draft"'
 
-step "3. The editor looks at it, and approves"
+step "3. The editor reviews and approves it"
 open="{\"about\":\"Article/$article\",\"state\":\"open\"}"
 until_has "there is a task for editor@example.com" /db/Task '"assignee" *: *"editor@example.com"' '"kind" *: *"review"' -- \
     -G --data-urlencode "where=$open"
@@ -44,7 +44,7 @@ count "Ada has a mail" 1 Delivery "{\"to\":\"ada-$tag@example.com\"}"
 count "Bob has a mail that ends with an invitation" 1 Delivery \
     "{\"to\":\"bob-$tag@example.com\",\"body\":{\"\$contains\":\"... [Upgrade to read more]\"}}"
 answer=$(expect 409 POST "/db/Task/$task/complete" "${json[@]}" -d '{"outcome":"rejected"}') || exit 1
-say "who answers later is told so: $answer"
+say "a later answer is refused: $answer"
 
 step "4. An article from elsewhere, of 600 characters"
 text=$(printf 'x%.0s' $(seq 500))$(printf 'y%.0s' $(seq 100))

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # Plays the business patterns against a running node and says what happened: invitations and their reward, a limit that is
-# reached, somebody who stays away, a health score that drops, and a customer who leaves and one who comes back. Needs
-# curl. Exits with 1 at the first thing that is not as expected.
+# reached, an inactive account, a health score that drops, and a customer who leaves and one who comes back. Needs
+# curl. Exits with 1 at the first unexpected result.
 #
-#   KONTOR_URL  where the node is (http://127.0.0.1:8080)
-#   KONTOR_KEY  an API key, for a node that asks for one
+#   KONTOR_URL  the node's address (http://127.0.0.1:8080)
+#   KONTOR_KEY  a key, if the node requires one
 set -euo pipefail
 # shellcheck source=../try-lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../try-lib.sh"
@@ -15,7 +15,7 @@ wait=(-H 'Prefer: wait=10')
 account() { printf '/db/Account/%s-%s%%40example.com' "$1" "$tag"; }
 side() { printf '{"id":"%s-%s","account":"%s-%s@example.com"}' "$1" "$tag" "$1" "$tag"; }
 
-# refer REFERRER REFERRED: says that somebody brought somebody, and waits until everything about it is done.
+# refer REFERRER REFERRED: reports a referral, and waits for its runs.
 refer() {
     post "{\"type\":\"User.referred.by.User\",\"data\":{\"referrer\":$(side "$1"),\"referred\":$(side "$2")}}" "${wait[@]}" >/dev/null
 }
@@ -28,24 +28,24 @@ run_schedule() {
     until_has "the daily rule $1 has run" "/runs/$run" '"state" *: *"completed"'
 }
 
-# count WHAT NUMBER NOUN WHERE: as many rows there are.
+# count WHAT NUMBER NOUN WHERE: waits until that many rows match.
 count() { until_has "$1" "/db/$3/count" "\"count\" *: *$2\\b" -- -G --data-urlencode "where=$4"; }
 
-step "1. Ada brings Bob"
+step "1. Ada refers Bob"
 refer ada bob
 until_has "Ada has 10 credits" "$(account ada)" '"credits" *: *10\b' '"plan" *: *"free"'
 until_has "Bob has 5 credits, and an account" "$(account bob)" '"credits" *: *5\b' '"status" *: *"active"'
 count "the referral is noted" 1 Event "{\"type\":\"referral\",\"account\":\"ada-$tag@example.com\"}"
 
-step "2. The same again, by Ada and by Eve, changes nothing: Bob came once"
+step "2. The same again, by Ada and by Eve, changes nothing: Bob is referred once"
 refer ada bob
 refer eve bob
 until_has "Ada still has 10 credits" "$(account ada)" '"credits" *: *10\b'
-until_has "it was Ada who brought Bob" "/db/Invitation/bob-$tag" "\"referrer\" *: *\"ada-$tag\""
+until_has "Ada is Bob's referrer" "/db/Invitation/bob-$tag" "\"referrer\" *: *\"ada-$tag\""
 
-step "3. Ada brings nine more"
+step "3. Ada refers nine more"
 for guest in 2 3 4 5 6 7 8 9 10; do refer ada "guest$guest"; done
-until_has "she has 100 credits, and the plan pro for nothing" "$(account ada)" \
+until_has "she has 100 credits, and the plan pro for free" "$(account ada)" \
     '"credits" *: *100\b' '"plan" *: *"pro"' '"planReason" *: *"referral-reward"'
 until_mailed "ada-$tag@example.com" referral-milestone
 
@@ -59,9 +59,9 @@ for _ in $(seq 51); do
 done
 count "he has used 51 features" 51 Event "{\"type\":\"feature_used\",\"account\":\"bob-$tag@example.com\"}"
 run_schedule FreemiumConversion.trialEnding
-count "nobody has offered him anything yet" 0 Delivery "{\"to\":\"bob-$tag@example.com\",\"template\":\"upgrade-offer\"}"
+count "he has no offer yet" 0 Delivery "{\"to\":\"bob-$tag@example.com\",\"template\":\"upgrade-offer\"}"
 
-step "6. Ada was last here on 1 October; whoever stays away is asked once"
+step "6. Ada was last active on 1 October; an inactive account gets one mail"
 expect 201 POST /db/Event "${json[@]}" \
     -d "{\"id\":\"visit-$tag\",\"type\":\"activity\",\"account\":\"ada-$tag@example.com\",\"timestamp\":\"2026-10-01T09:00:00Z\"}" >/dev/null
 run_schedule CustomerRetention.engagement
@@ -90,7 +90,7 @@ run=$(cancel ada) || exit 1
 until_has "the run $run waits for her, for 30 days" "/runs/$run" '"state" *: *"waiting"'
 post "{\"type\":\"Subscription.created\",\"data\":$(terms ada)}" >/dev/null
 until_has "she is back, and the run is completed" "/runs/$run" '"state" *: *"completed"'
-count "nobody tries to win her back" 0 Delivery "{\"to\":\"ada-$tag@example.com\",\"template\":\"win-back\"}"
+count "she gets no win-back mail" 0 Delivery "{\"to\":\"ada-$tag@example.com\",\"template\":\"win-back\"}"
 
 step "9. Bob leaves, and 30 days pass (we wake the run)"
 run=$(cancel bob) || exit 1

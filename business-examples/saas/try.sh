@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # Plays the story of one customer against a running node and says what happened: signup, account, history, mail,
-# subscription, usage, invoice and payment, cancellation. Needs curl. Exits with 1 at the first thing that is not as expected.
+# subscription, usage, invoice and payment, cancellation. Needs curl. Exits with 1 at the first unexpected result.
 #
-#   KONTOR_URL  where the node is (http://127.0.0.1:8080)
-#   KONTOR_KEY  an API key, for a node that asks for one
+#   KONTOR_URL  the node's address (http://127.0.0.1:8080)
+#   KONTOR_KEY  a key, if the node requires one
 set -euo pipefail
 # shellcheck source=../try-lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../try-lib.sh"
@@ -18,7 +18,7 @@ has "$answer" '"duplicate" *: *false' 'AcmeAnalytics\.Lifecycle\.signup' || fail
 say "accepted: $answer"
 until_has "the account $email is on trial" "/db/Account/$account" '"status" *: *"trial"' '"plan" *: *"starter"' '"trialEnds" *: *"20'
 until_has "its database is ready" "/db/Database/$account" '"state" *: *"ready"'
-until_has "it has an API key, of which only the hash is kept" /db/ApiKey '"hash" *: *"[0-9a-f]{64}"' -- \
+until_has "it has an API key, of which only the hash is stored" /db/ApiKey '"hash" *: *"[0-9a-f]{64}"' -- \
     -G --data-urlencode "where={\"account\":\"$email\"}"
 until_mailed "$email" welcome
 until_posted sales "New trial signup: $email (Analytical Engines)"
@@ -30,7 +30,7 @@ answer=$(post "$signup") || exit 1
 has "$answer" '"duplicate" *: *true' || fail "the second signup is known as a duplicate" "$answer"
 say "$answer"
 
-step "3. What happened to the account, and why"
+step "3. The account's history, with its causes"
 history=$(get "/db/Account/$account/history") || exit 1
 has "$history" '"event" *: *"Account.created"' '"rule" *: *"AcmeAnalytics\.Lifecycle\.signup"' ||
     fail "the history names the event and the rule" "$history"

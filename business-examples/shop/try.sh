@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # Plays a day of the shop against a running node and says what happened: catalogue, order, stock, cancellation, return,
-# refund, alert. Needs curl, and a node without keys of Stripe and Shippo, so that no money moves. Exits with 1 at the first
-# thing that is not as expected.
+# refund, alert. Needs curl, and a node without keys of Stripe and Shippo, so that no money moves. Exits with 1 at the
+# first unexpected result.
 #
-#   KONTOR_URL  where the node is (http://127.0.0.1:8080)
-#   KONTOR_KEY  an API key, for a node that asks for one
+#   KONTOR_URL  the node's address (http://127.0.0.1:8080)
+#   KONTOR_KEY  a key, if the node requires one
 set -euo pipefail
 # shellcheck source=../try-lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../try-lib.sh"
@@ -27,7 +27,7 @@ tick() {
 }
 description() { get /db/Product/NW-101 | grep -Eo '"description" *: *"[^"]*"'; }
 
-step "1. The supplier's catalogue comes in, and what is poorly described is described"
+step "1. The supplier's catalogue is synced, and poor descriptions are rewritten"
 run=$(tick Catalog.sync) || exit 1
 until_has "a planter costs 34.00" /db/Product/CS-200 '"price" *: *34\.00' '"name" *: *"Terracotta planter"'
 until_has "a model has described the pencil case" /db/Product/NW-101/history '"rule" *: *"EcommerceBusiness\.Catalog\.enhance"'
@@ -36,7 +36,7 @@ say "$before"
 
 step "2. The next sync leaves that description alone"
 run=$(tick Catalog.sync) || exit 1
-until_has "the catalogue has come in again" "/runs/$run" '"state" *: *"completed"'
+until_has "the catalogue is synced again" "/runs/$run" '"state" *: *"completed"'
 [ "$(description)" = "$before" ] || fail "the description stays" "$(description)"
 
 step "3. Ada buys three of twelve lamps, and a shade that the catalogue does not know"
@@ -60,31 +60,31 @@ post "$(cart "$order" 99.70 "$items")" -H 'Prefer: wait=10' >/dev/null
 until_has "one order" /db/Order/count '"count" *: *1\b' -- -G --data-urlencode "where={\"cart\":\"$order\"}"
 until_has "still nine lamps" "/db/Product/$lamp" '"inventory" *: *9\b'
 
-step "6. Somebody wants more than there are"
+step "6. An order exceeds the stock"
 post "$(cart "large-$tag" 598.00 "{\"product\":\"$lamp\",\"quantity\":2},{\"product\":\"$lamp\",\"quantity\":18}")" >/dev/null
 until_has "the order is cancelled" "/db/Order/large-$tag" '"status" *: *"cancelled"' "\"reason\" *: *\"only 9 of $lamp are left\""
-until_has "the money goes back" "/db/Refund/large-$tag" '"status" *: *"succeeded"' '"amount" *: *598\.00'
-until_has "what was reserved is released" "/db/Product/$lamp" '"inventory" *: *9\b'
+until_has "the money is refunded" "/db/Refund/large-$tag" '"status" *: *"succeeded"' '"amount" *: *598\.00'
+until_has "the reserved stock is released" "/db/Product/$lamp" '"inventory" *: *9\b'
 until_mailed "$email" order-cancelled
 
-step "7. Ada gives one lamp back"
+step "7. Ada returns one lamp"
 answer=$(post "{\"type\":\"Return.requested\",\"data\":{\"id\":\"r-$tag\",\"order\":\"$order\",\"amount\":29.90}}") || exit 1
 run=$(run_of "$answer" 'EcommerceBusiness\.Orders\.returns') || exit 1
 until_mailed "$email" return-label
 until_has "the run $run waits for the parcel; restart the node if you like" "/runs/$run" '"state" *: *"waiting"'
 post "{\"type\":\"Return.received\",\"data\":{\"id\":\"r-$tag\"}}" >/dev/null
-until_has "it is here, and 29.90 are given back" "/db/Refund/r-$tag" '"status" *: *"succeeded"' '"amount" *: *29\.90'
+until_has "it has arrived, and 29.90 is refunded" "/db/Refund/r-$tag" '"status" *: *"succeeded"' '"amount" *: *29\.90'
 until_has "the return is refunded" "/db/Return/r-$tag" '"status" *: *"refunded"'
 
-step "8. More than was paid is not given back"
+step "8. Refunds never exceed the payment"
 answer=$(post "{\"type\":\"Return.requested\",\"data\":{\"id\":\"r2-$tag\",\"order\":\"$order\",\"amount\":99.70}}" -H 'Prefer: wait=10') || exit 1
 has "$answer" '"state" *: *"refused"' 'only 69\.80 is left' || fail "the second return is refused" "$answer"
 say "$answer"
 
-step "9. What runs low is told, once a day"
+step "9. Low stock is reported, once a day"
 run=$(tick Inventory.monitor) || exit 1
 until_has "the run $run is completed" "/runs/$run" '"state" *: *"completed"'
-until_has "the lamp has been told of" "/db/Product/$lamp" '"alerted" *: *"20'
+until_has "the lamp has been reported" "/db/Product/$lamp" '"alerted" *: *"20'
 until_mailed ops@acme-shop.example low-stock
 
 all_as_expected

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * A product that is an API. Endpoints automatically handle authentication, rate limiting, usage tracking and billing.
  */
 public final class APIBusiness implements Business {
-    // What a plan may call, and what calls cost
+    // Rate limit and prices of each plan
     static final Map<Plan, Tier> plans = Map.of(
             FREE, new Tier(perMinute(60), 1_000, money("0.002")),
             STARTER, new Tier(perMinute(600), 10_000, money("0.001")),
@@ -85,7 +85,7 @@ public final class APIBusiness implements Business {
             })
             .missed(Missed.ALL);
 
-    // How often an account may call depends on its plan.
+    // The rate limit depends on the account's plan.
     private static Allowance checkRateLimit(String account) {
         var plan = db.find($.Account, account).map(Account::plan).orElse(null);
         return user.within(tierOf(plan).rate(), account);
@@ -112,7 +112,7 @@ public final class APIBusiness implements Business {
         return new Report(account, startOf(month), db.countBy($.Usage.endpoint, usageOf(account, month)));
     }
 
-    // What is past the included calls, in exact money
+    // The exact charge for calls beyond the included ones
     static BigDecimal calculateCharge(long usage, @Nullable Plan plan) {
         var tier = tierOf(plan);
         var charged = Math.max(0, usage - tier.included());
@@ -120,24 +120,24 @@ public final class APIBusiness implements Business {
     }
 
     /**
-     * What a plan may and what it costs.
+     * The limits and prices of a plan.
      *
-     * @param rate how often it may call
-     * @param included calls a month that cost nothing
-     * @param price of each call past them
+     * @param rate the rate limit
+     * @param included the free calls per month
+     * @param price the price of each further call
      */
     record Tier(Rate rate, long included, BigDecimal price) {}
 
     /**
-     * What {@code GET /v1/report} answers.
+     * The response of {@code GET /v1/report}.
      *
-     * @param account whose report it is
+     * @param account the account
      * @param since the beginning of the month
-     * @param calls how many, by endpoint
+     * @param calls the number of calls, by endpoint
      */
     record Report(String account, Instant since, Map<String, Long> calls) {}
 
-    // Who has taken no plan is on the one that accounts begin with.
+    // An account without a plan is treated like a new one.
     private static Tier tierOf(@Nullable Plan plan) {
         return Objects.requireNonNull(plans.get(plan == null ? STARTER : plan));
     }

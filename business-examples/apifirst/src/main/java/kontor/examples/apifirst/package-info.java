@@ -1,4 +1,4 @@
-/** A business that sells calls of its API. */
+/** A business that sells calls of its API. Begin with {@link APIBusiness}. */
 @NullMarked
 package kontor.examples.apifirst;
 

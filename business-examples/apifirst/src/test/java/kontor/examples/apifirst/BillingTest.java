@@ -19,7 +19,7 @@ import kontor.testkit.Rehearsal;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What an account pays for its calls. */
+/** The charges for an account's calls. */
 class BillingTest {
     private static Account account(String id, @Nullable Plan plan) {
         return Account.of(id, id, null, plan, ACTIVE, null);
@@ -40,7 +40,7 @@ class BillingTest {
                 .given($.Account, account("ada@example.com", FREE))
                 .given($.Account, account("bob@example.com", PRO))
                 .given($.Account, account("eve@example.com", STARTER));
-        // The first and the last moment of November are November's; what was before or comes after is not.
+        // The first and the last moment of November count for November; earlier and later ones do not.
         used(story, "ada@example.com", 1, "2026-11-01T00:00:00Z");
         used(story, "ada@example.com", 1, "2026-11-30T23:59:59.999Z");
         used(story, "ada@example.com", 1, "2026-10-31T23:59:59.999Z");

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What callers of the API get. */
+/** The responses of the API. */
 @Tag("slow")
 class CallsTest {
     private static final String ADA = "ada@example.com";

@@ -47,7 +47,7 @@ public final class ContentMarketplace implements Business {
     // Creator onboarding
     static final class Creators {
         final Rule apply = on($.Creator.applies, application -> {
-                    // Who is a creator already stays one
+                    // An existing creator is not reviewed again
                     if (db.find($.Creator, application.email()).isPresent()) {
                         return;
                     }
@@ -79,7 +79,7 @@ public final class ContentMarketplace implements Business {
                 })
                 .inOrder();
 
-        // Tell Stripe who is paid: the site asks for the page when the creator clicks
+        // Onboarding at Stripe: the site requests the page when the creator clicks
         final Rule onboard = on($.Creator.onboard, wanted -> {
             var account = db.get($.Creator, wanted.id()).stripeAccount();
             if (account == null) {
@@ -114,7 +114,7 @@ public final class ContentMarketplace implements Business {
                 })
                 .inOrder();
 
-        // Ask a moderator: one question a content at a time
+        // Ask a moderator: one open question per content item
         final Rule moderate = on($.Moderation.queue, queued -> {
             var content = db.update($.Content, queued.content(), $.Content.status.to(IN_REVIEW));
 
@@ -125,7 +125,7 @@ public final class ContentMarketplace implements Business {
                     .remindAfter(days(1))
                     .within(days(3)));
 
-            // What was uploaded anew in the meantime has a question of its own
+            // A newer upload has its own question
             var later = db.get($.Content, content.id());
             if (later.status() != IN_REVIEW) {
                 return;
@@ -141,7 +141,7 @@ public final class ContentMarketplace implements Business {
             }
         });
 
-        // Pay what was due before there was an account that takes it
+        // Pay the shares that were due before an account could receive them
         final Rule payouts = every(
                 $.Daily,
                 () -> each($.Payout, where($.Payout.status.is(DUE)), due -> {
@@ -178,7 +178,7 @@ public final class ContentMarketplace implements Business {
 
         // Purchase content
         final Rule purchase = on($.Purchase.initiated, purchase -> {
-                    // What was bought already is paid
+                    // A repeated purchase is not charged again
                     if (Sale.isMade(purchase)) {
                         return;
                     }
@@ -213,7 +213,7 @@ public final class ContentMarketplace implements Business {
                 })
                 .inOrder();
 
-        // End what was sold for 30 days
+        // Expire 30-day licences
         final Rule expiry = on($.License.created, license -> {
                     sleepUntil(Objects.requireNonNull(license.expiresAt()));
                     if (db.find($.License, license.id()).isPresent()) {
@@ -262,7 +262,7 @@ public final class ContentMarketplace implements Business {
         });
     }
 
-    // What the models are asked for
+    // The models' structured answers
     record Review(boolean approved, String reason) {}
 
     record CreativeWork(String title, String description, List<String> keywords, String category) {}
@@ -282,7 +282,7 @@ public final class ContentMarketplace implements Business {
         return new Hit(content.id(), content.title(), content.price(), found.score());
     }
 
-    // A person's address, or an id that is one; none where neither is.
+    // The person's address, or the id if that is an address; otherwise empty.
     private static Optional<String> addressOf(@Nullable String who) {
         return Optional.ofNullable(who)
                 .map(id -> db.find($.Person, id).map(Person::address).orElse(id))

@@ -6,12 +6,12 @@ import java.util.Objects;
 import kontor.examples.vocabulary.Content;
 
 /**
- * How a content sells.
+ * The sales metrics of a content item.
  *
- * @param views how often it was looked at
- * @param purchases how often it was bought
- * @param conversionRate purchases a view, four decimal digits; 0 where nobody has looked
- * @param currentPrice what it costs
+ * @param views the number of views
+ * @param purchases the number of purchases
+ * @param conversionRate purchases per view, with four decimals; 0 without views
+ * @param currentPrice the current price
  */
 record Metrics(long views, long purchases, BigDecimal conversionRate, BigDecimal currentPrice) {
     private static final BigDecimal FAR = new BigDecimal("0.1");
@@ -25,7 +25,7 @@ record Metrics(long views, long purchases, BigDecimal conversionRate, BigDecimal
         return new Metrics(views, purchases, rate, Objects.requireNonNull(item.price()));
     }
 
-    /** Whether a price differs from the current one by more than 10 %. */
+    /** Returns whether a price differs from the current one by more than 10 %. */
     boolean isFar(BigDecimal price) {
         return price.subtract(currentPrice).abs().compareTo(currentPrice.multiply(FAR)) > 0;
     }

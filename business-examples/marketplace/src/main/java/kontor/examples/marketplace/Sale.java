@@ -20,11 +20,11 @@ import kontor.sdk.api.StripeApi.PaymentIntent;
 import kontor.sdk.api.StripeApi.Transfer;
 import org.jspecify.annotations.Nullable;
 
-/** What a purchase must meet, and what it leads to. */
+/** The checks, licence and payout of a purchase. */
 final class Sale {
     private Sale() {}
 
-    /** Whether the purchase has its licence already. Refused when the same id was for something else. */
+    /** Returns whether the purchase already has its licence. Refuses an id that was used for another purchase. */
     static boolean isMade(Initiated purchase) {
         var license = db.find($.License, purchase.id());
         license.filter(found -> !found.content().equals(purchase.content())
@@ -36,7 +36,7 @@ final class Sale {
         return license.isPresent();
     }
 
-    /** The content to be bought. Refused before any money moves: unknown, rejected, or for less than it costs. */
+    /** Returns the content to be bought. Refuses unknown or rejected content, or too low an amount, before any money moves. */
     static Content of(Initiated purchase) {
         var content = db.find($.Content, purchase.content())
                 .orElseThrow(() -> refuse("there is no content '" + purchase.content() + "'"));
@@ -52,7 +52,7 @@ final class Sale {
         return content;
     }
 
-    /** The licence for a payment: for 30 days, or for ever. */
+    /** Returns the licence for a payment: for 30 days, or perpetual. */
     static License licence(Initiated purchase, PaymentIntent payment) {
         return new License(
                 purchase.id(),
@@ -65,8 +65,8 @@ final class Sale {
     }
 
     /**
-     * Moves a part of a payment to a creator's account: the transfer's id, null where there is no account that takes it.
-     * What was paid just now is not available yet, so the transfer names the payment that it is a part of.
+     * Transfers part of a payment to a creator. Returns the transfer's id, or null if no account can receive it.
+     * The funds of a recent payment are not available yet, so the transfer names its source payment.
      */
     static @Nullable String transfer(@Nullable String creator, BigDecimal amount, @Nullable String payment) {
         return Optional.ofNullable(creator)
@@ -78,7 +78,7 @@ final class Sale {
                 .orElse(null);
     }
 
-    /** The payment of a purchase, null where it has no licence any more. */
+    /** Returns the payment of a purchase, or null if its licence no longer exists. */
     static @Nullable String payment(String purchase) {
         return db.find($.License, purchase).map(License::payment).orElse(null);
     }

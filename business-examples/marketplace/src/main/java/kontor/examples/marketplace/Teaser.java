@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import kontor.examples.vocabulary.Content;
 import org.jspecify.annotations.Nullable;
 
-/** What a mail tells of a content, without the text: it may be long. */
+/** A summary of a content item for mails. It omits the text, which may be long. */
 record Teaser(
         String id,
         @Nullable String title,

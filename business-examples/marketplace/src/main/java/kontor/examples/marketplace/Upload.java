@@ -13,13 +13,13 @@ import kontor.sdk.builtin.Task;
 import kontor.sdk.builtin.Task.Complete;
 import org.jspecify.annotations.Nullable;
 
-/** A content as its creator has sent it, for the first time or again. */
+/** Stores first and repeated uploads of content. */
 final class Upload {
     private static final int EXCERPT = 500;
 
     private Upload() {}
 
-    /** Keeps it as it is now. Whoever is paid for a content must stay the same: another creator's upload is refused. */
+    /** Stores the upload. The payee of a content item must not change, so another creator's upload is refused. */
     static void keep(Content.Upload content) {
         var owner = db.find($.Content, content.id()).map(Content::creator).orElse(content.creator());
         if (!owner.equals(content.creator())) {
@@ -37,18 +37,18 @@ final class Upload {
         withdrawQuestions("Content/" + content.id());
     }
 
-    // Nobody shall decide about what is there no more, and the next question waits for its turn.
+    // A moderator must not decide on a replaced text, and the next question waits for its turn.
     private static void withdrawQuestions(String about) {
         for (var task : db.list($.Task, where($.Task.about.is(about), $.Task.state.is(Task.State.OPEN)))) {
             try {
                 send($.Task.complete, new Complete(task.id(), Task.EXPIRED, "something newer was uploaded"));
             } catch (KontorException answered) {
-                // Somebody was faster; the rule that asked sees that the content has changed.
+                // A moderator answered first; the asking rule sees that the content has changed.
             }
         }
     }
 
-    /** The first 500 characters; one less where that would halve a surrogate pair. */
+    /** Returns the first 500 characters, or 499 if the cut would split a surrogate pair. */
     static String beginning(@Nullable String text) {
         if (text == null || text.length() <= EXCERPT) {
             return text == null ? "" : text;

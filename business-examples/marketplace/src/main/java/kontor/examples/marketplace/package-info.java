@@ -1,4 +1,4 @@
-/** A marketplace between people who make content and people who buy it. */
+/** A marketplace for creators and buyers of content. Begin with {@link ContentMarketplace}. */
 @NullMarked
 package kontor.examples.marketplace;
 

@@ -103,7 +103,7 @@ class CrashTest {
                     assertThat(world.list($.Task))
                             .extracting(Task::state)
                             .containsExactlyInAnyOrder(Task.State.EXPIRED, Task.State.COMPLETED);
-                    // Nobody is told that something was rejected.
+                    // No rejection mail is sent.
                     assertThat(mails(world)).isEmpty();
                 });
     }

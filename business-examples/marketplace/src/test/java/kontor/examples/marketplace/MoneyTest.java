@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Where money moves: how much, when not, and never twice. */
+/** Payments and payouts: their amounts, their refusals, and that none is made twice. */
 class MoneyTest {
     private static Rehearsal market() {
         return rehearse()
@@ -160,7 +160,7 @@ class MoneyTest {
                     assertThat(license.expiresAt()).isNull();
                     assertThat(world.entity($.Payout, "p-1"))
                             .isEqualTo(new Payout("p-1", null, new BigDecimal("4.25"), Payout.Status.DUE, null));
-                    // Nobody knows Carl's address.
+                    // Carl's address is unknown.
                     assertThat(mails(world)).isEmpty();
                 });
     }

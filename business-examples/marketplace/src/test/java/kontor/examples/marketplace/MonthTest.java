@@ -26,8 +26,8 @@ import kontor.testkit.Rehearsal;
 import org.junit.jupiter.api.Test;
 
 /**
- * A month of the marketplace. What must happen is in {@code a-month.txt}: every mail, every step of a content, every
- * licence and share, at its time and to the cent; nothing else may.
+ * A month of the marketplace. The expected timeline is in {@code a-month.txt}: every mail, every step of a content, every
+ * licence and share, at its time and to the cent; nothing else may happen.
  */
 class MonthTest {
     private static final String SWING = "Learn to play swing on the keyboard";

@@ -16,8 +16,8 @@ import kontor.examples.vocabulary.SearchResults.Hit;
 import org.junit.jupiter.api.Test;
 
 /**
- * What an installation without keys finds: meanings are those of the model that runs in the node, metadata is made up. It
- * must be the texts that rank, not what was made up about them.
+ * Search without provider keys: embeddings come from the node's own model, and metadata is simulated. The
+ * texts must decide the ranking, not the simulated metadata.
  */
 class RankingTest {
     private static final Map<String, String> TEXTS = new LinkedHashMap<>();

@@ -17,7 +17,7 @@ import kontor.examples.vocabulary.SearchResults.Hit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What a buyer is shown. */
+/** The results of a buyer's search. */
 class SearchTest {
     private static List<Hit> found(String text, @Nullable String maxPrice) {
         var query = new Buyer.Search("bob", text, maxPrice == null ? null : new BigDecimal(maxPrice));

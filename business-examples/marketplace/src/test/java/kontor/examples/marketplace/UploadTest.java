@@ -16,7 +16,7 @@ import kontor.sdk.builtin.Task;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What may be uploaded, and what the models and moderators see of it. */
+/** Uploads: which are accepted, and the excerpt that models and moderators see. */
 @Tag("slow")
 class UploadTest {
     @Test
@@ -104,7 +104,7 @@ class UploadTest {
                 .when($.Content.uploaded, new Content.Upload("c-1", "Learn to play swing", ADA.id(), null))
                 .after(hours(1))
                 .when($.Content.uploaded, new Content.Upload("c-1", "Buy my pills", ADA.id(), null))
-                // Another answers in the same moment as it is uploaded anew.
+                // Another moderator answers at the moment of the new upload.
                 .whenSeeing(
                         $.Task.complete,
                         world -> new Task.Complete(

@@ -20,7 +20,7 @@ import kontor.testkit.Rehearsal;
 import kontor.testkit.Rehearsed;
 import org.jspecify.annotations.Nullable;
 
-/** What the tests have in common: people, contents, and an outside world that renders the mails of the business. */
+/** Shared fixtures: people, content, and an outside world that renders the mails of the business. */
 final class World {
     static final Creator ADA =
             new Creator("ada@example.com", "Ada", "creator", "https://ada.example", Creator.Status.ACTIVE, "acct_ada");
@@ -35,7 +35,7 @@ final class World {
         return Rehearsal.rehearse(ContentMarketplace.class).answering("email", "compose", World::composed);
     }
 
-    // The business's own templates, and a mail server that takes everything.
+    // The business's own templates, and a mail server that accepts everything.
     private static JsonNode composed(JsonNode mail) {
         try {
             return ((ObjectNode) MAILS.call("compose", mail, "")).put("state", "queued");
@@ -44,7 +44,7 @@ final class World {
         }
     }
 
-    /** What a model answers. */
+    /** Returns a model's answer with this value. */
     static Map<String, Object> says(Object value) {
         return Map.of("value", value, "model", "test", "inputTokens", 1, "outputTokens", 1);
     }
@@ -78,7 +78,7 @@ final class World {
         return new Initiated(id, content, buyer, new BigDecimal(amount), "subscription");
     }
 
-    /** The answer of a moderator to the question that is open about a content. */
+    /** The answer of a moderator to the open question about a content item. */
     static Complete answer(Rehearsed world, String content, String outcome, @Nullable String reason) {
         return new Complete(open(world, content).id(), outcome, reason);
     }
@@ -106,7 +106,7 @@ final class World {
                 .orElseThrow(() -> new AssertionError("no mail " + template + " in " + world.deliveries()));
     }
 
-    /** The requests of an operation, each step's once. */
+    /** The requests of an operation, one per step. */
     static List<String> calls(Rehearsed world, String connector, String operation) {
         return world.calls().stream()
                 .filter(call ->

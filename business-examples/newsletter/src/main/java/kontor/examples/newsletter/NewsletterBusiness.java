@@ -55,13 +55,13 @@ public final class NewsletterBusiness implements Business {
         }
     });
 
-    // Subscriber management: whoever subscribes when a mail is sent
+    // Subscriber management: the audiences are queried when a mail is sent
     static final class Subscribers {
         static final Audience<Person> free = Audience.of($.Person, $.Person.email, $.Person.subscription.is(FREE));
         static final Audience<Person> paid = Audience.of($.Person, $.Person.email, $.Person.subscription.is(PAID));
     }
 
-    // Publishing, once an article
+    // Publishing, once per article
     final Rule publish = on($.Article.approved, article -> {
         if (!db.tryCreate($.Mailing, new Mailing(article.id(), now()))) {
             return;
@@ -75,10 +75,10 @@ public final class NewsletterBusiness implements Business {
         send($.Email.send, Mail.text(Subscribers.free, article.headline(), preview(article.text())));
     });
 
-    /** What the model writes. */
+    /** The model's draft. */
     record Draft(String headline, String text) {}
 
-    // Counted in code points: half a character is none.
+    // Counts code points, so that no character is split.
     static String preview(String text) {
         var end = text.offsetByCodePoints(0, Math.min(500, text.codePointCount(0, text.length())));
         return text.substring(0, end) + "... [Upgrade to read more]";

@@ -1,4 +1,4 @@
-/** A newsletter: written by a model, approved by a person, sent to everybody. */
+/** A newsletter: written by a model, approved by a person, sent to all subscribers. Begin with {@link NewsletterBusiness}. */
 @NullMarked
 package kontor.examples.newsletter;
 

@@ -27,7 +27,7 @@ class NewsletterBusinessTest {
     private static final String EDITOR = "editor@example.com";
     private static final Article ARTICLE = new Article("a-1", "This week in AI", "x".repeat(700), null);
 
-    /** Starts on a Sunday evening; the model writes what it is told to. */
+    /** Starts on a Sunday evening; the model's answer is stubbed. */
     private static Rehearsal start() {
         return rehearse(NewsletterBusiness.class)
                 .at(Instant.parse("2026-11-01T20:00:00Z"))

@@ -31,7 +31,7 @@ import kontor.sdk.Rule;
 import kontor.sdk.builtin.Email.Mail;
 import kontor.sdk.builtin.Event;
 
-/** Customer retention: fewer leave, and who stays is worth more. */
+/** Customer retention: less churn, and a higher lifetime value. */
 public final class CustomerRetention implements Business {
     static final List<String> managers = List.of("grace@example.com", "katherine@example.com", "dorothy@example.com");
 
@@ -69,9 +69,9 @@ public final class CustomerRetention implements Business {
         send($.Calendar.schedule, new Calendar.Schedule("check-in", account.id(), 30));
     });
 
-    // Win-back campaigns, once a subscription
+    // Win-back campaigns, once per subscription
     final Rule churn = on($.Subscription.cancelled, subscription -> {
-        // Wait 30 days, unless the customer comes back before
+        // Wait 30 days, unless the customer returns first
         var back = next($.Subscription.created, $.Subscription.account.is(subscription.account()), days(30));
         var offer = new Offer(subscription.id(), subscription.account(), money("0.5"), "6 months", "all pro features");
         if (back.isEmpty() && db.tryCreate($.Offer, offer)) {
@@ -88,7 +88,7 @@ public final class CustomerRetention implements Business {
             db.upsert($.Assignment, new Assignment(wanted.account(), manager, wanted.priority(), wanted.reason()));
         });
 
-        // The entity counts, so that two at a time get two managers.
+        // An entity holds the counter, so that concurrent requests get different managers.
         private static String whoseTurnItIs() {
             var turns =
                     db.upsert($.Rota, "success-managers", $.Rota.turns.plus(1)).turns();
@@ -96,7 +96,7 @@ public final class CustomerRetention implements Business {
         }
     }
 
-    /** Appointments: one a working day, at 10:00 UTC. */
+    /** Appointments: one per working day, at 10:00 UTC. */
     static final class Appointments {
         final Rule schedule = on($.Calendar.schedule, wanted -> {
             var coming = where(
@@ -111,7 +111,7 @@ public final class CustomerRetention implements Business {
             }
         });
 
-        // The time is the id, so that it is given away once.
+        // The time is the id, so that it is booked only once.
         private static boolean book(LocalDate day, Calendar.Schedule wanted) {
             var at = day.atTime(10, 0).toInstant(UTC);
             var appointment = new Appointment(at.toString(), wanted.account(), wanted.type(), at, wanted.duration());
@@ -124,7 +124,7 @@ public final class CustomerRetention implements Business {
         }
     }
 
-    /** What the product can do, and since when. */
+    /** A product feature and its release date. */
     record Feature(String name, LocalDate released) {}
 
     static List<Feature> newFeaturesSince(Instant time) {
@@ -138,7 +138,7 @@ public final class CustomerRetention implements Business {
         return time.isAfter(from) && !time.isAfter(to);
     }
 
-    // Of an account that has done nothing yet, its creation.
+    // An account without any activity counts from its creation.
     private static Instant lastActivityOf(Account account) {
         return db.first(
                         $.Event,
@@ -148,7 +148,7 @@ public final class CustomerRetention implements Business {
                 .orElseGet(() -> db.createdAt($.Account, account.id()));
     }
 
-    // Whether it was asked to come back since it was last active, in the last 30 days.
+    // Whether a re-engagement mail was sent after the last activity and within 30 days.
     private static boolean wasAsked(Account account, Instant lastActivity) {
         var asked = account.reengaged();
         return asked != null && asked.isAfter(lastActivity) && asked.isAfter(ago(days(30)));

@@ -30,7 +30,7 @@ public final class FreemiumConversion implements Business {
                         .with("benefit", "Upgrade to continue using " + reached.feature()));
     });
 
-    // Time-based campaigns, once an account
+    // Time-based campaigns, once per account
     final Rule trialEnding = every(
             $.Daily,
             () -> each(

@@ -18,9 +18,9 @@ import kontor.sdk.Rule;
 import kontor.sdk.builtin.Analytics.Track;
 import kontor.sdk.builtin.Email.Mail;
 
-/** Viral loop: who invites others is rewarded. */
+/** Viral loop: users are rewarded for referrals. */
 public final class ViralLoop implements Business {
-    // Reward referrer, once for everybody who was brought
+    // Reward referrer, once per referred user
     final Rule referral = on($.User.referred.by($.User), pair -> {
                 var referrer = pair.referrer();
                 var referred = pair.referred();
@@ -60,7 +60,7 @@ public final class ViralLoop implements Business {
             })
             .when(referrer -> referrer.account() != null);
 
-    // Whoever is new gets a user and a free account; mail goes to the account's id, which is the address.
+    // A newcomer gets a user and a free account; mail goes to the account's id, which is the address.
     private static void welcome(User.Side side) {
         db.tryCreate($.User, new User(side.id(), side.account(), null, 0L));
         db.tryCreate($.Account, Account.of(side.account(), null, null, FREE, ACTIVE, null));

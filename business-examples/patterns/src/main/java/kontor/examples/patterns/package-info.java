@@ -1,4 +1,4 @@
-/** The business pattern library: patterns that a business can take as they are. */
+/** Patterns that a business can copy as they are. Begin with {@link ViralLoop}. */
 @NullMarked
 package kontor.examples.patterns;
 

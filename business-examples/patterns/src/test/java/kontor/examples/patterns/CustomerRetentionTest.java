@@ -42,7 +42,7 @@ class CustomerRetentionTest {
         return rehearse(CustomerRetention.class).at(START);
     }
 
-    /** Limits make nobody happier. */
+    /** Lowers the health score of an account that reaches a limit. */
     public static final class Moods implements Business {
         final Rule worse = on(
                 $.Account.limitReached,

@@ -21,7 +21,7 @@ import kontor.testkit.Rehearsal;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code CustomerRetention.engagement}: who stays away is asked to come back. */
+/** {@code CustomerRetention.engagement}: inactive accounts get a re-engagement mail. */
 @Tag("slow")
 class EngagementTest {
     private static final Instant START = time("2026-11-02T09:00:00Z");

@@ -18,7 +18,7 @@ import kontor.sdk.builtin.Event;
 import kontor.testkit.Rehearsal;
 import kontor.testkit.Rehearsed;
 
-/** What the stories of the patterns have in common. */
+/** Shared fixtures for the patterns' tests. */
 final class Stories {
     static final String ADA = "ada@example.com";
     static final String BOB = "bob@example.com";
@@ -29,7 +29,7 @@ final class Stories {
 
     private Stories() {}
 
-    /** A rehearsal with the patterns' own templates, and a mail server that takes everything. */
+    /** A rehearsal with the patterns' own templates, and a mail server that accepts everything. */
     @SafeVarargs
     static Rehearsal rehearse(Class<? extends Business>... businesses) {
         return Rehearsal.rehearse(businesses).answeringEach("email", "compose", (mail, _) -> composed(mail));
@@ -45,7 +45,7 @@ final class Stories {
                 .toList();
     }
 
-    /** Who got a mail from a template, as often as they got it. */
+    /** Returns the recipients of a template, once per mail. */
     static List<String> mailed(Rehearsed world, String template) {
         return mails(world, template).stream().map(Delivery::to).sorted().toList();
     }

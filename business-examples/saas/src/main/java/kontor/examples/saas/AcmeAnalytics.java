@@ -71,7 +71,7 @@ public final class AcmeAnalytics implements Business {
             api.slack.send("sales", "New trial signup: " + customer.email() + company);
         });
 
-        // Trial ending reminder: once an account
+        // Trial ending reminder: once per account
         final Rule trialEnding = every(
                 $.Daily,
                 () -> each(
@@ -191,7 +191,7 @@ public final class AcmeAnalytics implements Business {
     public static final class Features {
         private Features() {}
 
-        /** Whether an account has a feature; nobody has one without a plan. */
+        /** Returns whether an account has a feature. An account without a plan has none. */
         public static boolean check(Account account, String feature) {
             var features =
                     account.plan() == null ? List.of() : tierOf(account.plan()).features();
@@ -199,19 +199,19 @@ public final class AcmeAnalytics implements Business {
         }
     }
 
-    /** What is sold. */
+    /** The product on sale. */
     record Product(String name, String category) {}
 
-    /** What a plan costs a month, and what it has. */
+    /** The monthly price and the features of a plan. */
     record Tier(BigDecimal price, List<String> features) {}
 
-    // A referral may have made the account before its owner signed up.
+    // A referral may have created the account before its owner signed up.
     private static Account onTrial(Customer customer, Instant ends) {
         var fresh = Account.trial(customer, ends);
         if (db.tryCreate($.Account, fresh)) {
             return fresh;
         }
-        // Where there is none with this id, the address belongs to an account with another one.
+        // If no account has this id, an account with another id has the address.
         var referred = db.find($.Account, fresh.id()).filter(account -> account.customer() == null);
         if (referred.isEmpty()) {
             throw refuse("there is an account for " + fresh.id() + " already");
@@ -226,7 +226,7 @@ public final class AcmeAnalytics implements Business {
                 $.Account.trialEnds.to(ends));
     }
 
-    // What is free, or was won by referrals, is not billed.
+    // Free plans and plans earned by referrals are not billed.
     private static Condition<Account> boughtAPlan() {
         return $.Account.plan.exists().and($.Account.plan.not(FREE)).and($.Account.planReason.missing());
     }
@@ -239,7 +239,7 @@ public final class AcmeAnalytics implements Business {
         return plan.name().toLowerCase(Locale.ROOT);
     }
 
-    // Whole days, the one that has begun included.
+    // Whole days, rounded up.
     private static long daysUntil(@Nullable Instant end) {
         return end == null
                 ? 0

@@ -1,4 +1,4 @@
-/** A business that sells software by subscription. */
+/** A business that sells software by subscription. Begin with {@link AcmeAnalytics}. */
 @NullMarked
 package kontor.examples.saas;
 

@@ -18,7 +18,7 @@ import kontor.sdk.builtin.Payment;
 import kontor.sdk.words.Noun;
 import kontor.testkit.Rehearsed;
 
-/** What a customer, the sales people and the accountant see of a story, by time. */
+/** A story's timeline, as a customer, the sales people and the accountant see it. */
 final class Diary {
     private final Rehearsed world;
     private final List<Line> lines = new ArrayList<>();
@@ -41,7 +41,7 @@ final class Diary {
         return diary.text();
     }
 
-    /** What is made, and then is there; by what it says, because many ids are made up. */
+    /** Lists the creation of each entity by its content, because many ids are generated. */
     private <E> void each(Noun<E> noun, Function<E, String> id, Function<E, String> text) {
         world.list(noun).stream().sorted(Comparator.comparing(text)).forEach(one -> {
             var made = world.history(noun, id.apply(one)).getFirst();

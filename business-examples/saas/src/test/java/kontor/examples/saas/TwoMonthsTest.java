@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two months of Acme Analytics. What must happen is in {@code two-months.txt}: every mail and Slack message, every
- * account, invoice and payment, at its time and to the cent; nothing else may.
+ * Two months of Acme Analytics. The expected timeline is in {@code two-months.txt}: every mail and Slack message, every
+ * account, invoice and payment, at its time and to the cent; nothing else may happen.
  */
 @Tag("slow")
 class TwoMonthsTest {
@@ -64,7 +64,7 @@ class TwoMonthsTest {
             acme.when($.API.called, calledBy(ADA));
         }
         acme.when($.API.called, calledBy(EVE));
-        // The last second of November is still November's.
+        // The last second of November still counts for November.
         acme.until(time("2026-11-30T23:59:59Z")).when($.API.called, calledBy(ADA));
     }
 
@@ -94,7 +94,7 @@ class TwoMonthsTest {
                 .toList();
     }
 
-    // The business's own templates, and a mail server that takes everything.
+    // The business's own templates, and a mail server that accepts everything.
     private static JsonNode composed(JsonNode mail) throws InterruptedException {
         return ((ObjectNode) MAILS.call("compose", mail, "")).put("state", "queued");
     }

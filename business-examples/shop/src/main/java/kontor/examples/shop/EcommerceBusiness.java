@@ -49,7 +49,7 @@ public final class EcommerceBusiness implements Business {
 
     // Catalog management
     static final class Catalog {
-        // Sync products from supplier; what cannot be read is told, and does not stop the others
+        // Sync products from supplier; unreadable entries are reported, and do not stop the others
         final Rule sync = every($.Daily, () -> {
             var products = api.fetch("https://supplier.example/api/products").items();
             var misfits = new ArrayList<String>();
@@ -97,7 +97,7 @@ public final class EcommerceBusiness implements Business {
 
     // Order processing
     static final class Orders {
-        // Create order from cart: one for each
+        // Create order from cart: one per cart
         final Rule create = on($.Cart.checkout, cart -> {
             if (!cart.addsUp()) {
                 throw refuse("the items of the cart " + cart.id() + " do not cost " + cart.total());
@@ -119,7 +119,7 @@ public final class EcommerceBusiness implements Business {
                     // Update order status
                     db.update($.Order, order.id(), $.Order.status.to(PAID), $.Order.paidAt.to(now()));
 
-                    // Reserve inventory, all of it or nothing; what the catalogue does not know has no stock
+                    // Reserve inventory, all or nothing; products outside the catalogue have no stock
                     try {
                         for (var item : order.quantities().entrySet()) {
                             if (db.find($.Product, item.getKey()).isPresent()) {

@@ -1,4 +1,4 @@
-/** A business that sells things and ships them. */
+/** A business that sells and ships goods. Begin with {@link EcommerceBusiness}. */
 @NullMarked
 package kontor.examples.shop;
 

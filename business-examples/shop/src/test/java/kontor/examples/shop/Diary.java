@@ -15,7 +15,7 @@ import kontor.sdk.builtin.Delivery;
 import kontor.sdk.words.Noun;
 import kontor.testkit.Rehearsed;
 
-/** What customers, the warehouse and the accountant see of a story, by time. */
+/** A story's timeline, as customers, the warehouse and the accountant see it. */
 final class Diary {
     private static final List<String> FIELDS = List.of(
             "status",
@@ -50,7 +50,7 @@ final class Diary {
         return diary.text();
     }
 
-    /** What is made, and then is there; by what it says, because the ids are made up. */
+    /** Lists the creation of each entity by its content, because the ids are generated. */
     private <E> void made(Noun<E> noun, Function<E, String> id, Function<E, String> text) {
         world.list(noun).stream()
                 .sorted(Comparator.comparing(text))

@@ -19,7 +19,7 @@ import kontor.sdk.api.StripeApi.PaymentIntent;
 import kontor.testkit.Rehearsed;
 import org.junit.jupiter.api.Test;
 
-/** What the carrier and the payment provider are asked for, and what becomes of what they refuse. */
+/** Requests to the carrier and the payment provider, and the handling of their refusals. */
 class DispatchTest {
     private static JsonNode request(Rehearsed world, String operation) {
         return world.calls().stream()

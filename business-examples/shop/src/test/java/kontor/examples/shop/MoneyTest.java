@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is taken from customers, and what they get back. */
+/** Charges and refunds. */
 class MoneyTest {
     @ParameterizedTest
     @CsvSource({"59.80, 59.80", "59.8, 59.80", "59.805, 59.81", "59.8049, 59.80", "0.005, 0.01", "0, 0.00"})

@@ -29,7 +29,7 @@ final class Shop {
 
     private Shop() {}
 
-    /** The shop in a world where the supplier has nothing and a model writes what it is asked for. */
+    /** The shop in a world where the supplier has nothing and the model is stubbed. */
     static Rehearsal open() {
         return rehearse(EcommerceBusiness.class)
                 .answering("fetch", "fetch", _ -> answer(List.of()))
@@ -39,7 +39,7 @@ final class Shop {
                         _ -> written("A lamp for long evenings, made of brass, with a shade of linen."));
     }
 
-    /** What the supplier's server says. */
+    /** Returns the supplier's response. */
     static Map<String, Object> answer(List<?> products) {
         return Map.of("status", 200, "headers", Map.of(), "body", products);
     }
@@ -87,7 +87,7 @@ final class Shop {
         return new Cart.Checkout(id, ADA, List.of(items), new BigDecimal(total), HOME);
     }
 
-    /** An order as it is in the state, paid by a payment of its own where it has come so far. */
+    /** Returns an order with this status. */
     static Order order(String id, Order.Status status, String total, Cart.Item... items) {
         var shipped = status == Order.Status.SHIPPED;
         return new Order(

@@ -19,7 +19,7 @@ import kontor.sdk.builtin.Refund;
 import kontor.testkit.Rehearsed;
 import org.junit.jupiter.api.Test;
 
-/** A stock that everybody wants at once. */
+/** Concurrent orders for the same stock. */
 class StockTest {
     @Test
     void whenEverybodyWantsTheLastOnesTheStockEndsAtZeroAndTheRestIsPaidBack() {

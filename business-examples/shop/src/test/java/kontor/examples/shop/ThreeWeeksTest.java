@@ -35,8 +35,8 @@ import kontor.testkit.Rehearsed;
 import org.junit.jupiter.api.Test;
 
 /**
- * Three weeks of the shop. What must happen is in {@code three-weeks.txt}: every product, order, payment, return and mail,
- * at its time and to the cent; nothing else may.
+ * Three weeks of the shop. The expected timeline is in {@code three-weeks.txt}: every product, order, payment, return and mail,
+ * at its time and to the cent; nothing else may happen.
  */
 class ThreeWeeksTest {
     private static final String LONG = "A lamp that its supplier describes at length, and with some love.";
@@ -69,7 +69,7 @@ class ThreeWeeksTest {
     }
 
     private static void sales(Rehearsal shop) {
-        // The catalogue is there since midnight. Ada takes three lamps, so that fewer than ten are left.
+        // The catalogue was synced at midnight. Ada buys three lamps, so that fewer than ten are left.
         shop.until(time("2026-11-02T10:00:00Z"))
                 .when(
                         $.Cart.checkout,
@@ -100,7 +100,7 @@ class ThreeWeeksTest {
                 }));
     }
 
-    // On the third day the supplier has another price and a better word for sku-1, and more of sku-2.
+    // On the third day the supplier has another price and a better description for sku-1, and more of sku-2.
     private static Object catalogue(int day) {
         return day < 3
                 ? answer(List.of(
@@ -133,7 +133,7 @@ class ThreeWeeksTest {
                 .toList();
     }
 
-    // The business's own templates, and a mail server that takes everything.
+    // The business's own templates, and a mail server that accepts everything.
     private static JsonNode composed(JsonNode mail) throws InterruptedException {
         return ((ObjectNode) MAILS.call("compose", mail, "")).put("state", "queued");
     }

@@ -14,17 +14,17 @@ import org.jspecify.annotations.Nullable;
  * A customer's account.
  *
  * @param id the id: the customer's address in lower case
- * @param email where its mail goes; to the id where it is null
+ * @param email the mail address; if null, mail goes to the id
  * @param customer the customer's id
- * @param plan what was taken, null after it was cancelled
- * @param planReason why it has that plan, where it was not bought
- * @param status where it stands
- * @param trialEnds when the trial ends, null when there was none
- * @param trialReminded when the mail that the trial ends soon was asked for, null before
- * @param upgradeOffered when an upgrade was offered, null before
- * @param reengaged when the account was last asked to come back, null before
- * @param credits credits to spend, 0 where it is null
- * @param healthScore how well it does, 0 to 100, null where nobody has looked
+ * @param plan the plan, null after a cancellation
+ * @param planReason the reason for a plan that was not bought
+ * @param status the status
+ * @param trialEnds the end of the trial, null if there was none
+ * @param trialReminded when the trial's reminder was requested, null until then
+ * @param upgradeOffered when an upgrade was offered, null until then
+ * @param reengaged when the last re-engagement mail was sent, null until then
+ * @param credits credits to spend; null means 0
+ * @param healthScore the health score from 0 to 100, null if there is none yet
  */
 @Noun
 public record Account(
@@ -40,7 +40,7 @@ public record Account(
         @Nullable Instant reengaged,
         @AtLeast(0) @Nullable Long credits,
         @Nullable Integer healthScore) {
-    /** Where an account stands. */
+    /** The status of an account. */
     public enum Status {
         TRIAL,
         ACTIVE,
@@ -48,23 +48,23 @@ public record Account(
     }
 
     /**
-     * An account has used all that its plan has of something.
+     * An account has reached a limit of its plan.
      *
      * @param account the account
-     * @param feature of what
-     * @param usage how much it has used
-     * @param limit how much it may use
+     * @param feature the limited feature
+     * @param usage the amount used
+     * @param limit the amount allowed
      */
     @Verb("limitReached")
     public record LimitReached(@Subject String account, String feature, long usage, long limit) {}
 
-    /** The account of a new customer: on trial until then, on the plan {@code starter}. However they write their address, it is one. */
+    /** Returns a new customer's trial account on the plan {@code starter}. Every spelling of an address gives the same id. */
     public static Account trial(Customer customer, Instant ends) {
         var address = MailAddress.clean(customer.email());
         return of(MailAddress.key(address), address, customer.id(), Plan.STARTER, Status.TRIAL, ends);
     }
 
-    /** An account with what it needs, and nothing else. */
+    /** Returns an account with these values, no credits, and all other fields null. */
     public static Account of(
             String id,
             @Nullable String email,
@@ -75,7 +75,7 @@ public record Account(
         return new Account(id, email, customer, plan, null, status, trialEnds, null, null, null, 0L, null);
     }
 
-    /** Where its mail goes. */
+    /** Returns the address for its mail. */
     public String address() {
         return email == null ? id : email;
     }

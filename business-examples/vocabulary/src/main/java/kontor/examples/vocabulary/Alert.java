@@ -4,15 +4,15 @@ import java.util.List;
 import kontor.sdk.Noun;
 import kontor.sdk.Verb;
 
-/** News for the people who run the business. */
+/** Notifications for the people who run the business. */
 @Noun
 public interface Alert {
     /**
-     * Tells them.
+     * Sends an alert.
      *
-     * @param type what it is about, as {@code low-stock}
-     * @param products the products it is about
-     * @param recipients their mail addresses
+     * @param type the kind of alert, such as {@code low-stock}
+     * @param products the affected products
+     * @param recipients the recipients' mail addresses
      */
     @Verb(value = "send", action = true)
     record Send(String type, List<Product> products, List<String> recipients) {}

@@ -8,10 +8,10 @@ import kontor.sdk.Noun;
  * An appointment with an account.
  *
  * @param id the id
- * @param account with whom
- * @param type what it is for
- * @param at when it begins
- * @param duration how long, in minutes
+ * @param account the account
+ * @param type the purpose
+ * @param at the start time
+ * @param duration the length in minutes
  */
 @Noun
 public record Appointment(

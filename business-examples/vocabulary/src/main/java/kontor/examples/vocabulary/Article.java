@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the id
  * @param headline the headline
- * @param text what it says
- * @param status where it stands
+ * @param text the body
+ * @param status the status
  */
 @Noun(verbs = "approved")
 public record Article(
@@ -18,14 +18,14 @@ public record Article(
         String headline,
         String text,
         @Indexed @Nullable Status status) {
-    /** Where an article stands. */
+    /** The status of an article. */
     public enum Status {
         DRAFT,
         REJECTED,
         PUBLISHED
     }
 
-    /** The same article, where it stands now. */
+    /** Returns a copy with this status. */
     public Article as(Status now) {
         return new Article(id, headline, text, now);
     }

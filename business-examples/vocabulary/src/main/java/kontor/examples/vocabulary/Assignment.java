@@ -4,12 +4,12 @@ import kontor.sdk.Indexed;
 import kontor.sdk.Noun;
 
 /**
- * Who takes care of an account.
+ * The assignment of a success manager to an account.
  *
- * @param id the id: the account's
- * @param manager who
- * @param priority how urgent it is
- * @param reason why
+ * @param id the account's id
+ * @param manager the manager's address
+ * @param priority the urgency
+ * @param reason the reason for the assignment
  */
 @Noun
 public record Assignment(String id, @Indexed String manager, String priority, String reason) {}

@@ -6,15 +6,15 @@ import kontor.sdk.Subject;
 import kontor.sdk.Verb;
 import org.jspecify.annotations.Nullable;
 
-/** Somebody who looks for content. */
+/** A person who searches for content. */
 @Noun
 public interface Buyer {
     /**
-     * A buyer looks for something.
+     * A buyer's search.
      *
-     * @param buyer who
-     * @param text for what, in any words
-     * @param maxPrice for how much at most
+     * @param buyer the buyer's id
+     * @param text the query, in free text
+     * @param maxPrice the highest price, null for no limit
      */
     @Verb(value = "searches", reply = SearchResults.class)
     record Search(

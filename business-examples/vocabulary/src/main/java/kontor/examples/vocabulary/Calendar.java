@@ -11,9 +11,9 @@ public interface Calendar {
     /**
      * Puts an appointment into the calendar.
      *
-     * @param type what it is for
-     * @param account with whom
-     * @param duration how long, in minutes
+     * @param type the purpose
+     * @param account the account
+     * @param duration the length in minutes
      */
     @Verb(value = "schedule", action = true)
     record Schedule(

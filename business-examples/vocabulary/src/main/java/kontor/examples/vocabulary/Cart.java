@@ -10,17 +10,17 @@ import kontor.sdk.Verb;
 import kontor.sdk.api.ShippoApi.Address;
 import org.jspecify.annotations.Nullable;
 
-/** What a customer is about to buy. */
+/** A shopping cart. */
 @Noun
 public interface Cart {
     /**
-     * One line.
+     * One line of a cart.
      *
      * @param product the product
-     * @param quantity how many
-     * @param price what one costs, where the cart says
-     * @param weight what one weighs, in kilograms
-     * @param dimensions length x width x height in centimetres, as {@code 10x10x5}
+     * @param quantity the number of units
+     * @param price the unit price, if the cart has one
+     * @param weight the unit weight in kilograms
+     * @param dimensions length x width x height in centimetres, such as {@code 10x10x5}
      */
     record Item(
             String product,
@@ -30,13 +30,13 @@ public interface Cart {
             @Nullable String dimensions) {}
 
     /**
-     * The customer buys.
+     * A customer checks out a cart.
      *
      * @param id the cart's id
-     * @param customer who buys
-     * @param items what
-     * @param total for how much
-     * @param shippingAddress where it goes
+     * @param customer the customer
+     * @param items the items
+     * @param total the total price
+     * @param shippingAddress the destination
      */
     @Verb("checkout")
     record Checkout(
@@ -45,7 +45,7 @@ public interface Cart {
             List<Item> items,
             @AtLeast(0) BigDecimal total,
             Address shippingAddress) {
-        /** Whether the items cost the total, to the cent; where one of them has no price, the total is the cart's word. */
+        /** Returns whether the prices add up to the total, to the cent. If an item has no price, the total is trusted. */
         public boolean addsUp() {
             var sum = BigDecimal.ZERO;
             for (var item : items) {

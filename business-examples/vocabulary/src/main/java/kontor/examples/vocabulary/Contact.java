@@ -3,10 +3,10 @@ package kontor.examples.vocabulary;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A customer as other messages mention them.
+ * A customer's contact details, as other messages carry them.
  *
  * @param id the customer's id
- * @param email the address
- * @param name what we call them
+ * @param email the mail address
+ * @param name the name
  */
 public record Contact(String id, String email, @Nullable String name) {}

@@ -14,17 +14,17 @@ import org.jspecify.annotations.Nullable;
  * Something to read, hear or see.
  *
  * @param id the id
- * @param creator who made it
- * @param text what it says
+ * @param creator the creator's id
+ * @param text the body
  * @param title the title
- * @param description what it is about
- * @param keywords by which words it is found
- * @param category in which category
- * @param status where it stands
- * @param price what a licence costs
- * @param priceReason why it costs that
- * @param views how often it was looked at
- * @param purchases how often it was bought
+ * @param description the description
+ * @param keywords the keywords for search
+ * @param category the category
+ * @param status the status
+ * @param price the price of a licence
+ * @param priceReason the reason for that price
+ * @param views the number of views
+ * @param purchases the number of purchases
  */
 @Noun
 public record Content(
@@ -40,7 +40,7 @@ public record Content(
         @Nullable String priceReason,
         @Indexed @Nullable Long views,
         @Nullable Long purchases) {
-    /** Where a content stands. */
+    /** The status of a content item. */
     public enum Status {
         UPLOADED,
         IN_REVIEW,
@@ -52,9 +52,9 @@ public record Content(
      * A creator has uploaded something.
      *
      * @param id its id
-     * @param text what it says
+     * @param text the body
      * @param creator the creator's id
-     * @param price what a licence shall cost
+     * @param price the requested price of a licence
      */
     @Verb("uploaded")
     public record Upload(
@@ -64,7 +64,7 @@ public record Content(
             @AtLeast(0) @Nullable BigDecimal price) {}
 
     /**
-     * Somebody has looked at it.
+     * A content item was viewed.
      *
      * @param id the content
      */
@@ -72,7 +72,7 @@ public record Content(
     public record Viewed(@Subject String id) {}
 
     /**
-     * Asks a person to look at a draft.
+     * Asks a person to review a draft.
      *
      * @param draft the draft
      */

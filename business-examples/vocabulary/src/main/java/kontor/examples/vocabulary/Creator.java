@@ -7,14 +7,14 @@ import kontor.sdk.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody who makes content.
+ * A person who creates content.
  *
- * @param id the id: the mail address
- * @param name what we call them
+ * @param id the mail address
+ * @param name the name
  * @param role always {@code creator}
- * @param portfolio what they have made: a text, or a list of addresses
- * @param status where they stand
- * @param stripeAccount the account by which they are paid
+ * @param portfolio their work: a text, or a list of URLs
+ * @param status the status
+ * @param stripeAccount the Stripe account for their payouts
  */
 @Noun
 public record Creator(
@@ -24,18 +24,18 @@ public record Creator(
         @Nullable Object portfolio,
         @Indexed @Nullable Status status,
         @Nullable String stripeAccount) {
-    /** Where a creator stands. */
+    /** The status of a creator. */
     public enum Status {
         ACTIVE,
         SUSPENDED
     }
 
     /**
-     * Somebody wants to become a creator.
+     * An application to become a creator.
      *
      * @param email the mail address
      * @param name the name
-     * @param portfolio what they have made: a text, or a list of addresses
+     * @param portfolio their work: a text, or a list of URLs
      */
     @Verb("applies")
     public record Application(
@@ -44,18 +44,18 @@ public record Creator(
             @Nullable Object portfolio) {}
 
     /**
-     * A creator wants to tell the payment provider who they are, without which nothing can be paid to them.
+     * Requests the payment provider's onboarding page. A creator cannot be paid before completing it.
      *
      * @param id the creator
-     * @param page where the provider sends them back to
+     * @param page the page to which the provider redirects afterwards
      */
     @Verb(value = "onboard", reply = Onboarding.class)
     public record Onboard(String id, String page) {}
 
     /**
-     * A page of the payment provider, good once and for a few minutes.
+     * The onboarding page, valid once and for a few minutes.
      *
-     * @param url where it is
+     * @param url the page's address
      */
     public record Onboarding(String url) {}
 }

@@ -5,12 +5,12 @@ import kontor.sdk.Noun;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody who buys, or may.
+ * A customer or prospect.
  *
  * @param id the id
- * @param email the address
- * @param name what we call them
- * @param company where they work
+ * @param email the mail address
+ * @param name the name
+ * @param company the company
  */
 @Noun(verbs = "signup")
 public record Customer(

@@ -5,22 +5,22 @@ import kontor.sdk.Subject;
 import kontor.sdk.Verb;
 
 /**
- * The database in which an account's data lies.
+ * The database that holds an account's data.
  *
- * @param id the id: the account's
+ * @param id the account's id
  * @param name its name on the database server
- * @param state where it stands
+ * @param state the state
  */
 @Noun
 public record Database(String id, String name, State state) {
-    /** Where a database stands. */
+    /** The state of a database. */
     public enum State {
-        /** It takes data. */
+        /** The database accepts data. */
         READY
     }
 
     /**
-     * Sets up the database of an account; where there is one already, nothing changes.
+     * Sets up the database of an account, unless it already has one.
      *
      * @param account the account
      */

@@ -9,31 +9,31 @@ import kontor.sdk.Verb;
 @Noun
 public interface Inventory {
     /**
-     * Takes some of a product out of the stock for an order; refused when there are not as many.
+     * Reserves units of a product for an order; refused if too few are in stock.
      *
      * @param product the product
-     * @param quantity how many
-     * @param order for which order
+     * @param quantity the number of units
+     * @param order the order's id
      */
     @Verb(value = "reserve", reply = Reserved.class)
     record Reserve(@Subject String product, @AtLeast(1) int quantity, String order) {}
 
     /**
-     * Puts back what was reserved.
+     * Returns reserved units to the stock.
      *
      * @param product the product
-     * @param quantity how many
-     * @param order for which order
+     * @param quantity the number of units
+     * @param order the order's id
      */
     @Verb(value = "release", action = true)
     record Release(@Subject String product, @AtLeast(1) int quantity, String order) {}
 
     /**
-     * What was reserved.
+     * A reservation.
      *
      * @param product the product
-     * @param quantity how many
-     * @param left how many are left
+     * @param quantity the units reserved
+     * @param left the units left in stock
      */
     record Reserved(String product, int quantity, long left) {}
 }

@@ -4,10 +4,10 @@ import kontor.sdk.Indexed;
 import kontor.sdk.Noun;
 
 /**
- * Who brought whom: one for each user who was brought, by whoever came first.
+ * A referral. There is one for each referred user, and it names the first referrer.
  *
- * @param id the id: the user's who was brought
- * @param referrer the user who brought them
+ * @param id the referred user's id
+ * @param referrer the referrer's id
  */
 @Noun
 public record Invitation(String id, @Indexed String referrer) {}

@@ -6,14 +6,14 @@ import kontor.sdk.Noun;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The right to a content.
+ * A buyer's right to use a content item.
  *
- * @param id the id: the purchase's
- * @param content to which content
- * @param buyer whose right
- * @param type {@code subscription}, or for ever
- * @param expiresAt when it ends, null where it does not
- * @param status whether it is good
+ * @param id the purchase's id
+ * @param content the content's id
+ * @param buyer the buyer's id
+ * @param type {@code subscription}; any other type is perpetual
+ * @param expiresAt the expiry, null if there is none
+ * @param status the status
  * @param payment the payment's id
  */
 @Noun
@@ -25,7 +25,7 @@ public record License(
         @Indexed @Nullable Instant expiresAt,
         @Indexed Status status,
         @Nullable String payment) {
-    /** Whether a licence is good. */
+    /** The status of a licence. */
     public enum Status {
         ACTIVE,
         EXPIRED

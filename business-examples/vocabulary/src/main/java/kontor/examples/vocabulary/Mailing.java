@@ -4,10 +4,10 @@ import java.time.Instant;
 import kontor.sdk.Noun;
 
 /**
- * An article that went out to the subscribers.
+ * An article that was sent to the subscribers.
  *
- * @param id the id: the article's, so that it goes out once
- * @param sent when
+ * @param id the article's id, so that it is sent once
+ * @param sent the time of sending
  */
 @Noun
 public record Mailing(String id, Instant sent) {}

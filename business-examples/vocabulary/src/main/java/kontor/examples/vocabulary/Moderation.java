@@ -4,7 +4,7 @@ import kontor.sdk.Noun;
 import kontor.sdk.Subject;
 import kontor.sdk.Verb;
 
-/** What people look at before it is published. */
+/** The review of content before it is published. */
 @Noun
 public interface Moderation {
     /**

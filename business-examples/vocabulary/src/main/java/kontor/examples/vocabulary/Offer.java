@@ -6,13 +6,13 @@ import kontor.sdk.Indexed;
 import kontor.sdk.Noun;
 
 /**
- * A better price that an account was offered.
+ * A discount that an account was offered.
  *
- * @param id the id: what it is about, as the cancelled subscription
- * @param account who may take it
- * @param discount how much less, 0.5 for half
- * @param duration for how long
- * @param features what there is for it
+ * @param id the id of the occasion, such as the cancelled subscription
+ * @param account the eligible account
+ * @param discount the discount, 0.5 for half
+ * @param duration the duration of the discount
+ * @param features the included features
  */
 @Noun
 public record Offer(

@@ -16,20 +16,20 @@ import kontor.sdk.api.ShippoApi.Parcel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a customer has bought.
+ * A customer's order.
  *
- * @param id the id: the cart's, so that a cart is sold once
+ * @param id the cart's id, so that a cart is sold once
  * @param cart the cart it was made from
- * @param customer who bought
- * @param items what
- * @param total for how much
- * @param status where it stands
+ * @param customer the customer
+ * @param items the items
+ * @param total the total price
+ * @param status the status
  * @param paidAt when it was paid
- * @param shippingAddress where it goes
+ * @param shippingAddress the destination
  * @param tracking the carrier's tracking number
- * @param carrier who carries it
- * @param reason why it was cancelled, where it was
- * @param refundable what may still be given back of what was paid; null before it is shipped
+ * @param carrier the carrier
+ * @param reason the reason, if it was cancelled
+ * @param refundable the amount that can still be refunded; null before it is shipped
  */
 @Noun
 public record Order(
@@ -45,7 +45,7 @@ public record Order(
         @Nullable String carrier,
         @Nullable String reason,
         @AtLeast(0) @Nullable BigDecimal refundable) {
-    /** Where an order stands. */
+    /** The status of an order. */
     public enum Status {
         PENDING,
         PAID,
@@ -54,8 +54,8 @@ public record Order(
     }
 
     /**
-     * How many were bought of each product, in the order of the items. Where two items of one product were reserved one after
-     * the other, another order could take the rest between them, and neither would be filled.
+     * Returns the total quantity of each product, in the order of the items. If two items of one product were reserved
+     * separately, another order could take the rest between them, and neither would be filled.
      */
     public Map<String, Integer> quantities() {
         var quantities = new LinkedHashMap<String, Integer>();
@@ -63,7 +63,7 @@ public record Order(
         return quantities;
     }
 
-    /** A parcel for each item; of a kilogram a piece, in the usual box, where the cart says nothing. */
+    /** Returns a parcel for each item. The defaults are one kilogram per unit and the standard box. */
     public List<Parcel> parcels() {
         return items.stream()
                 .map(item -> new Parcel(
@@ -74,7 +74,7 @@ public record Order(
                 .toList();
     }
 
-    /** The order of a cart, as it begins; its total is rounded half up to two digits. */
+    /** Returns a new order for a cart; its total is rounded half up to two digits. */
     public static Order of(Cart.Checkout cart) {
         return new Order(
                 cart.id(),
@@ -92,7 +92,7 @@ public record Order(
     }
 
     /**
-     * Sends the goods of a paid order on their way.
+     * Ships a paid order.
      *
      * @param id the order
      */

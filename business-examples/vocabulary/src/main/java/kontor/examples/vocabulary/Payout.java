@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A creator's share of a purchase.
  *
- * @param id the id: the purchase's
- * @param creator whose share, null where nobody knows
- * @param amount how much, two decimal digits
- * @param status where it stands
+ * @param id the purchase's id
+ * @param creator the creator's id, null if unknown
+ * @param amount the amount, with two decimals
+ * @param status the status
  * @param transfer the payment provider's id of the transfer, once it was made
  */
 @Noun
@@ -21,9 +21,9 @@ public record Payout(
         BigDecimal amount,
         @Indexed Status status,
         @Nullable String transfer) {
-    /** Where a share stands. */
+    /** The status of a payout. */
     public enum Status {
-        /** There is no account yet to which it could go. */
+        /** No account can receive it yet. */
         DUE,
         PAID
     }

@@ -5,12 +5,12 @@ import kontor.sdk.Noun;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody who reads, or buys.
+ * A reader or buyer.
  *
  * @param id the id
- * @param email the mail address; the id where it is null
- * @param name what we call them
- * @param subscription what they have of the newsletter, null where they do not get it
+ * @param email the mail address; if null, mail goes to the id
+ * @param name the name
+ * @param subscription the newsletter subscription, null if there is none
  */
 @Noun
 public record Person(
@@ -18,13 +18,13 @@ public record Person(
         @Indexed @Nullable String email,
         @Nullable String name,
         @Indexed @Nullable Subscribed subscription) {
-    /** What somebody has of the newsletter. */
+    /** The kind of newsletter subscription. */
     public enum Subscribed {
         FREE,
         PAID
     }
 
-    /** Where their mail goes. */
+    /** Returns the address for their mail. */
     public String address() {
         return email == null ? id : email;
     }

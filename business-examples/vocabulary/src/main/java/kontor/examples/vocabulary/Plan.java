@@ -1,6 +1,6 @@
 package kontor.examples.vocabulary;
 
-/** What an account has taken. */
+/** The pricing plan of an account. */
 public enum Plan {
     FREE,
     STARTER,

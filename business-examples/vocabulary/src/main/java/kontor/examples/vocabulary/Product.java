@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Something that is sold.
  *
- * @param id the id: its stock keeping unit
- * @param name what it is called
- * @param description what it is
- * @param price what one costs
- * @param inventory how many are there; never below zero, whatever the concurrency
- * @param supplier who it comes from
+ * @param id the stock keeping unit
+ * @param name the name
+ * @param description the description
+ * @param price the unit price
+ * @param inventory the units in stock; never below zero, even under concurrent orders
+ * @param supplier the supplier
  * @param status whether it is sold
- * @param alerted when somebody was last told that there are few left
+ * @param alerted the time of the last low-stock alert
  */
 @Noun(verbs = "lowStock")
 public record Product(
@@ -39,12 +39,12 @@ public record Product(
         RETIRED
     }
 
-    /** Whether there is one that says something, in 50 characters or more. */
+    /** Returns whether the description has at least 50 characters. */
     public boolean hasDescription() {
         return description != null && description.strip().length() >= 50;
     }
 
-    /** The product that a supplier offers; its price is rounded half up to two digits. */
+    /** Returns the product for a supplier's offer; its price is rounded half up to two digits. */
     public static Product of(Offer offer) {
         return new Product(
                 offer.sku(),
@@ -58,14 +58,14 @@ public record Product(
     }
 
     /**
-     * A supplier has this.
+     * A supplier offers a product.
      *
      * @param sku the supplier's stock keeping unit, which is the product's id here
-     * @param name what it is called
-     * @param description what it is
-     * @param price what one costs
-     * @param stock how many there are
-     * @param supplier who offers it
+     * @param name the name
+     * @param description the description
+     * @param price the unit price
+     * @param stock the units in stock
+     * @param supplier the supplier
      */
     @Verb("offered")
     public record Offer(

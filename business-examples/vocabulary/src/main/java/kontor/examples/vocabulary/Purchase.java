@@ -6,17 +6,17 @@ import kontor.sdk.Noun;
 import kontor.sdk.Subject;
 import kontor.sdk.Verb;
 
-/** What buyers of content do. */
+/** The purchase of a content item. */
 @Noun
 public interface Purchase {
     /**
      * A buyer wants a licence.
      *
      * @param id the purchase's id
-     * @param content for which content
-     * @param buyer who; mail goes to the {@code Person} with this id
-     * @param amount for how much
-     * @param licenseType {@code subscription} for 30 days, anything else for ever
+     * @param content the content's id
+     * @param buyer the buyer's id; mail goes to the {@code Person} with this id
+     * @param amount the amount to pay
+     * @param licenseType {@code subscription} for 30 days; any other type is perpetual
      */
     @Verb("initiated")
     record Initiated(

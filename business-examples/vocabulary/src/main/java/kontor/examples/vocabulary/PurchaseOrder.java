@@ -6,12 +6,12 @@ import kontor.sdk.Indexed;
 import kontor.sdk.Noun;
 
 /**
- * What we order from a supplier.
+ * An order to a supplier.
  *
  * @param id the id
- * @param supplier from whom
- * @param items what
- * @param status where it stands
+ * @param supplier the supplier
+ * @param items the ordered products
+ * @param status the status
  */
 @Noun
 public record PurchaseOrder(
@@ -19,12 +19,12 @@ public record PurchaseOrder(
         Supplier supplier,
         List<Line> items,
         @Indexed Status status) {
-    /** Where a purchase order stands. */
+    /** The status of a purchase order. */
     public enum Status {
         PENDING,
         RECEIVED
     }
 
-    /** So many of a product. */
+    /** A quantity of a product. */
     public record Line(@Indexed String product, @AtLeast(1) int quantity) {}
 }

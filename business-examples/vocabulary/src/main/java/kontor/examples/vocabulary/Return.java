@@ -10,12 +10,12 @@ import kontor.sdk.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that comes back.
+ * A return of goods.
  *
  * @param id the id
  * @param order the order it was part of
- * @param amount what is given back for it
- * @param status where it stands
+ * @param amount the amount to refund
+ * @param status the status
  * @param label the tracking number of the label that was sent
  */
 @Noun
@@ -25,26 +25,26 @@ public record Return(
         BigDecimal amount,
         @Indexed Status status,
         @Nullable String label) {
-    /** Where a return stands. */
+    /** The status of a return. */
     public enum Status {
         REQUESTED,
         RECEIVED,
         REFUNDED
     }
 
-    /** The return that is asked for, as it begins; its amount is rounded half up to two digits. */
+    /** Creates the return for a request; its amount is rounded half up to two digits. */
     public static Return of(Requested wanted) {
         var amount = wanted.amount().setScale(2, RoundingMode.HALF_UP);
         return new Return(wanted.id(), wanted.order(), amount, Status.REQUESTED, null);
     }
 
     /**
-     * A customer wants to give something back.
+     * A customer requests a return.
      *
      * @param id the return's id
      * @param order the order it was part of
-     * @param amount what it cost
-     * @param reason why
+     * @param amount the price of the returned goods
+     * @param reason the customer's reason
      */
     @Verb("requested")
     public record Requested(
@@ -54,7 +54,7 @@ public record Return(
             @Nullable String reason) {}
 
     /**
-     * It has arrived.
+     * The returned parcel has arrived.
      *
      * @param id the return's id
      */

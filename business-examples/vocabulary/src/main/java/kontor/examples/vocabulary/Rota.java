@@ -3,10 +3,10 @@ package kontor.examples.vocabulary;
 import kontor.sdk.Noun;
 
 /**
- * Where several take turns.
+ * A counter for round-robin assignment.
  *
- * @param id for what
- * @param turns how many there were
+ * @param id the name of the rota
+ * @param turns the number of turns so far
  */
 @Noun
 public record Rota(String id, long turns) {}

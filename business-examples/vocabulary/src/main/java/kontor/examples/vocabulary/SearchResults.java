@@ -9,22 +9,22 @@ import kontor.sdk.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a buyer is shown.
+ * The results of a buyer's search.
  *
  * @param id the id
- * @param buyer whose search it was
- * @param text what was looked for
- * @param results what was found, nearest first
+ * @param buyer the buyer's id
+ * @param text the query
+ * @param results the hits, nearest first
  */
 @Noun
 public record SearchResults(String id, @Indexed String buyer, String text, List<Hit> results) {
     /**
-     * One of them.
+     * One result.
      *
      * @param content the content's id
      * @param title its title
      * @param price its price
-     * @param score how near it is, 1 at most
+     * @param score the similarity, at most 1
      */
     public record Hit(
             String content,
@@ -33,11 +33,11 @@ public record SearchResults(String id, @Indexed String buyer, String text, List<
             double score) {}
 
     /**
-     * Shows a buyer what was found.
+     * Shows the results to a buyer.
      *
-     * @param buyer who
-     * @param text what was looked for
-     * @param results what was found
+     * @param buyer the buyer's id
+     * @param text the query
+     * @param results the hits
      */
     @Verb(value = "show", reply = SearchResults.class)
     public record Show(@Subject String buyer, String text, List<Hit> results) {}

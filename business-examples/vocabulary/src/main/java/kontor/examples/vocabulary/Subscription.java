@@ -5,17 +5,17 @@ import kontor.sdk.Noun;
 import kontor.sdk.Subject;
 import kontor.sdk.Verb;
 
-/** What a customer pays for month by month; the payment provider keeps it, we hear of it. */
+/** A monthly subscription. The payment provider stores it and reports its events. */
 @Noun
 public interface Subscription {
     /**
-     * A subscription as it was taken, or as it was when it was cancelled.
+     * The terms of a subscription at its creation or cancellation.
      *
      * @param id the id
      * @param account the account it is for
-     * @param customer who took it
-     * @param plan what was taken
-     * @param amount the price of a month
+     * @param customer the subscriber
+     * @param plan the plan
+     * @param amount the monthly price
      */
     @Verb({"created", "cancelled"})
     record Terms(String id, @Subject String account, Contact customer, Plan plan, BigDecimal amount) {}

@@ -8,11 +8,11 @@ import kontor.sdk.Verb;
 @Noun
 public interface SuccessManager {
     /**
-     * Puts somebody in charge of an account.
+     * Assigns a manager to an account.
      *
      * @param account the account
-     * @param priority how urgent it is
-     * @param reason why
+     * @param priority the urgency
+     * @param reason the reason for the assignment
      */
     @Verb(value = "assign", action = true)
     record Assign(@Subject String account, String priority, String reason) {}

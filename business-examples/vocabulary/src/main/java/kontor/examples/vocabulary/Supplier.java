@@ -1,9 +1,9 @@
 package kontor.examples.vocabulary;
 
 /**
- * Who a product comes from.
+ * The supplier of a product.
  *
  * @param name the name
- * @param email where orders go
+ * @param email the mail address for orders
  */
 public record Supplier(String name, String email) {}

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
  * One call of the API.
  *
  * @param id the id
- * @param account whose call it was
- * @param endpoint what was called
- * @param timestamp when
- * @param units how many calls it counts for
+ * @param account the calling account
+ * @param endpoint the endpoint called
+ * @param timestamp the time of the call
+ * @param units the number of calls that it counts as
  */
 @Noun(fact = true)
 public record UsageRecord(

@@ -6,12 +6,12 @@ import kontor.sdk.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody who uses the product.
+ * A user of the product.
  *
  * @param id the id
  * @param account their account
- * @param email where their mail goes; to the account where it is null
- * @param referralCount how many others they have brought
+ * @param email the mail address; if null, mail goes to the account
+ * @param referralCount the number of users they have referred
  */
 @Noun
 public record User(
@@ -28,10 +28,10 @@ public record User(
     public record Side(String id, String account) {}
 
     /**
-     * Somebody was brought by somebody.
+     * One user has referred another.
      *
-     * @param referrer who brought
-     * @param referred who came
+     * @param referrer the referring user
+     * @param referred the new user
      */
     @Verb(value = "referred", by = User.class)
     public record Referral(Side referrer, Side referred) {}
