@@ -58,7 +58,7 @@ class BillingTest {
     }
 
     @Test
-    void usageBeginsAnewWithEachMonth() {
+    void usageResetsEachMonth() {
         var story = rehearse(APIBusiness.class)
                 .at(Instant.parse("2026-10-31T12:00:00Z"))
                 .given($.Account, account("ada@example.com", FREE));

@@ -56,7 +56,7 @@ class CallsTest {
     }
 
     @Test
-    void aCallIsAnsweredCountedOnceAndToldWhatIsLeft() {
+    void aCallIsCountedOnceAndReportsTheRemainingCalls() {
         rehearse(APIBusiness.class)
                 .given($.Account, account(ADA, PRO))
                 .when($.API.called, get(ADA, "/v1/echo"))
@@ -83,7 +83,7 @@ class CallsTest {
     }
 
     @Test
-    void whoIsNobodyGets401AndNothingIsCounted() {
+    void anAnonymousCallerGets401AndNothingIsCounted() {
         rehearse(APIBusiness.class)
                 .when($.API.called, get(null, "/v1/report"))
                 .afterCrashAtEveryStep()
@@ -133,7 +133,7 @@ class CallsTest {
     }
 
     @Test
-    void whoHasNoAccountHereOrNoPlanMayCallAsOftenAsOneBeginsWith() {
+    void aCallerWithoutAccountOrPlanGetsTheStarterRate() {
         rehearse(APIBusiness.class)
                 .given($.Account, account(ADA, null))
                 .when($.API.called, get(ADA, "/v1/echo"))
@@ -144,7 +144,7 @@ class CallsTest {
     }
 
     @Test
-    void anUnknownEndpointIs404AndNamesWhatIsThere() {
+    void anUnknownEndpointIs404AndListsTheKnownOnes() {
         rehearse(APIBusiness.class)
                 .when($.API.called, get(ADA, "/v1/nonsense"))
                 .when($.API.called, call(ADA, "DELETE", "/v1/report", null))

@@ -36,7 +36,7 @@ class CrashTest {
             new Creator.Application(ADA.id(), "Ada", List.of("https://ada.example"));
 
     @Test
-    void whoIsApprovedBecomesACreatorWithOneAccount() {
+    void anApprovedApplicantBecomesACreatorWithOneAccount() {
         rehearse()
                 .answering("ai", "generate", _ -> says(Map.of("approved", true, "reason", "fine work")))
                 .when($.Creator.applies, APPLICATION)
@@ -51,7 +51,7 @@ class CrashTest {
     }
 
     @Test
-    void whoIsRejectedIsToldWhyAndMayApplyAgain() {
+    void aRejectedApplicantIsToldWhyAndMayApplyAgain() {
         rehearse()
                 .answering("ai", "generate", _ -> says(Map.of("approved", false, "reason", "nothing to see yet")))
                 .when($.Creator.applies, APPLICATION)
@@ -77,7 +77,7 @@ class CrashTest {
     }
 
     @Test
-    void whatNobodyLooksAtInTimeIsNotPublished() {
+    void contentThatIsNotReviewedInTimeIsNotPublished() {
         rehearse()
                 .when($.Content.uploaded, new Content.Upload("c-1", "Learn to play swing", ADA.id(), null))
                 .afterCrashAtEveryStep()
@@ -89,7 +89,7 @@ class CrashTest {
     }
 
     @Test
-    void anUploadAnewWithdrawsTheQuestionAboutTheOldOne() {
+    void aNewUploadWithdrawsTheQuestionAboutTheOldOne() {
         rehearse()
                 .when($.Content.uploaded, new Content.Upload("c-1", "Learn to play swing", ADA.id(), null))
                 .after(hours(1))
@@ -175,7 +175,7 @@ class CrashTest {
     }
 
     @Test
-    void everyLookIsCounted() {
+    void everyViewIsCounted() {
         rehearse()
                 .given($.Content, published("c-1", "9.99"))
                 .when($.Content.viewed, new Content.Viewed("c-1"))
@@ -213,7 +213,7 @@ class CrashTest {
     }
 
     @Test
-    void whoHasSubscribedHearsWhatIsLookedAtMost() {
+    void subscribersGetTheMostViewedContent() {
         rehearse()
                 .given($.Person, new Person("ann", "ann@example.com", "Ann", Person.Subscribed.FREE))
                 .given($.Person, new Person("joe@example.com", null, null, Person.Subscribed.PAID))

@@ -13,7 +13,7 @@ class MetricsTest {
     }
 
     @Test
-    void theConversionRateIsZeroWhereNobodyHasLooked() {
+    void theConversionRateIsZeroWithoutViews() {
         assertThat(metrics(null, null, "9.99").json())
                 .isEqualTo("{\"views\": 0, \"purchases\": 0, \"conversionRate\": 0, \"currentPrice\": 9.99}");
         assertThat(metrics(0L, 2L, "9.99").conversionRate()).isZero();

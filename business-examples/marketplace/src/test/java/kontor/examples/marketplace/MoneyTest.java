@@ -101,7 +101,7 @@ class MoneyTest {
     }
 
     @Test
-    void aPurchasesIdIsGoodForOneContentAndOneBuyer() {
+    void aPurchaseIdIsValidForOneContentAndOneBuyer() {
         market().when($.Purchase.initiated, purchase("p-1", "c-1", "bob", "9.99"))
                 .when($.Purchase.initiated, purchase("p-1", "unpriced", "bob", "9.99"))
                 .thenFails("KON-2500")
@@ -121,7 +121,7 @@ class MoneyTest {
     }
 
     @Test
-    void noMoneyMovesForWhatIsUnknownRejectedOrCostsMore() {
+    void noMoneyMovesForUnknownRejectedOrUnderpaidContent() {
         refused(purchase("p-1", "nothing", "bob", "9.99"));
         refused(purchase("p-1", "bad", "bob", "9.99"));
         refused(purchase("p-1", "c-1", "bob", "9.98"));
@@ -129,7 +129,7 @@ class MoneyTest {
     }
 
     @Test
-    void aDeclinedPaymentIsToldAndGivesNoLicence() {
+    void aDeclinedPaymentIsReportedAndGivesNoLicence() {
         market().answering(
                         "stripe",
                         "createPaymentIntent",
@@ -149,7 +149,7 @@ class MoneyTest {
     }
 
     @Test
-    void whatIsNotPublishedYetCanBeBoughtAndItsUnknownCreatorsShareStaysDue() {
+    void unpublishedContentCanBeBoughtAndItsUnknownCreatorsShareStaysDue() {
         var made = new Content("c-2", null, null, "By hand", null, null, null, null, null, null, null, null);
         market().given($.Content, made)
                 .when($.Purchase.initiated, new Initiated("p-1", "c-2", "carl", new BigDecimal("5"), "forever"))

@@ -34,7 +34,7 @@ class MonthTest {
     private static final String GARDEN = "Grow tomatoes on the balcony";
 
     @Test
-    void everythingOfAMonthComesOnceAndInTime() {
+    void everythingInAMonthHappensOnceAndOnTime() {
         var market = World.rehearse()
                 .at(time("2026-11-02T09:00:00Z"))
                 .answering("ai", "generate", MonthTest::model)

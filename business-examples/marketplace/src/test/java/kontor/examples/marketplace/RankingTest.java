@@ -37,7 +37,7 @@ class RankingTest {
     }
 
     @Test
-    void theTextsRankAndNotWhatWasMadeUp() {
+    void theTextsDecideTheRankingNotTheSimulatedMetadata() {
         var miniLm = new MiniLm();
         var market = World.rehearse()
                 .answering(

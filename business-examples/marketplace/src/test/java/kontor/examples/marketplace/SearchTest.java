@@ -53,7 +53,7 @@ class SearchTest {
     }
 
     @Test
-    void onlyWhatIsPublishedForThePriceAtMostTheNearestFirst() {
+    void findsPublishedContentUpToThePriceNearestFirst() {
         assertThat(found("play swing on the keyboard", "9.99"))
                 .extracting(Hit::content)
                 .containsExactly("swing", "garden");
@@ -63,7 +63,7 @@ class SearchTest {
     }
 
     @Test
-    void withoutAPriceEverythingPublished() {
+    void withoutAPriceFindsAllPublishedContent() {
         assertThat(found("masterclass", null))
                 .extracting(Hit::content)
                 .hasSize(3)

@@ -45,7 +45,7 @@ class UploadTest {
     }
 
     @Test
-    void nobodyTakesOverWhatIsAnothers() {
+    void aCreatorCannotTakeOverAnothersContent() {
         rehearse()
                 .given($.Content, published("c-1", "9.99"))
                 .when($.Content.uploaded, new Content.Upload("c-1", "Mine now", "eve@example.com", null))
@@ -54,7 +54,7 @@ class UploadTest {
     }
 
     @Test
-    void whatNobodysIsBecomesTheUploaders() {
+    void contentWithoutACreatorBecomesTheUploaders() {
         var made = new Content("c-1", null, null, "By hand", null, null, null, null, null, null, null, null);
         rehearse()
                 .given($.Content, made)
@@ -67,7 +67,7 @@ class UploadTest {
     }
 
     @Test
-    void whatWasPublishedIsLookedAtAgainAndKeepsItsPrice() {
+    void publishedContentIsReviewedAgainAndKeepsItsPrice() {
         rehearse()
                 .given($.Content, published("c-1", "9.99"))
                 .when($.Content.uploaded, new Content.Upload("c-1", "Other words", ADA.id(), null))
@@ -81,7 +81,7 @@ class UploadTest {
     }
 
     @Test
-    void aModeratorIsAskedRemindedAndSeesWhatItIsAbout() {
+    void aModeratorIsAskedRemindedAndShownTheContent() {
         rehearse()
                 .when($.Content.uploaded, new Content.Upload("c-1", "Learn to play swing", ADA.id(), null))
                 .after(days(1).plusHours(1))

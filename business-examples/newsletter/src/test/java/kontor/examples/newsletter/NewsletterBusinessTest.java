@@ -88,7 +88,7 @@ class NewsletterBusinessTest {
     }
 
     @Test
-    void theModelIsAskedForWhatItShallWrite() {
+    void theModelIsPromptedForTheArticle() {
         start().after(hours(5))
                 .then(world -> assertThat(world.calls())
                         .filteredOn(call -> call.connector().equals("ai"))
@@ -118,7 +118,7 @@ class NewsletterBusinessTest {
     }
 
     @Test
-    void whatTheEditorRejectsGoesToNobodyWhateverCrashes() {
+    void aRejectedArticleIsNotSentWhateverCrashes() {
         start().after(hours(5))
                 .whenSeeing($.Task.complete, world -> decided(world, "rejected"))
                 .afterCrashAtEveryStep()
@@ -127,7 +127,7 @@ class NewsletterBusinessTest {
     }
 
     @Test
-    void whatNobodyLooksAtForSixDaysIsRejected() {
+    void anArticleWithoutReviewForSixDaysIsRejected() {
         start().after(hours(5))
                 .after(days(6))
                 .thenNothingFails()
@@ -136,7 +136,7 @@ class NewsletterBusinessTest {
     }
 
     @Test
-    void whatWasPublishedOtherwiseStaysPublished() {
+    void anArticlePublishedInAnotherWayStaysPublished() {
         start().after(hours(5))
                 .whenSeeing($.Article.approved, world -> world.list($.Article).getFirst())
                 .after(days(6))
@@ -158,7 +158,7 @@ class NewsletterBusinessTest {
     }
 
     @Test
-    void whoeverSubscribesWhenItIsSentGetsIt() {
+    void theAudienceIsTheSubscribersAtTheTimeOfSending() {
         start().when($.Article.approved, ARTICLE)
                 .given($.Person, reader("joe", Subscribed.PAID))
                 .given($.Person, new Person("kim@example.com", null, null, Subscribed.FREE))

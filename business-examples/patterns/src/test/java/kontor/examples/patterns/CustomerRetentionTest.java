@@ -54,7 +54,7 @@ class CustomerRetentionTest {
     }
 
     @Test
-    void whoDoesWorseGetsAManagerAndAnAppointmentWhateverCrashes() {
+    void aDropInHealthGetsAManagerAndAnAppointmentWhateverCrashes() {
         rehearse(CustomerRetention.class, Moods.class)
                 .at(START)
                 .given($.Account, healthy(ADA))
@@ -93,7 +93,7 @@ class CustomerRetentionTest {
     }
 
     @Test
-    void manyAtOnceAreSharedOutEvenly() {
+    void concurrentAssignmentsAreSpreadEvenly() {
         start().whenAll(
                         $.SuccessManager.assign,
                         Stream.of("a", "b", "c", "d", "e", "f")
@@ -121,7 +121,7 @@ class CustomerRetentionTest {
     }
 
     @Test
-    void appointmentsAreOnWorkingDaysAndEachTimeIsGivenAwayOnce() {
+    void appointmentsAreOnWorkingDaysAndEachTimeIsBookedOnce() {
         start().at(time("2026-11-05T09:00:00Z"))
                 .when($.Calendar.schedule, new Calendar.Schedule("check-in", "a", 30))
                 .when($.Calendar.schedule, new Calendar.Schedule("check-in", "b", 30))
@@ -143,7 +143,7 @@ class CustomerRetentionTest {
     }
 
     @Test
-    void whoLeftIsMadeAnOfferAfterThirtyDaysWhateverCrashes() {
+    void aCustomerWhoLeftGetsAnOfferAfterThirtyDaysWhateverCrashes() {
         start().when($.Subscription.cancelled, terms("s-1", ADA))
                 .after(days(30).minusSeconds(1))
                 .then(world -> assertThat(mailed(world, "win-back")).isEmpty())
@@ -161,7 +161,7 @@ class CustomerRetentionTest {
     }
 
     @Test
-    void whoComesBackWithinThirtyDaysIsLeftInPeace() {
+    void aCustomerWhoReturnsWithinThirtyDaysGetsNoOffer() {
         start().when($.Subscription.cancelled, terms("s-1", ADA))
                 .when($.Subscription.cancelled, terms("s-2", BOB))
                 .after(days(29))
@@ -183,7 +183,7 @@ class CustomerRetentionTest {
     }
 
     @Test
-    void whoSubscribedBeforeOrTooLateHasNotComeBack() {
+    void aSubscriptionTooEarlyOrTooLateDoesNotCountAsAReturn() {
         start().when($.Subscription.created, terms("s-1", ADA))
                 .after(days(1))
                 .when($.Subscription.cancelled, terms("s-1", ADA))

@@ -31,7 +31,7 @@ class EngagementTest {
     }
 
     @Test
-    void whoWasAwayForMoreThanAWeekHearsWhatIsNew() {
+    void anAccountInactiveForOverAWeekIsSentTheNewFeatures() {
         start().given($.Account, account(ADA, Plan.PRO))
                 .given($.Account, account(BOB, Plan.PRO))
                 .given($.Account, Account.of(EVE, null, null, Plan.PRO, Account.Status.CANCELLED, null))
@@ -59,7 +59,7 @@ class EngagementTest {
     }
 
     @Test
-    void whoNeverDidAnythingIsCountedFromTheAccountsCreation() {
+    void anAccountWithoutActivityCountsFromItsCreation() {
         start().after(days(3))
                 .given($.Account, account(ADA, Plan.PRO))
                 .until(time("2026-11-13T00:00:00Z").minusSeconds(1))
@@ -71,7 +71,7 @@ class EngagementTest {
     }
 
     @Test
-    void whoStaysAwayIsAskedAgainAfterThirtyDays() {
+    void anAccountThatStaysInactiveIsMailedAgainAfterThirtyDays() {
         var away = start().given($.Account, account(ADA, Plan.PRO)).given($.Event, event("1", "activity", ADA, START));
         away.until(time("2026-12-09T08:00:00Z"))
                 .then(world -> assertThat(mailed(world, "re-engagement")).hasSize(1))
@@ -80,7 +80,7 @@ class EngagementTest {
     }
 
     @Test
-    void whoCameBackAndLeftAgainIsAskedAgainBefore() {
+    void anAccountThatReturnedAndLeftAgainIsMailedSooner() {
         start().given($.Account, account(ADA, Plan.PRO))
                 .given($.Event, event("1", "activity", ADA, START))
                 .until(time("2026-11-12T08:00:00Z"))
@@ -90,7 +90,7 @@ class EngagementTest {
     }
 
     @Test
-    void anAbsenceIsToldOnceWhateverCrashes() {
+    void anInactiveAccountIsMailedOnceWhateverCrashes() {
         start().given($.Account, account(ADA, Plan.PRO))
                 .given($.Event, event("1", "activity", ADA, time("2026-10-30T09:00:00Z")))
                 .until(time("2026-11-09T01:00:00Z"))

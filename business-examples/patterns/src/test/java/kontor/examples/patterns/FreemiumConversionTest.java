@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class FreemiumConversionTest {
     @Test
-    void whoHasReachedALimitIsToldOnceWhateverCrashes() {
+    void anAccountAtItsLimitIsMailedOnceWhateverCrashes() {
         rehearse(FreemiumConversion.class)
                 .given($.Account, account(ADA, Plan.FREE))
                 .when($.Account.limitReached, new Account.LimitReached(ADA, "reports", 101, 100))
@@ -53,7 +53,7 @@ class FreemiumConversionTest {
     }
 
     @Test
-    void whoUsesMuchForNothingIsMadeAnOfferAfterTwoWeeks() {
+    void anActiveFreeAccountGetsAnOfferAfterTwoWeeks() {
         used().until(time("2026-11-16T08:00:00Z"))
                 .then(world -> assertThat(mailed(world, "upgrade-offer")).isEmpty());
         used().until(time("2026-11-17T08:00:00Z")).thenNothingFails().then(world -> {
@@ -65,7 +65,7 @@ class FreemiumConversionTest {
     }
 
     @Test
-    void theOfferIsMadeOnceAnAccountAndNotToWhoIsHereForLonger() {
+    void theOfferIsMadeOncePerAccountAndNotToOlderAccounts() {
         var story = used().after(days(30));
         // Too late for Bob to become active.
         story.given($.Event, event("late", "feature_used", BOB, time("2026-12-02T09:00:00Z")))
@@ -74,7 +74,7 @@ class FreemiumConversionTest {
     }
 
     @Test
-    void theOfferIsOneWhateverCrashes() {
+    void theOfferIsMadeOnceWhateverCrashes() {
         used().until(time("2026-11-16T23:59:00Z"))
                 .until(time("2026-11-18T01:00:00Z"))
                 .afterCrashAtEveryStep()

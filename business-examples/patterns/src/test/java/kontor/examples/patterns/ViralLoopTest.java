@@ -55,7 +55,7 @@ class ViralLoopTest {
     }
 
     @Test
-    void whoWasBroughtIsBroughtOnceByWhoeverCameFirst() {
+    void onlyTheFirstReferralOfAUserCounts() {
         rehearse(ViralLoop.class)
                 .whenAll($.User.referred.by($.User), List.of(referral("ada", "bob"), referral("ada", "bob")))
                 .when($.User.referred.by($.User), referral("eve", "bob"))
@@ -72,7 +72,7 @@ class ViralLoopTest {
     }
 
     @Test
-    void whoWasBroughtMayBringOthersButNobodyThemselves() {
+    void aReferredUserMayReferOthersButNotThemselves() {
         rehearse(ViralLoop.class)
                 .when($.User.referred.by($.User), referral("ada", "ada"))
                 .when($.User.referred.by($.User), referral("ada", "bob"))
@@ -86,7 +86,7 @@ class ViralLoopTest {
     }
 
     @Test
-    void anAccountWhoseAddressSomebodyHasIsCreatedAllTheSame() {
+    void anAccountIsCreatedEvenIfAnotherHasItsAddress() {
         rehearse(ViralLoop.class)
                 .given($.Account, Account.of("a-1", "bob@example.com", null, Plan.PRO, Account.Status.ACTIVE, null))
                 .when($.User.referred.by($.User), referral("ada", "bob"))
@@ -128,7 +128,7 @@ class ViralLoopTest {
     }
 
     @Test
-    void theRewardIsOneWhateverCrashes() {
+    void theRewardIsGivenOnceWhateverCrashes() {
         rehearse(ViralLoop.class)
                 .given($.Account, account("ada@example.com", Plan.FREE))
                 .given($.User, new User("ada", "ada@example.com", null, 9L))

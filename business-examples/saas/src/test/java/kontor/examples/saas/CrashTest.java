@@ -46,7 +46,7 @@ class CrashTest {
     }
 
     @Test
-    void aSignupMakesOneAccountOneKeyAndOneDatabaseAndIsToldOnce() {
+    void aSignupCreatesOneAccountOneKeyAndOneDatabaseAndIsAnnouncedOnce() {
         rehearse(AcmeAnalytics.class)
                 .when($.Customer.signup, ADA)
                 .afterCrashAtEveryStep()
@@ -62,7 +62,7 @@ class CrashTest {
     }
 
     @Test
-    void theEndOfATrialIsRemindedOfOnceAndThenAskedAbout() {
+    void aTrialGetsOneReminderAndAtItsEndARequestForAPlan() {
         rehearse(AcmeAnalytics.class)
                 .at(Instant.parse("2026-11-01T10:00:00Z"))
                 .when($.Customer.signup, ADA)
@@ -86,7 +86,7 @@ class CrashTest {
     }
 
     @Test
-    void whoLeavesIsAskedWhyAndKeepsTheAccountForSevenDays() {
+    void aCustomerWhoCancelsIsAskedWhyAndKeepsTheAccountForSevenDays() {
         rehearse(AcmeAnalytics.class)
                 .given($.Account, account(ADA.email(), ACTIVE, Plan.PRO))
                 .when($.Subscription.cancelled, TERMS)

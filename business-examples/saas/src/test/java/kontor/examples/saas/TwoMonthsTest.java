@@ -39,7 +39,7 @@ class TwoMonthsTest {
             new MailConnector(new Templates(List.of(AcmeAnalytics.class.getClassLoader()), null), null);
 
     @Test
-    void everyMailAndBillOfTwoMonthsComesOnceAndInTime() throws IOException {
+    void everyMailAndBillOfTwoMonthsComesOnceAndOnTime() throws IOException {
         var acme = rehearse(AcmeAnalytics.class)
                 .at(time("2026-11-01T10:00:00Z"))
                 .answeringEach("email", "compose", (mail, _) -> composed(mail));
@@ -76,7 +76,7 @@ class TwoMonthsTest {
     }
 
     @Test
-    void theReminderOfTheTrialsEndTellsTheDaysThatAreLeft() {
+    void theTrialReminderGivesTheRemainingDays() {
         rehearse(AcmeAnalytics.class)
                 .at(time("2026-11-01T10:00:00Z"))
                 .answeringEach("email", "compose", (mail, _) -> composed(mail))

@@ -36,7 +36,7 @@ class CrashTest {
     private static final Instant BEFORE_MIDNIGHT = Instant.parse("2026-11-02T23:30:00Z");
 
     @Test
-    void theCatalogueIsSyncedAndWhatIsPoorlyDescribedIsDescribed() {
+    void theCatalogueIsSyncedAndPoorDescriptionsAreRewritten() {
         open().at(BEFORE_MIDNIGHT)
                 .answering(
                         "fetch",
@@ -115,7 +115,7 @@ class CrashTest {
     }
 
     @Test
-    void anOrderThatCannotBeReservedIsCancelledAndPaidBackAndWhatWasReservedIsReleased() {
+    void anOrderThatCannotBeReservedIsCancelledRefundedAndReleased() {
         open().given($.Product, product("sku-1", 40))
                 .given($.Product, product("sku-2", 40))
                 .given($.Product, product("sku-3", 3))
@@ -157,7 +157,7 @@ class CrashTest {
     }
 
     @Test
-    void whatIsReservedIsTakenOutOfTheStockAndPutBackWhenItIsReleased() {
+    void aReservationLowersTheStockAndAReleaseRestoresIt() {
         open().given($.Product, product("sku-1", 40))
                 .when($.Inventory.reserve, new Reserve("sku-1", 25, "o-1"))
                 .when($.Inventory.reserve, new Reserve("sku-1", 16, "o-2"))
@@ -170,7 +170,7 @@ class CrashTest {
     }
 
     @Test
-    void aPaidOrderIsShippedOnceHoweverOftenItIsAskedFor() {
+    void aPaidOrderIsShippedOnceHoweverOftenItIsRequested() {
         open().given($.Order, order("o-1", Order.Status.PAID, "29.90", item("sku-1", 1)))
                 .when($.Order.fulfill, new Fulfill("o-1"))
                 .when($.Order.fulfill, new Fulfill("o-1"))
@@ -181,7 +181,7 @@ class CrashTest {
     }
 
     @Test
-    void aReturnIsLabelledWaitedForAndPaidBackOnce() {
+    void aReturnIsLabelledAwaitedAndRefundedOnce() {
         open().given($.Order, order("o-1", Order.Status.SHIPPED, "59.80", item("sku-1", 2)))
                 .given($.Payment, paid("o-1", "59.80"))
                 .when($.Return.requested, back("r-1", "o-1", "29.90"))
@@ -205,7 +205,7 @@ class CrashTest {
     }
 
     @Test
-    void fewLeftIsToldOnceADayAndReorderedOnceWhileAnOrderIsPending() {
+    void lowStockIsReportedOnceADayAndReorderedOnceWhileAnOrderIsPending() {
         open().at(BEFORE_MIDNIGHT)
                 .given($.Product, product("sku-1", 11))
                 .given($.Product, product("sku-2", 4))

@@ -43,7 +43,7 @@ class DispatchTest {
     }
 
     @Test
-    void aParcelOfWhichTheCartSaysNothingWeighsAKilogramAPiece() {
+    void anItemWithoutWeightCountsAsOneKilogramPerUnit() {
         open().when($.Cart.checkout, cart("cart-1", "10", item("sku-1", 3)))
                 .then(world -> assertThat(
                                 request(world, "createShipment").path("parcels").toString())
@@ -74,7 +74,7 @@ class DispatchTest {
     }
 
     @Test
-    void anOrderThatIsNotPaidOrNotThereIsNotShipped() {
+    void anUnpaidOrUnknownOrderIsNotShipped() {
         open().given($.Order, order("o-1", Order.Status.PENDING, "10.00", item("sku-1", 1)))
                 .when($.Order.fulfill, new Fulfill("o-1"))
                 .when($.Order.fulfill, new Fulfill("o-2"))
@@ -84,7 +84,7 @@ class DispatchTest {
     }
 
     @Test
-    void aCarrierThatIsDownIsAskedAgain() {
+    void aCarrierThatIsDownIsRetried() {
         var shipment = new AtomicReference<Object>();
         open().given($.Order, order("o-1", Order.Status.PAID, "10.00", item("sku-1", 1)))
                 .answeringEach("shippo", "createShipment", (_, call) -> {

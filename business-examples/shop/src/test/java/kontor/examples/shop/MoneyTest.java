@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MoneyTest {
     @ParameterizedTest
     @CsvSource({"59.80, 59.80", "59.8, 59.80", "59.805, 59.81", "59.8049, 59.80", "0.005, 0.01", "0, 0.00"})
-    void aTotalIsRoundedHalfUpToCentsAndThatIsWhatIsTaken(String said, String taken) {
+    void aTotalIsRoundedHalfUpToCentsAndCharged(String said, String taken) {
         open().when($.Cart.checkout, cart("cart-1", said, item("sku-1", 2)))
                 .thenNothingFails()
                 .then(world -> {
@@ -47,14 +47,14 @@ class MoneyTest {
         "1.00, 0.333, 3", // 0.999
         "0.01, 0.0025, 2", // 0.005
     })
-    void aTotalThatItsPricesAddUpToIsTaken(String total, String price, int quantity) {
+    void aTotalThatMatchesItsPricesIsCharged(String total, String price, int quantity) {
         open().when($.Cart.checkout, cart("cart-1", total, priced("sku-1", quantity, price)))
                 .thenNothingFails()
                 .thenUpdates($.Payment, payment -> payment.status() == Payment.Status.SUCCEEDED);
     }
 
     @Test
-    void aTotalThatItsPricesDoNotAddUpToIsRefusedAndNothingIsTaken() {
+    void aTotalThatDiffersFromItsPricesIsRefusedAndNothingIsCharged() {
         open().when($.Cart.checkout, cart("cart-1", "0.01", priced("sku-1", 2, "29.90"), priced("sku-2", 1, "5")))
                 .thenFails("KON-2500 the items of the cart cart-1 do not cost 0.01")
                 .thenNothingCreates($.Order)
@@ -67,7 +67,7 @@ class MoneyTest {
     }
 
     @Test
-    void aNegativeTotalOrPriceDoesNotComeIn() {
+    void aNegativeTotalOrPriceIsRefused() {
         assertThatThrownBy(() -> open().when($.Cart.checkout, cart("cart-1", "-1", item("sku-1", 1)))
                         .thenNothingFails())
                 .isInstanceOf(KontorException.class)
@@ -93,7 +93,7 @@ class MoneyTest {
     }
 
     @Test
-    void aPaymentThatIsToldTwiceReservesAndShipsOnce() {
+    void aPaymentThatIsReportedTwiceReservesAndShipsOnce() {
         open().given($.Product, Shop.product("sku-1", 40))
                 .given($.Order, order("o-1", Order.Status.PENDING, "29.90", item("sku-1", 1)))
                 .whenAll($.Payment.succeeded, List.of(paid("o-1", "29.90"), paid("o-1", "29.90")))
@@ -117,7 +117,7 @@ class MoneyTest {
     }
 
     @Test
-    void noMoreIsGivenBackThanWasPaidOverAllReturnsOfAnOrder() {
+    void theRefundsOfAnOrderNeverExceedItsPayment() {
         shipped()
                 .whenAll(
                         $.Return.requested,
@@ -134,7 +134,7 @@ class MoneyTest {
     }
 
     @Test
-    void whatIsGivenBackIsRoundedHalfUp() {
+    void aRefundIsRoundedHalfUp() {
         shipped()
                 .when($.Return.requested, back("r-1", "o-1", "0.005"))
                 .when($.Return.received, new Return.Received("r-1"))
@@ -142,7 +142,7 @@ class MoneyTest {
     }
 
     @Test
-    void theSameReturnTwiceIsLabelledAndPaidBackOnce() {
+    void theSameReturnTwiceIsLabelledAndRefundedOnce() {
         shipped()
                 .whenAll($.Return.requested, List.of(back("r-1", "o-1", "10"), back("r-1", "o-1", "10")))
                 .whenAll($.Return.received, List.of(new Return.Received("r-1"), new Return.Received("r-1")))
@@ -182,7 +182,7 @@ class MoneyTest {
     }
 
     @Test
-    void anOrderThatWasPaidBackBecauseNothingWasLeftCannotBeReturned() {
+    void anOrderRefundedForLackOfStockCannotBeReturned() {
         open().given($.Product, Shop.product("sku-1", 1))
                 .when($.Cart.checkout, cart("cart-1", "59.80", item("sku-1", 2)))
                 .after(minutes(1))

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Concurrent orders for the same stock. */
 class StockTest {
     @Test
-    void whenEverybodyWantsTheLastOnesTheStockEndsAtZeroAndTheRestIsPaidBack() {
+    void aRushOnTheLastUnitsEndsAtZeroAndRefundsTheOtherOrders() {
         open().given($.Product, product("sku-1", 30))
                 .whenAll($.Cart.checkout, carts(50, item("sku-1", 1)))
                 .after(minutes(1))
@@ -70,7 +70,7 @@ class StockTest {
     }
 
     @Test
-    void whatTheCatalogueDoesNotKnowIsNotReservedButRefusedWhereItIsAskedForByName() {
+    void anOrderSkipsAnUnknownProductButADirectReservationIsRefused() {
         open().when($.Cart.checkout, cart("cart-1", "10.00", item("made-to-order", 500)))
                 .when($.Inventory.reserve, new Reserve("made-to-order", 1, "cart-2"))
                 .thenFails("KON-2500 there is no product made-to-order")

@@ -46,7 +46,7 @@ class ThreeWeeksTest {
             new MailConnector(new Templates(List.of(EcommerceBusiness.class.getClassLoader()), null), null);
 
     @Test
-    void everythingThatHappensInThreeWeeksHappensOnceAndInTime() {
+    void everythingInThreeWeeksHappensOnceAndOnTime() {
         var shop = rehearse(EcommerceBusiness.class)
                 .at(time("2026-11-01T20:00:00Z"))
                 .answeringEach("email", "compose", (mail, _) -> composed(mail))
@@ -88,7 +88,7 @@ class ThreeWeeksTest {
     }
 
     @Test
-    void aMailTellsWhatTheCustomerWantsToKnow() {
+    void mailsHaveTheDetailsThatTheCustomerNeeds() {
         rehearse(EcommerceBusiness.class)
                 .answeringEach("email", "compose", (mail, _) -> composed(mail))
                 .answeringEach("shippo", "createShipment", (_, n) -> shipment(n))
