@@ -1,4 +1,4 @@
-// The way into the console: a key, or a sign-in with OpenID Connect. Either stays in this tab.
+// Authentication: a key, or a sign-in with OpenID Connect. Both last for this tab only.
 
 import { useEffect, useState } from "./lib/hooks.js";
 import { get, key, post, setKey } from "./api.js";
@@ -8,7 +8,7 @@ const FLOW = "kontor.sign-in";
 
 let caller = null;
 
-/** Whether the caller has an area of /auth/me. Only for what is offered: the node checks each request itself. */
+/** Whether the caller has an area of /auth/me. This only hides controls: the node checks each request itself. */
 export const may = (area) => !caller || caller.areas.includes(area);
 
 async function signIn() {
@@ -17,7 +17,7 @@ async function signIn() {
   location.assign(url);
 }
 
-/** Finishes a sign-in where the provider has sent the browser back. */
+/** Finishes a sign-in after the provider's redirect. */
 async function comeBack() {
   const answer = new URLSearchParams(location.search);
   if (!answer.has("state") || !(answer.has("code") || answer.has("error"))) return;
@@ -25,7 +25,7 @@ async function comeBack() {
   sessionStorage.removeItem(FLOW);
   // The code stays out of the browser's history.
   history.replaceState(null, "", location.pathname + (flow?.hash || ""));
-  if (!flow || flow.state !== answer.get("state")) throw new Error("This sign-in was not begun in this tab. Sign in again.");
+  if (!flow || flow.state !== answer.get("state")) throw new Error("This sign-in was not started in this tab. Sign in again.");
   if (answer.has("error")) throw new Error(`The identity provider refused the sign-in: ${answer.get("error_description") || answer.get("error")}`);
   setKey((await post("/auth/finish", { code: answer.get("code"), verifier: flow.verifier, redirect: flow.redirect })).key);
 }
@@ -41,7 +41,7 @@ export function Gate({ children }) {
     try {
       caller = await get("/auth/me");
     } catch (e) {
-      // Where the node is away, each page says so itself.
+      // If the node is unreachable, each page shows that itself.
       if (e.status === 401) {
         const tried = key();
         setKey("");
@@ -62,7 +62,7 @@ export function Gate({ children }) {
   const enter = (event) => {
     event.preventDefault();
     const given = new FormData(event.target).get("key").trim();
-    if (/[^ -~]/.test(given)) return setState({ ...state, error: "The key has characters that no key has. Copy it again." });
+    if (/[^ -~]/.test(given)) return setState({ ...state, error: "The key contains invalid characters. Copy it again." });
     setKey(given);
     return knock();
   };
@@ -82,7 +82,7 @@ export function Gate({ children }) {
   );
 }
 
-/** The caller's name, and the way out. */
+/** The caller's name and the sign-out button. */
 export function Caller() {
   const [error, setError] = useState("");
   if (!key()) return null;

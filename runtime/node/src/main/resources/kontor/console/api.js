@@ -4,7 +4,7 @@ import { parse, text as json } from "./exact.js";
 import { whileShown } from "./shown.js";
 
 const KEY = "kontor.key";
-const PATIENCE = 60000;
+const TIMEOUT = 60000;
 const RECONNECT = 1500;
 
 export class Problem extends Error {
@@ -32,7 +32,7 @@ export function headers(more = {}) {
 
 let made = "";
 
-/** What this node makes up because it is for development, as "payments, parcels"; empty where it makes nothing up. */
+/** Returns the services that this development node simulates, such as "payments, parcels"; empty if there are none. */
 export function madeUp() {
   return made;
 }
@@ -52,13 +52,13 @@ async function answer(response, read = parse) {
   return body;
 }
 
-// Relative to the page: a proxy may have put the node at a path of its own.
+// Relative to the page: a proxy may serve the node under a path prefix.
 const address = (path) => path.replace(/^\//, "");
 
 /**
- * GET path with query parameters; empty ones are left out. Fails when no answer comes, as over a connection that is gone
- * without a word. Past the browser's cache, in which one tab would wait for the answer to another. Numbers keep their digits;
- * with JSON.parse as read they are those that one reckons with.
+ * GET path with query parameters; empty ones are left out. Times out, because a connection may drop silently.
+ * Bypasses the browser's cache, which makes one tab wait for another tab's response. Numbers keep their digits;
+ * pass JSON.parse as `read` to get plain numbers for arithmetic.
  */
 export async function get(path, query = {}, signal, read = parse) {
   const parameters = new URLSearchParams();
@@ -66,7 +66,7 @@ export async function get(path, query = {}, signal, read = parse) {
     if (value !== undefined && value !== null && value !== "") parameters.set(name, value);
   }
   const search = parameters.toString();
-  const late = AbortSignal.timeout(PATIENCE);
+  const late = AbortSignal.timeout(TIMEOUT);
   try {
     return await answer(
       await fetch(address(search ? `${path}?${search}` : path), {
@@ -77,11 +77,11 @@ export async function get(path, query = {}, signal, read = parse) {
       read,
     );
   } catch (e) {
-    throw e.name === "TimeoutError" ? new Error(`The node has not answered within ${PATIENCE / 1000} s.`) : e;
+    throw e.name === "TimeoutError" ? new Error(`The node did not respond within ${TIMEOUT / 1000} s.`) : e;
   }
 }
 
-/** POST a JSON body; more headers as given. */
+/** POST a JSON body, with optional extra headers. */
 export async function post(path, body = {}, more = {}) {
   return answer(
     await fetch(address(path), {
@@ -99,9 +99,9 @@ export async function remove(path) {
 export const encode = encodeURIComponent;
 
 /**
- * Watches the event stream until stopped, while the page is shown: where more come than `newest` in a quarter of a second,
+ * Follows the event stream while the page is visible, until stopped. If more than `newest` events arrive in 250 ms,
  * the node sends only the newest of them, and onGap is called. EventSource cannot send a key, so the stream is read with
- * fetch; it resumes after the last event seen. Calls onEvents with what came in a quarter of a second, so that it draws once.
+ * fetch; it resumes after the last event seen. Calls onEvents once per 250 ms with a batch, to render only once.
  */
 export function follow({ type, newest, onEvents, onState, onGap }) {
   const path = `events/stream?${new URLSearchParams({ newest, ...(type ? { type } : {}) })}`;
@@ -119,7 +119,7 @@ export function follow({ type, newest, onEvents, onState, onGap }) {
     try {
       return waiting.push(parse(data));
     } catch {
-      // Half a message at the end of a broken connection: it comes again after the last id.
+      // A message truncated by a broken connection: it is resent on reconnecting.
       return undefined;
     }
   };
@@ -146,7 +146,7 @@ export function follow({ type, newest, onEvents, onState, onGap }) {
       if (failure?.status === 401) return onState("needs a key");
       if (failure?.status === 403) return onState("not allowed");
       if (failure?.status === 404) {
-        // The last one seen is kept no longer: what came since is passed over.
+        // The last event seen is no longer retained: the events since then are skipped.
         last = null;
         onGap();
       }

@@ -19,7 +19,7 @@ import { EditProblems, Releases } from "./releases.js";
 import { NodePage } from "./node.js";
 import { Page } from "./ui.js";
 
-// Path, title, and the area of /auth/me that a caller needs for it; administer where none is named.
+// Path, title, and the area of /auth/me that a caller needs for it; administer by default.
 const places = [
   ["", "Overview", "everything"],
   ["rules", "Rules", "runs"],
@@ -40,10 +40,10 @@ const offered = () => places.filter(([, , areas = "administer"]) => areas.split(
 /** The first page of a caller who may not see the overview: the pages that it may see. */
 function Start() {
   const pages = offered().map(([path, title]) => h("li", null, h("a", { href: `#/${path}` }, title)));
-  return h(Page, { title: "Your pages" }, pages.length ? h("ul", null, pages) : h("p", null, "Your roles open no page of the console."));
+  return h(Page, { title: "Your pages" }, pages.length ? h("ul", null, pages) : h("p", null, "Your roles allow no page of the console."));
 }
 
-// What is not encoded as it should be is taken as it is.
+// A part with invalid encoding is used as it is.
 function decoded(part) {
   try {
     return decodeURIComponent(part);
@@ -59,7 +59,7 @@ function where() {
 
 function page({ parts, query }) {
   const [area, ...rest] = parts;
-  // Ids may hold slashes, which an address that somebody typed has as they are.
+  // Ids may contain slashes, which are not encoded in a manually typed address.
   const id = rest.join("/");
   switch (area) {
     case undefined:
@@ -94,10 +94,10 @@ function page({ parts, query }) {
   }
 }
 
-/** Says so where the node is for development: nobody may take what it makes up for real. */
+/** The banner of a development node, so that simulated results are not mistaken for real ones. */
 function Development() {
   const made = madeUp();
-  return made ? h("p", { class: "development", role: "note" }, h("strong", null, "Development:"), ` ${made} are made up.`) : null;
+  return made ? h("p", { class: "development", role: "note" }, h("strong", null, "Development:"), ` ${made} are simulated.`) : null;
 }
 
 function App() {

@@ -1,4 +1,4 @@
-// One operation on many runs: on those that were chosen, or on all that the list has.
+// One operation on many runs: on the selected ones, or on all that match the filter.
 
 import { useRef, useState } from "./lib/hooks.js";
 import { encode, get, post } from "./api.js";
@@ -9,7 +9,7 @@ const PAGE = 500;
 
 export const operate = (id, word) => post(`/runs/${encode(id)}/${word}`);
 
-/** What may be done with a run in a state; the node refuses what its state does not allow. */
+/** Returns the operations that a run's state allows. The node refuses any other. */
 export function allowed(state) {
   switch (state) {
     case "refused":

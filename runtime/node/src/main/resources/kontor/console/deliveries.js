@@ -22,7 +22,7 @@ export function Deliveries({ query }) {
     h("div", { class: "filters" }, h("label", null, "State", h("select", { value: state, onChange: (e) => setState(e.target.value) }, h("option", { value: "" }, "all"), states.map((one) => h("option", { value: one }, one))))),
     h(Failure, { error }),
     held
-      ? h("p", { class: "faint" }, "Held deliveries wait for a server: name a mail server or a Slack token in ", h("code", null, "conf/kontor.conf"), ", start the node again, and send them from here.")
+      ? h("p", { class: "faint" }, "Held deliveries wait for a server: configure a mail server or a Slack token in ", h("code", null, "conf/kontor.conf"), ", restart the node, and send them from here.")
       : null,
     h(
       "div",
@@ -41,16 +41,16 @@ export function Deliveries({ query }) {
               h(Time, { at: row.createdAt }),
             ],
           })),
-          empty: !data ? "Loading …" : state ? `None is ${state}.` : "None yet. Mails and messages that rules send are listed here, as their receivers see them.",
+          empty: !data ? "Loading …" : state ? `No ${state} deliveries.` : "None yet. Mails and messages that rules send are listed here, as their recipients see them.",
         }),
         pages.pager(data?.cursor),
       ),
-      chosen ? h(Mail, { row: chosen, release: release(chosen.id) }) : data?.items.length ? h("p", { class: "faint" }, "Choose one to read it.") : null,
+      chosen ? h(Mail, { row: chosen, release: release(chosen.id) }) : data?.items.length ? h("p", { class: "faint" }, "Select one to read it.") : null,
     ),
   );
 }
 
-/** A delivery as its receiver sees it. The HTML part is shown in a frame that may run nothing. */
+/** A delivery as its recipient sees it. The HTML part is shown in a sandboxed frame. */
 function Mail({ row, release }) {
   const { to, subject, body, html, state, error, cause, template, attempts } = row.state;
   const [plain, setPlain] = useState(!html);
@@ -58,7 +58,7 @@ function Mail({ row, release }) {
     "article",
     { class: "card beside" },
     h("h2", { style: "margin-top:0" }, subject || `#${to}`),
-    h("p", { class: "faint" }, `to ${to}`, template ? ` · template ${template}` : "", ` · tries ${attempts} · `, cause ? h("a", { href: link.event(cause) }, "cause") : null, " · ", h("a", { href: link.entity("Delivery", row.id) }, "history")),
+    h("p", { class: "faint" }, `to ${to}`, template ? ` · template ${template}` : "", ` · attempts ${attempts} · `, cause ? h("a", { href: link.event(cause) }, "cause") : null, " · ", h("a", { href: link.entity("Delivery", row.id) }, "history")),
     error ? h("p", { class: "failure" }, error) : null,
     html ? h("p", null, h("button", { "aria-pressed": String(!plain), onClick: () => setPlain(false) }, "HTML"), " ", h("button", { "aria-pressed": String(plain), onClick: () => setPlain(true) }, "Text")) : null,
     plain ? h("pre", { class: "json" }, body) : h("iframe", { class: "mail", sandbox: "", srcdoc: html, title: subject || "mail" }),

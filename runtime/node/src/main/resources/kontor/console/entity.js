@@ -1,4 +1,4 @@
-// An entity's life: a slider through its versions, the state then, what changed and why.
+// An entity's history: a slider over its versions, the state at each, and each change with its cause.
 
 import { useEffect, useLayoutEffect, useRef, useState } from "./lib/hooks.js";
 import { encode, get, post } from "./api.js";
@@ -7,12 +7,12 @@ import { isNumber, text } from "./exact.js";
 import { Cause } from "./events.js";
 
 const PAGE = 200;
-const MOST = 2000;
+const MAX_EVENTS = 2000;
 const SHOWN = 60;
 const EVERY = 3000;
 
-/** The events of a life: the newest at first, what comes since, and further back on demand. */
-function useLife(path, version) {
+/** Loads an entity's history: the newest page first, then new events as they arrive, and older ones on demand. */
+function useHistory(path, version) {
   const kept = useRef([]);
   const newest = useRef(version);
   const back = useRef(false);
@@ -21,11 +21,11 @@ function useLife(path, version) {
     const to = newest.current;
     const last = kept.current.length ? kept.current[kept.current.length - 1].version : Math.max(0, to - PAGE);
     if (to > last) {
-      // After a long time away only the newest are of interest.
-      const from = Math.max(last, to - MOST);
+      // After a long absence only the newest are of interest.
+      const from = Math.max(last, to - MAX_EVENTS);
       const news = [];
       for (let at = from; at < to; at += PAGE) news.push(...(await read(at, PAGE)));
-      kept.current = [...(from > last ? [] : kept.current), ...news].slice(-MOST);
+      kept.current = [...(from > last ? [] : kept.current), ...news].slice(-MAX_EVENTS);
     }
     if (back.current && kept.current.length) {
       const before = kept.current[0].version - 1;
@@ -47,7 +47,7 @@ function useLife(path, version) {
   return { events, error, first: events.length ? events[0].version : 0, earlier };
 }
 
-// The part of a long life that is near the version looked at, newest first.
+// The part of a long history around the selected version, newest first.
 function near(events, at) {
   const newest = [...events].reverse();
   const place = newest.findIndex((one) => one.version <= at);
@@ -62,7 +62,7 @@ export function Entity({ noun, id }) {
   const [version, setVersion] = useState(null);
   const [replayed, setReplayed] = useState(null);
   const { data: now, error } = useLoad((signal) => get(path, {}, signal).catch(gone), [path], EVERY);
-  const { events, error: lost, first, earlier } = useLife(path, now?.version || 0);
+  const { events, error: lost, first, earlier } = useHistory(path, now?.version || 0);
   const last = events.length ? events[events.length - 1].version : 0;
   const at = version ?? last;
   const event = events.find((one) => one.version === at);
@@ -106,14 +106,14 @@ export function Entity({ noun, id }) {
         "div",
         null,
         h("h2", null, "History"),
-        h("ol", { class: "timeline", reversed: true }, near(events, at).map((one) => h(Happening, { key: one.version, event: one, now: one.version === at, onChoose: () => setVersion(one.version) }))),
-        first > 1 ? h("p", null, h("button", { onClick: earlier }, "Further back"), h("span", { class: "faint" }, ` than version ${first}`)) : null,
+        h("ol", { class: "timeline", reversed: true }, near(events, at).map((one) => h(HistoryEntry, { key: one.version, event: one, now: one.version === at, onChoose: () => setVersion(one.version) }))),
+        first > 1 ? h("p", null, h("button", { onClick: earlier }, "Load earlier versions"), h("span", { class: "faint" }, ` before ${first}`)) : null,
       ),
     ),
   );
 }
 
-/** The fields, and what they were before where the version has changed them. */
+/** The fields, with the previous values of those that this version changed. */
 function Fields({ state, before }) {
   const same = (name) => text(state[name]) === text(before[name]);
   const field = ([name, value]) => {
@@ -131,7 +131,7 @@ function show(value) {
   return typeof value === "object" && !isNumber(value) ? h("code", null, text(value)) : String(value);
 }
 
-function Happening({ event, now, onChoose }) {
+function HistoryEntry({ event, now, onChoose }) {
   const changed = Object.entries(event.change || {}).filter(([name]) => event.version > 1 || name !== "id");
   return h(
     "li",

@@ -64,7 +64,7 @@ function Send({ open, onClose, first }) {
       raw !== null ? h("label", null, "JSON", h("textarea", { rows: 12, value: raw, onInput: (e) => setRaw(e.target.value) })) : null,
       h(Failure, { error: state.error }),
       state.answer
-        ? h("p", { class: "note", role: "status" }, "Taken: ", h("a", { href: link.event(state.answer.id), onClick: onClose }, state.answer.id), " ",
+        ? h("p", { class: "note", role: "status" }, "Accepted: ", h("a", { href: link.event(state.answer.id), onClick: onClose }, state.answer.id), " ",
             (state.answer.runs || []).map((run) => h("a", { key: run.id, href: link.run(run.id), onClick: onClose }, run.rule, " ", run.state ? h(State, { state: run.state }) : null, " ")))
         : null,
       state.answer?.result !== undefined && state.answer?.result !== null ? h(Json, { value: state.answer.result }) : null,
@@ -88,7 +88,7 @@ export function EventList({ query }) {
   const { data, error, reload } = useLoad((signal) => get("/events", { type, cursor: pages.cursor, limit: 50 }, signal), [type, pages.cursor], live ? 5000 : 0);
   const { data: known } = useLoad(types, []);
   useEffect(() => {
-    // What came before the stream began, or while it was away, is in the list.
+    // The list has the events from before the stream connected or reconnected.
     if (state === "live") reload();
   }, [state]);
   const shown = live && !pages.cursor ? merge(events, data?.items || []) : data?.items || [];
@@ -100,7 +100,7 @@ export function EventList({ query }) {
       "div",
       { class: "filters" },
       h("label", null, "Type", h("input", { list: "types", value: type, placeholder: "all", onChange: (e) => setType(e.target.value.trim()) }), h("datalist", { id: "types" }, (known?.names || []).map(({ name }) => h("option", { value: name })))),
-      h("button", { onClick: () => setLive(!live) }, live ? "Pause" : "Go on"),
+      h("button", { onClick: () => setLive(!live) }, live ? "Pause" : "Resume"),
       h(State, { state: live ? state : "paused" }),
       h(Gap, { gap: live && gap }),
     ),
@@ -141,7 +141,7 @@ export function EventPage({ id }) {
   );
 }
 
-/** Why something happened: the event, run, rule and step before it. */
+/** A cause: the event, run, rule and step that led to something. */
 export function Cause({ cause }) {
   if (!cause) return h("span", { class: "faint" }, "it came from outside");
   return h(

@@ -1,11 +1,11 @@
-// JSON whose numbers keep all their digits. A browser's own hold 15 to 17, and forget that 29.90 had two decimals.
+// JSON whose numbers keep all their digits. JavaScript numbers hold 15 to 17 digits, and forget that 29.90 had two decimals.
 
 const MARK = `number ${Math.random()} `;
 const TOKENS = /"(?:[^"\\]|\\.)*"|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/g;
 const MARKED = new RegExp(`"${MARK}([^"]*)"`, "g");
 const NUMBER = /^([+-]?)(?=\.?\d)0*(\d*)(?:\.(\d*))?((?:[eE][+-]?\d{1,3})?)$/;
 
-/** A number as it was written; what is typed as 29.90 is shown, sent and stored as 29.90. */
+/** A number as it was written: the input 29.90 is shown, sent and stored as 29.90. */
 export class Exact {
   constructor(typed, json = typed) {
     this.typed = typed;
@@ -21,7 +21,7 @@ export class Exact {
 
 export const isNumber = (value) => typeof value === "number" || value instanceof Exact;
 
-/** Parses JSON; a number that the browser would show in another way is an Exact. */
+/** Parses JSON; a number that the browser would format differently becomes an Exact. */
 export function parse(text) {
   const plain = JSON.parse(text);
   let marked = false;
@@ -38,7 +38,7 @@ export function text(value, indent) {
   return JSON.stringify(value, null, indent)?.replace(MARKED, "$1");
 }
 
-/** What somebody typed as a number: with a point, never a comma. Anything else stays text, which the node refuses by name. */
+/** Parses input as a number, with a decimal point and never a comma. Anything else stays text, so that the node's refusal names the field. */
 export function typed(input) {
   const found = NUMBER.exec(input.trim());
   if (!found) return input;

@@ -9,7 +9,7 @@ function limit(gate) {
   return [h("code", null, gate.option), " ", gate.limit, gate.byKey ? " for each key" : "", gate.shared ? h("span", { class: "faint" }, `, shared as ${gate.shared}`) : null];
 }
 
-/** A row for each gate of each rule; nothing where no rule has flow control. */
+/** A row for each gate of each rule; nothing if no rule has flow control. */
 export function FlowTable({ rules, complete }) {
   const rows = rules.flatMap((rule) =>
     (rule.flow || []).map((gate, i) => ({
@@ -31,7 +31,7 @@ export function FlowTable({ rules, complete }) {
   ];
 }
 
-/** How many runs wait at gates, as text; null where no rule has any. */
+/** Returns the number of runs that wait at gates, as text; null if no rule has a gate. */
 export async function queuedRuns(signal) {
   const { items, complete } = await get("/rules", {}, signal, JSON.parse);
   const queued = items.reduce((sum, rule) => sum + rule.queued, 0);

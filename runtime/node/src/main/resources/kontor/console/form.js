@@ -1,11 +1,11 @@
-// A form made from a JSON Schema: of a verb's payload, as the API's description has it.
+// A form built from the JSON Schema of a verb's payload in the OpenAPI document.
 
 import { parse, text as written, typed } from "./exact.js";
 import { h } from "./ui.js";
 
 const resolve = (schema, all) => (schema.$ref ? all[schema.$ref.split("/").pop()] : schema);
 
-// {schema, nullable}: what lies under "this or null".
+// Unwraps "X or null" into {schema, nullable}.
 function plain(given, all) {
   const schema = resolve(given, all);
   const choices = schema.anyOf || schema.oneOf;
@@ -14,7 +14,7 @@ function plain(given, all) {
   return { schema: rest.length === 1 ? rest[0] : { description: "JSON" }, nullable: rest.length < choices.length };
 }
 
-/** What a new value of a schema looks like. */
+/** Returns the initial value for a schema. */
 export function blank(given, all) {
   const { schema, nullable } = plain(given, all);
   if (nullable) return null;
@@ -34,10 +34,10 @@ export function blank(given, all) {
   }
 }
 
-const formats = { "date-time": "time, as 2026-11-01T00:00:00Z", date: "date, as 2026-11-01", duration: "duration, as PT1H30M" };
+const formats = { "date-time": "time, e.g. 2026-11-01T00:00:00Z", date: "date, e.g. 2026-11-01", duration: "duration, e.g. PT1H30M" };
 
 function words(schema, nullable) {
-  const example = schema.examples ? `as ${schema.examples[0]}` : formats[schema.format];
+  const example = schema.examples ? `e.g. ${schema.examples[0]}` : formats[schema.format];
   const what = schema.enum ? "one of" : example || (schema.type === "string" ? "text" : schema.type || "JSON");
   return `${what}${nullable ? ", may be empty" : ""}`;
 }

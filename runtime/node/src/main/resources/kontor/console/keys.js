@@ -42,7 +42,7 @@ export function Keys() {
   const { data: me } = useLoad((signal) => get("/auth/me", {}, signal), []);
   const [made, setMade] = useState(null);
   const show = (fresh) => {
-    // The first administrator's key closes the node, and a rotation ends this tab's own key: the tab goes on with the new one.
+    // The first administrator's key closes the node, and a rotation invalidates this tab's own key: the tab continues with the new one.
     if ((!key() && fresh.open === false) || (me?.kind === "key" && me.name === fresh.name)) setKey(fresh.key);
     setMade(fresh);
     reload();
@@ -66,7 +66,7 @@ export function Keys() {
           { class: "note", role: "status" },
           `The key of ${made.name}, shown only now: `,
           h("code", { class: "secret" }, made.key),
-          made.open ? " This node answers this machine without a key until it has a key with the role admin." : null,
+          made.open ? " This node accepts local requests without a key until it has a key with the role admin." : null,
         )
       : null,
     h(Table, {

@@ -19,10 +19,10 @@ export function NodePage() {
       columns: [{ title: "Node" }, { title: "State" }, { title: "Shards", class: "right" }],
       rows: data.cluster.items.map((one) => ({ key: one.address, cells: [h("code", null, one.address, one.self ? " (this one)" : ""), h(State, { state: one.state }), one.shards] })),
     }),
-    h("p", { class: data.cluster.store.answers ? "faint" : "failure" }, `Store: ${data.cluster.store.kind}, ${data.cluster.store.answers ? "it answers" : data.cluster.store.trouble}.`),
-    h("h2", null, "Figures of this node"),
+    h("p", { class: data.cluster.store.answers ? "faint" : "failure" }, `Store: ${data.cluster.store.kind}, ${data.cluster.store.answers ? "responding" : data.cluster.store.trouble}.`),
+    h("h2", null, "Metrics of this node"),
     h(Table, {
-      columns: [{ title: "Figure" }, { title: "Value", class: "right" }],
+      columns: [{ title: "Metric" }, { title: "Value", class: "right" }],
       rows: Object.entries(data.now).map(([name, value]) => ({ key: name, cells: [h("code", null, name), Number.isInteger(value) ? value.toLocaleString() : value.toFixed(3)] })),
     }),
     h("p", { class: "faint" }, "All of them in Prometheus' format: ", h("a", { href: "metrics" }, "/metrics"), ". The API: ", h("a", { href: "openapi.json" }, "/openapi.json"), "."),

@@ -5,7 +5,7 @@ import { queuedRuns } from "./flow.js";
 import { Plot } from "./plot.js";
 
 const HOUR = 3600;
-// A busy node may be late with its figures; where so many are missing, it did not run.
+// A busy node may be late with its samples; if this many are missing, it was down.
 const GAP = 3;
 const WATCHED = 50;
 const SHOWN = 20;
@@ -16,7 +16,7 @@ export async function runStates(rule, signal) {
   return Object.fromEntries(states.items.map((one) => [one.state, one]));
 }
 
-/** A count that may have stopped before the end. */
+/** Formats a count, with "+" if it was capped. */
 export function counted({ count, more } = { count: 0, more: false }) {
   return `${count.toLocaleString()}${more ? "+" : ""}`;
 }
@@ -36,14 +36,14 @@ async function totals(signal) {
   return { open: open(states), failed: counted(states.failed), queued, held, tasks };
 }
 
-/** The figures of the last hour; asks only for what is new. */
-function useFigures() {
+/** The metrics of the last hour; requests only new samples. */
+function useMetrics() {
   const kept = useRef({ times: [], series: {} });
   return useLoad(async (signal) => {
     let { times, series } = kept.current;
     let news = await get("/figures", { after: times[times.length - 1] }, signal, JSON.parse);
     if (times[times.length - 1] > news.time) {
-      // The node's clock was set back: what is shown here is still to come there.
+      // The node's clock was set back: the samples shown here are in its future.
       [times, series] = [[], {}];
       news = await get("/figures", {}, signal, JSON.parse);
     }
@@ -58,7 +58,7 @@ function useFigures() {
   }, [], 5000);
 }
 
-/** Times and series with an empty value wherever the node did not run, so that no line is drawn there. */
+/** Times and series with an empty value wherever the node was down, so that no line is drawn there. */
 export function withGaps({ times, series, every }) {
   const starts = times.flatMap((time, i) => (i > 0 && time - times[i - 1] > GAP * every ? [i] : []));
   const spread = (values, filler) => values.flatMap((value, i) => (starts.includes(i) ? [filler(i), value] : [value]));
@@ -72,7 +72,7 @@ function Tile({ title, value, href }) {
   return h("a", { class: "card tile", href }, h("b", null, value ?? "–"), title);
 }
 
-/** The newest messages of a type as they come, at most so many; whether some were passed over. */
+/** Streams the newest `most` messages of a type; `gap` is true if some were skipped. */
 export function useStream(most, paused, type = "") {
   const [events, setEvents] = useState([]);
   const [state, setState] = useState("connecting");
@@ -97,7 +97,7 @@ export function useStream(most, paused, type = "") {
 
 const id = (event) => `${event.source} ${event.id}`;
 
-/** What has come since a list was loaded, the list, which knows what became of each event's runs, and what it has no room for. */
+/** Merges streamed events with a loaded list: newer events, then the list (it has the runs' states), then older events. */
 export function merge(news, listed) {
   const known = new Set(listed.map(id));
   const from = news.findIndex((one) => known.has(id(one)));
@@ -105,9 +105,9 @@ export function merge(news, listed) {
   return [...news.slice(0, from), ...listed, ...news.slice(from).filter((one) => !known.has(id(one)))];
 }
 
-/** What is said where more come than are shown. */
+/** The notice that events were skipped. */
 export function Gap({ gap }) {
-  return gap ? h("span", { class: "faint", role: "status" }, " more come than are shown") : null;
+  return gap ? h("span", { class: "faint", role: "status" }, " too many events to show all") : null;
 }
 
 export const eventColumns = [{ title: "Type" }, { title: "About" }, { title: "When" }, { title: "Runs" }];
@@ -126,11 +126,11 @@ export function eventRow(event) {
 
 export function Overview() {
   const { data, error } = useLoad(totals, [], 5000);
-  const { data: over, error: unseen } = useFigures();
+  const { data: over, error: unseen } = useMetrics();
   const { events, state, gap } = useStream(SHOWN, false);
   const { data: latest, reload } = useLoad((signal) => get("/events", { limit: SHOWN }, signal), [], 5000);
   useEffect(() => {
-    // What came before the stream began, or while it was away, is in the list.
+    // The list has the events from before the stream connected or reconnected.
     if (state === "live") reload();
   }, [state]);
   const shown = merge(events, latest?.items || []).slice(0, SHOWN);
@@ -164,7 +164,7 @@ export function Overview() {
           "div",
           { class: "split" },
           plot("Throughput", [["messages", "events"], ["runs", "runs"]], "/s"),
-          plot("Time to answer", [["p50", "median"], ["p99", "99 %"]], "ms"),
+          plot("Response time", [["p50", "median"], ["p99", "99 %"]], "ms"),
           plot("Backlog", [["at_work", "runs running"], ["queue", "writes queued"]], ""),
           plot("Memory", [["heap", "heap"]], "MB"),
         )

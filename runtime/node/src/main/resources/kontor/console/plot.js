@@ -1,4 +1,4 @@
-// Numbers over time.
+// Time-series plots.
 
 import { useEffect, useRef } from "./lib/hooks.js";
 import uPlot from "./lib/uplot.js";

@@ -1,4 +1,4 @@
-// The releases that the store keeps, and the problems of the last edit.
+// The releases that the store retains, and the problems of the last edit.
 
 import { get, madeUp } from "./api.js";
 import { Failure, Page, Table, Time, h, link, useLoad } from "./ui.js";
@@ -8,8 +8,8 @@ export const useReleases = (every = 0) => useLoad((signal) => get("/releases", {
 export const Release = ({ id }) => (id ? h("a", { href: link.runs("", "", id) }, h("code", null, id)) : "none");
 
 function use(release, running) {
-  if (release.id === running) return h("strong", null, "runs now");
-  return release.unusedSince ? "no run needs it" : "kept for its runs";
+  if (release.id === running) return h("strong", null, "current");
+  return release.unusedSince ? "no run needs it" : "retained for its runs";
 }
 
 export function Releases() {
@@ -30,7 +30,7 @@ export function Releases() {
   );
 }
 
-/** Only `kontor dev` has edits, so a node in production is not asked again. */
+/** Only `kontor dev` has edits, so a node in production is not polled. */
 export function EditProblems() {
   const { data } = useReleases(madeUp() ? 1000 : 0);
   return data?.problems.length ? h("pre", { class: "report edit-problems", role: "alert" }, data.problems.join("\n")) : null;

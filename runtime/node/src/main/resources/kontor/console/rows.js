@@ -5,7 +5,7 @@ import { Cell, Failure, Page, Table, Time, h, link, short, useLoad, usePages } f
 
 function NounTable({ nouns }) {
   return h(Table, {
-    columns: [{ title: "Noun", class: "name" }, { title: "How many", class: "right" }, { title: "Verbs" }, { title: "From" }],
+    columns: [{ title: "Noun", class: "name" }, { title: "Count", class: "right" }, { title: "Verbs" }, { title: "From" }],
     rows: nouns.map((noun) => ({
       key: noun.noun,
       cells: [h("a", { href: link.noun(noun.noun) }, noun.noun), noun.count.toLocaleString(), noun.verbs.map((verb) => h("code", { key: verb }, verb, " ")), h("span", { class: "faint" }, noun.business)],
@@ -29,12 +29,12 @@ export function Nouns() {
 
 const operators = [
   ["$eq", "is"], ["$ne", "is not"], ["$gte", "at least"], ["$lte", "at most"], ["$gt", "above"], ["$lt", "below"],
-  ["$startsWith", "starts with"], ["$contains", "contains"], ["$exists", "is there"],
+  ["$startsWith", "starts with"], ["$contains", "contains"], ["$exists", "exists"],
 ];
 
 const truths = { true: true, yes: true, false: false, no: false };
 
-// What was typed as a value of the field's type; what is none stays text, which the node refuses by name.
+// Converts input to the field's type. Invalid input stays text, so that the node's refusal names the field.
 function typed(text, field, operator) {
   const type = operator === "$exists" ? "boolean" : field?.type.replace(/^list of /, "");
   if (operator === "$exists" && !text.trim()) return true;
@@ -59,12 +59,12 @@ function Filter({ fields, onFilter, where }) {
     h("label", null, "Value", h("input", { value: draft.text, onInput: change("text") })),
     h("button", null, "Filter"),
     where.map((one, i) =>
-      h("button", { type: "button", key: i, title: "Take this condition away", onClick: () => onFilter(where.filter((_, j) => j !== i)) }, Object.entries(one).map(([name, condition]) => `${name} ${Object.entries(condition).map(([o, v]) => `${operators.find(([w]) => w === o)?.[1] || o} ${json(v)}`)}`), " ×"),
+      h("button", { type: "button", key: i, title: "Remove this condition", onClick: () => onFilter(where.filter((_, j) => j !== i)) }, Object.entries(one).map(([name, condition]) => `${name} ${Object.entries(condition).map(([o, v]) => `${operators.find(([w]) => w === o)?.[1] || o} ${json(v)}`)}`), " ×"),
     ),
   );
 }
 
-// Conditions as the address has them; what is no JSON is none.
+// Parses the conditions in the URL; invalid JSON gives none.
 function conditions(text) {
   try {
     const given = text ? parse(text) : [];
@@ -91,7 +91,7 @@ export function Rows({ noun, query }) {
   const all = [{ name: "id", type: "text" }, ...fields, { name: "createdAt", type: "time" }, { name: "updatedAt", type: "time" }];
   return h(
     Page,
-    { title: noun, actions: [h("span", { class: "faint", role: "status" }, loading ? "Loading …" : counting || !count ? "Counting …" : `${count.count.toLocaleString()} ${filter ? "match" : "in all"}`)] },
+    { title: noun, actions: [h("span", { class: "faint", role: "status" }, loading ? "Loading …" : counting || !count ? "Counting …" : `${count.count.toLocaleString()} ${filter ? "match" : "in total"}`)] },
     model ? h(Filter, { fields: all, where, onFilter: (next) => go({ where: next.length ? json(next) : "" }) }) : null,
     h(Failure, { error }),
     h(Table, {

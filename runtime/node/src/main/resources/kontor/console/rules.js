@@ -1,4 +1,4 @@
-// What listens to what: event -> rule -> events, as a picture.
+// The rules as a diagram: event -> rule -> events.
 
 import { useMemo, useState } from "./lib/hooks.js";
 import { get } from "./api.js";
@@ -9,7 +9,7 @@ const ROW = 30;
 const WIDTH = { event: 210, rule: 330 };
 const AT = { in: 10, rule: 300, out: 730 };
 
-// Places of the boxes: rules in their order, events at the mean height of what they touch.
+// Positions of the boxes: rules in their order, events at the mean height of their rules.
 function layout(rules) {
   const places = { in: new Map(), rule: new Map(), out: new Map() };
   rules.forEach((rule, i) => places.rule.set(rule.rule, 20 + i * ROW * 1.25));
@@ -80,7 +80,7 @@ function Picture({ rules, chosen, onChoose }) {
   );
 }
 
-/** Rules as a picture, and as a table that leads to their runs. */
+/** Rules as a diagram, and as a table that links to their runs. */
 function Listing({ rules, chosen, onChoose }) {
   return [
     h(Picture, { rules, chosen, onChoose }),
@@ -111,7 +111,7 @@ export function Rules({ query }) {
     h(Failure, { error }),
     h(FlowTable, { rules: own, complete: data?.complete }),
     own.some((rule) => rule.flow?.length) ? h("h2", null, "All rules") : null,
-    own.length ? h("p", { class: "faint" }, "Events and times on the left start the rules in the middle; the rules send, write, call or (dashed) await those on the right. Choose a box to see only what it touches.") : null,
+    own.length ? h("p", { class: "faint" }, "Events and times on the left start the rules in the middle; the rules send, write, call or (dashed) await those on the right. Select a box to see only its connections.") : null,
     own.length ? h(Listing, { rules: own, chosen, onChoose }) : null,
     data && !own.length ? h("p", { class: "card" }, "This node has no business of its own yet. Start it with one: ", h("code", null, "./kontor run --business my-business.jar")) : null,
     builtIn.length ? h("details", { class: "more" }, h("summary", null, `Built in: ${builtIn.length} rules that every node has`), h(Listing, { rules: builtIn, chosen, onChoose })) : null,

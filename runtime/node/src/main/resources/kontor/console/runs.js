@@ -9,7 +9,7 @@ import { Release, useReleases } from "./releases.js";
 
 const states = ["running", "sleeping", "waiting", "retrying", "blocked", "failed", "refused", "completed", "cancelled"];
 
-/** How many runs are in each state, each leading to them. */
+/** The number of runs in each state, as links. */
 function States({ counts, state, rule, release }) {
   const one = (word, title, number) => h("a", { key: word, class: "chip", href: link.runs(rule, word, release), "aria-current": state === word ? "true" : undefined }, title, " ", number === null ? null : h("b", null, number));
   return h("nav", { class: "chips", "aria-label": "States" }, one("", "all", null), states.map((word) => one(word, word, release ? null : counts ? counted(counts[word]) : "–")));
@@ -55,7 +55,7 @@ export function RunList({ query }) {
     h(Table, {
       columns: [
         { title: h("input", { type: "checkbox", "aria-label": "Choose all", checked: all, onChange: (e) => choose(new Set(e.target.checked ? items.map((run) => run.id) : [])) }) },
-        { title: "Rule" }, { title: "State" }, { title: "Event" }, { title: "About" }, { title: "Began" }, { title: "Goes on" }, { title: "Release" }, { title: "Tries", class: "right" },
+        { title: "Rule" }, { title: "State" }, { title: "Event" }, { title: "About" }, { title: "Started" }, { title: "Resumes" }, { title: "Release" }, { title: "Attempts", class: "right" },
       ],
       rows: items.map((run) => ({
         key: run.id,
@@ -95,7 +95,7 @@ function Step({ step, from, length }) {
         h("span", { class: "faint number" }, step.index),
         h("span", null, h("strong", null, step.kind), " ", step.target),
         h("span", { class: "track" }, h("i", { class: step.endedAt ? (refused ? "refused" : "") : "open", style: { left, width } })),
-        h("span", { class: "faint" }, step.endedAt ? span(end - start) : "under way", step.attempts > 1 ? ` ×${step.attempts}` : ""),
+        h("span", { class: "faint" }, step.endedAt ? span(end - start) : "in progress", step.attempts > 1 ? ` ×${step.attempts}` : ""),
       ),
       step.hidden
         ? h("p", { class: "faint" }, "Request and result need the permission ", h("code", null, step.hidden), ".")
@@ -120,16 +120,16 @@ export function RunPage({ id }) {
     ["About", run.subject],
     ["Data", run.hidden ? ["needs the permission ", h("code", null, run.hidden)] : null],
     ["Row", run.row],
-    ["Began", h(Time, { at: run.startedAt })],
+    ["Started", h(Time, { at: run.startedAt })],
     ["Ended", run.endedAt ? [h(Time, { at: run.endedAt }), ` after ${span(new Date(run.endedAt) - new Date(run.startedAt))}`] : null],
     ["Queued at", run.queuedAt ? queuedAt(run.queuedAt) : null],
-    ["Goes on", run.wakeAt ? h(Time, { at: run.wakeAt }) : null],
-    ["Tries", run.attempts],
+    ["Resumes", run.wakeAt ? h(Time, { at: run.wakeAt }) : null],
+    ["Attempts", run.attempts],
     ["Release", h(Release, { id: run.release })],
     ["Moved", run.moves.length ? run.moves.map((move) => h("div", null, "from ", h(Release, { id: move.from }), " to ", h(Release, { id: move.to }), " ", h(Time, { at: move.at }))) : null],
     ["Stays because", run.stays],
     ["Trace", run.trace ? h("code", null, run.trace) : null],
-    ["By hand", run.operations?.length ? run.operations.map((one) => [one.operation, one.by ? ` by ${one.by} ` : " ", h(Time, { at: one.at }), " "]) : null],
+    ["Operations", run.operations?.length ? run.operations.map((one) => [one.operation, one.by ? ` by ${one.by} ` : " ", h(Time, { at: one.at }), " "]) : null],
     ["Cause", run.cause ? h(Cause, { cause: run.cause }) : null],
     ["Id", h("code", null, run.id)],
   ];
@@ -141,7 +141,7 @@ export function RunPage({ id }) {
         ["failed", "refused", "retrying", "blocked"].includes(run.state) ? h(Action, { label: "Retry", kind: "primary", run: may("retry") }) : null,
         run.state === "sleeping" || (run.state === "waiting" && run.wakeAt) ? h(Action, { label: "Wake", kind: "primary", run: may("wake") }) : null,
         releases && run.release !== releases.running && !["running", "completed", "cancelled"].includes(run.state)
-          ? h(Action, { label: "Move to newest", ask: "Go on with the newest code, although steps so far had other values?", run: may("retry?newest=true") })
+          ? h(Action, { label: "Move to newest", ask: "Continue with the newest code, although the recorded steps had different values?", run: may("retry?newest=true") })
           : null,
         run.state === "failed" ? h(Action, { label: "Dismiss", run: may("cancel") }) : null,
         ["completed", "failed", "refused", "cancelled"].includes(run.state) ? null : h(Action, { label: "Cancel", kind: "danger", ask: "Cancel this run at its next step?", run: may("cancel") }),

@@ -1,7 +1,7 @@
 import { encode, get, post } from "./api.js";
 import { Action, Failure, Page, State, Table, Time, h, link, useLoad } from "./ui.js";
 
-/** The next tick; those after it when it is opened. */
+/** The next tick; expands to show later ones. */
 function Upcoming({ ticks }) {
   const [next, ...later] = ticks.map((at) => h(Time, { key: at, at }));
   return h("details", null, h("summary", null, next), later.map((tick) => h("div", { key: tick.key }, tick)));
@@ -29,12 +29,12 @@ export function Schedules() {
             one.ticks.length
               ? one.ticks.slice(0, 3).map((tick) => h("div", { key: tick.tick }, tick.run ? h("a", { href: link.run(tick.run) }, h(Time, { at: tick.tick })) : h(Time, { at: tick.tick }), " ", tick.state ? h(State, { state: tick.state }) : null))
               : h("span", { class: "faint" }, "none yet"),
-            one.skipped ? h("div", { class: "faint", title: "Ticks that passed while a run was going on" }, `${one.skipped} skipped`) : null,
+            one.skipped ? h("div", { class: "faint", title: "Ticks that passed while a run was in progress" }, `${one.skipped} skipped`) : null,
           ],
           h("div", { class: "actions" }, h(Action, { label: "Run now", run: operate(one.rule, "run") }), h(Action, { label: one.paused ? "Resume" : "Pause", run: operate(one.rule, one.paused ? "resume" : "pause") })),
         ],
       })),
-      empty: "No rule runs by the clock.",
+      empty: "No rule has a schedule.",
     }),
   );
 }

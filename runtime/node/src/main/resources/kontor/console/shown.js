@@ -1,8 +1,8 @@
-// What a page does only while somebody may be looking at it.
+// Work that runs only while the page is visible.
 
 /**
- * Begins something now and whenever the page is shown again; ends it, with the function that begin gave, when the page is
- * hidden or left. A browser opens six connections to a node for all of its tabs: those that nobody sees must not hold them.
+ * Calls `begin` now and whenever the page is shown again, and calls the function that it returned when the page is
+ * hidden or left. A browser opens six connections to a node for all of its tabs, so hidden tabs must not hold them.
  */
 export function whileShown(begin) {
   let end = null;

@@ -1,4 +1,4 @@
-// The small parts that every page is made of.
+// Components and hooks that all pages share.
 
 import { h } from "./lib/preact.js";
 import { useCallback, useEffect, useRef, useState } from "./lib/hooks.js";
@@ -9,9 +9,9 @@ import { whileShown } from "./shown.js";
 export { h };
 
 /**
- * Loads something and keeps it fresh: {data, error, loading, reload}. Asks once at a time, so that answers that take longer
- * than `every` are shown all the same. What was asked for is given up when the dependencies change, and when the page is
- * hidden or left: load passes its signal on.
+ * Loads something and keeps it fresh: {data, error, loading, reload}. Only one request is in flight, so responses that take
+ * longer than `every` are still shown. The request is aborted when the dependencies change, and when the page is
+ * hidden or left: `load` must pass its signal on.
  */
 export function useLoad(load, dependencies, every = 0) {
   const [state, setState] = useState({ data: null, error: null, loading: true });
@@ -19,23 +19,23 @@ export function useLoad(load, dependencies, every = 0) {
   useEffect(() => {
     let shown = false;
     let wanted = true;
-    let underWay = null;
+    let inFlight = null;
     const ask = async () => {
-      if (!shown || underWay) return;
+      if (!shown || inFlight) return;
       const mine = new AbortController();
-      underWay = mine;
+      inFlight = mine;
       wanted = false;
       const next = await load(mine.signal).then(
         (data) => () => ({ data, error: null, loading: false }),
         (error) => (old) => ({ data: old.data, error, loading: false }),
       );
-      if (mine !== underWay) return;
-      underWay = null;
+      if (mine !== inFlight) return;
+      inFlight = null;
       setState(next);
       if (wanted) ask();
     };
     again.current = () => {
-      // What is under way may have been answered before whatever this is called for.
+      // The request in flight may have been answered before the change that caused this reload.
       wanted = true;
       ask();
     };
@@ -47,9 +47,9 @@ export function useLoad(load, dependencies, every = 0) {
       return () => {
         shown = false;
         clearInterval(timer);
-        wanted ||= underWay !== null;
-        underWay?.abort();
-        underWay = null;
+        wanted ||= inFlight !== null;
+        inFlight?.abort();
+        inFlight = null;
       };
     });
   }, [...dependencies, every]);
@@ -93,7 +93,7 @@ const units = [
   [1, "s"],
 ];
 
-/** How long a time is, in its largest units. */
+/** Formats a duration in its largest units. */
 export function span(milliseconds, most = 2) {
   if (milliseconds < 1000) return `${Math.round(milliseconds)} ms`;
   let seconds = Math.round(milliseconds / 1000);
@@ -107,10 +107,10 @@ export function span(milliseconds, most = 2) {
   return parts.join(" ");
 }
 
-/** A time as people say it, the exact one on top. */
+/** A relative time, with the exact one as a tooltip. */
 export function Time({ at }) {
   if (!at) return h("span", { class: "faint" }, "–");
-  // Browsers do not read the name of a zone behind its offset.
+  // Browsers cannot parse a zone name after the offset.
   const date = new Date(at.replace(/\[.*/, ""));
   const away = date - Date.now();
   const shown = Math.abs(away) < 86400000 * 2 ? (away > 0 ? `in ${span(away)}` : `${span(-away, 1)} ago`) : at.slice(0, 16).replace("T", " ");
@@ -147,7 +147,7 @@ export function Json({ value }) {
   return h("pre", { class: "json", tabindex: 0 }, text(value, 2));
 }
 
-/** A table with a heading that sorts, where it may. Rows: {key, cells, href}. */
+/** A table; the headings of sortable columns are buttons. Rows: {key, cells, href}. */
 export function Table({ columns, rows, empty = "nothing", sort, onSort, caption }) {
   const heading = (column) => {
     if (!onSort || !column.sort) return column.title;
@@ -185,14 +185,14 @@ export function Table({ columns, rows, empty = "nothing", sort, onSort, caption 
   );
 }
 
-/** Options of a select, those that every node has in a group of their own after the others. items: [{name, builtIn, title}]. */
+/** Options of a select, with the built-in ones in a last group. items: [{name, builtIn, title}]. */
 export function options(items) {
   const option = ({ name, title }) => h("option", { key: name, value: name }, title || name);
   const builtIn = items.filter((one) => one.builtIn);
   return [...items.filter((one) => !one.builtIn).map(option), builtIn.length ? h("optgroup", { label: "Built in" }, builtIn.map(option)) : null];
 }
 
-/** Pages of a list by cursor: keeps the way back. */
+/** Cursor pagination; remembers earlier cursors for going back. */
 export function usePages(dependencies, [back, on] = ["Newer", "Older"]) {
   const [stack, setStack] = useState([null]);
   useEffect(() => setStack((old) => (old.length === 1 ? old : [null])), dependencies);
@@ -210,7 +210,7 @@ export function usePages(dependencies, [back, on] = ["Newer", "Older"]) {
   };
 }
 
-/** A button that says what came of it. */
+/** A button that shows its progress and its error. */
 export function Action({ label, title, run, kind = "", ask }) {
   const [state, setState] = useState({ busy: false, error: null });
   const click = async () => {

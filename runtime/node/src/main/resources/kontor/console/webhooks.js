@@ -1,4 +1,4 @@
-// Subscriptions of partners, and what became of their deliveries.
+// Subscriptions of partners, and their deliveries.
 
 import { useState } from "./lib/hooks.js";
 import { encode, get, post, remove } from "./api.js";
@@ -20,7 +20,7 @@ export function Webhooks() {
   return h(
     Page,
     { title: "Webhooks", actions: [h("button", { class: "primary", "aria-expanded": String(adding), onClick: () => setAdding(!adding) }, "Subscribe …")] },
-    h("p", { class: "faint" }, "Partners that get this business's events. Those that came from providers are ", h("a", { href: "#/events?type=Webhook.received" }, "among the events"), "."),
+    h("p", { class: "faint" }, "Partners that get this business's events. Webhooks from providers are ", h("a", { href: "#/events?type=Webhook.received" }, "among the events"), "."),
     adding ? h(Subscribe, { onDone: subscribed }) : null,
     made ? h(Secret, { subscription: made }) : null,
     h(Failure, { error }),
@@ -98,7 +98,7 @@ export function Subscription({ id }) {
   const actions = [
     paused || Number(data.retrying) > 0 ? h(Action, { key: "resume", label: paused ? "Resume" : "Retry now", kind: "primary", run: () => operate("resume") }) : null,
     paused ? null : h(Action, { key: "pause", label: "Pause", run: () => operate("pause") }),
-    h(Action, { key: "rotate", label: "New secret", ask: "Make a new secret? The old one signs for another 24 hours.", run: async () => setRotated(await operate("rotate")) }),
+    h(Action, { key: "rotate", label: "New secret", ask: "Create a new secret? The old one signs for another 24 hours.", run: async () => setRotated(await operate("rotate")) }),
     h(Action, { key: "delete", label: "Delete", ask: "Delete this subscription? Its waiting deliveries are not sent.", run: async () => (await remove(path), (location.hash = "#/webhooks")) }),
   ];
   const facts = [
@@ -137,16 +137,16 @@ function Deliveries({ id, paused, changes, skip }) {
     one.error ? short(one.error, 120) : String(one.status ?? ""),
     h(Time, { at: createdAt }),
     one.state === "retrying"
-      ? h("span", null, paused || !one.nextAttempt ? null : h(Time, { at: one.nextAttempt }), " ", h(Action, { label: "Skip", ask: "Give this delivery up, so that those behind it are sent?", run: () => skip(delivery) }))
+      ? h("span", null, paused || !one.nextAttempt ? null : h(Time, { at: one.nextAttempt }), " ", h(Action, { label: "Skip", ask: "Skip this delivery, so that those behind it are sent?", run: () => skip(delivery) }))
       : "",
   ];
   return [
     h("div", { class: "filters" }, h("label", null, "State", h("select", { value: state, onChange: (e) => setState(e.target.value) }, h("option", { value: "" }, "all"), states.map((one) => h("option", { value: one }, one))))),
     h(Failure, { error }),
     h(Table, {
-      columns: [{ title: "Event" }, { title: "State" }, { title: "Attempts" }, { title: "Last answer" }, { title: "Queued" }, { title: "Next attempt" }],
+      columns: [{ title: "Event" }, { title: "State" }, { title: "Attempts" }, { title: "Last response" }, { title: "Queued" }, { title: "Next attempt" }],
       rows: (data?.items || []).map((row) => ({ key: row.id, cells: cells(row) })),
-      empty: !data ? "Loading …" : state ? `None is ${state}.` : "None yet.",
+      empty: !data ? "Loading …" : state ? `No ${state} deliveries.` : "None yet.",
     }),
     pages.pager(data?.cursor),
   ];

@@ -38,7 +38,7 @@ class ConsoleFirstLookTest {
             field(page, "id").fill("c-1");
             field(page, "email").fill("ada@example.com");
             Find.button(page, "Send").click();
-            assertThat(page.getByRole(AriaRole.STATUS).filter(hasText("Taken:")))
+            assertThat(page.getByRole(AriaRole.STATUS).filter(hasText("Accepted:")))
                     .isVisible();
 
             window.go("");

@@ -99,7 +99,7 @@ class ConsoleNumbersTest {
             var page = window.page();
             window.go("schedules");
             assertThat(page.getByRole(AriaRole.NOTE))
-                    .hasText("Development: payments, parcels, answers of language models are made up.");
+                    .hasText("Development: payments, parcels, answers of language models are simulated.");
         }
     }
 

@@ -79,7 +79,7 @@ class ConsolePagesTest {
             page.reload();
             assertThat(rows.first()).containsText(customer + "-59");
             page.getByLabel("Condition").selectOption(new SelectOption().setLabel("is not"));
-            page.getByTitle("Take this condition away").click();
+            page.getByTitle("Remove this condition").click();
             assertThat(page.getByText("60 match")).hasCount(0);
         }
     }

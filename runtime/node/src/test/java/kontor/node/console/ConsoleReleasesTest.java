@@ -29,7 +29,7 @@ class ConsoleReleasesTest {
             Choir.join(stage.operator(), "bob");
             assertThat(page.locator("main")).containsText("Choir.greet: 0 move, 1 stay");
 
-            page.locator("tr:has-text('kept for its runs') a").click();
+            page.locator("tr:has-text('retained for its runs') a").click();
             assertThat(page.locator("tbody")).containsText("Choir.greet");
             assertThat(page.locator("tbody")).not().containsText("bob");
 

@@ -62,7 +62,7 @@ class ConsoleRolesTest {
             Find.field(page, "account").fill("ada@example.com");
             button(page, "Send").click();
         }
-        var sent = offered && shows(page, "dialog .note:has-text('Taken')");
+        var sent = offered && shows(page, "dialog .note:has-text('Accepted')");
         button(page, "Close").click();
         return sent;
     }
@@ -129,7 +129,7 @@ class ConsoleRolesTest {
         try (var window = console.open(office.url())) {
             var page = window.page();
             page.navigate("/?code=stray&state=stray#/db");
-            assertThat(page.locator(".failure")).containsText("not begun in this tab");
+            assertThat(page.locator(".failure")).containsText("not started in this tab");
             signIn(page, "unknown");
             assertThat(page.locator(".failure")).containsText("access_denied");
             page.navigate("/#/tasks");

@@ -36,7 +36,7 @@ class ConsoleStoryTest {
             field(page, "email").fill(id + "@example.com");
             field(page, "name").fill("Grace");
             button(page, "Send").click();
-            assertThat(page.getByRole(AriaRole.STATUS).filter(hasText("Taken:")))
+            assertThat(page.getByRole(AriaRole.STATUS).filter(hasText("Accepted:")))
                     .isVisible();
             page.getByRole(AriaRole.DIALOG)
                     .getByText("AcmeAnalytics.Lifecycle.signup")
