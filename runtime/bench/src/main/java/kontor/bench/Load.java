@@ -17,16 +17,16 @@ import java.util.stream.IntStream;
 
 /**
  * A steady load: {@code Counter.track} in batches of 50, so many events a second for so many seconds. Run its main with a
- * node's URL, the rate and the seconds; what the node does not take (503) is counted and not sent again.
+ * node's URL, the rate and the seconds; requests that the node refuses (503) are counted and not retried.
  */
 public final class Load {
     private static final int BATCH = 50;
     private static final int KEYS = 1_000;
-    private static final int MOST_IN_FLIGHT = 64;
+    private static final int MAX_IN_FLIGHT = 64;
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final URI uri;
-    private final Semaphore room = new Semaphore(MOST_IN_FLIGHT);
+    private final Semaphore room = new Semaphore(MAX_IN_FLIGHT);
     private final LongAdder taken = new LongAdder();
     private final LongAdder refused = new LongAdder();
 

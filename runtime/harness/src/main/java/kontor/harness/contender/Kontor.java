@@ -16,7 +16,7 @@ import kontor.harness.report.Figure;
 import kontor.harness.report.Sample;
 import org.jspecify.annotations.Nullable;
 
-/** Kontor as a contender: one node, the nodes of a cluster with their store, or a node that somebody else has started. */
+/** Kontor as a contender: one node, the nodes of a cluster with their store, or an externally started node. */
 public final class Kontor implements Contender {
     private static final String WAIT = "Prefer: wait=60";
     private static final int API_ACCOUNTS = 200;
@@ -92,7 +92,7 @@ public final class Kontor implements Contender {
     @Override
     public Sample counters() {
         var metrics = metrics();
-        // The counter grows only with a collection; what was allocated since then is in the eden space.
+        // The counter grows only with a collection; later allocations are in the eden space.
         double allocated =
                 metrics.sum("jvm_gc_memory_allocated_bytes_total") + metrics.count("jvm_memory_used_bytes", "Eden");
         var counters = new Sample()

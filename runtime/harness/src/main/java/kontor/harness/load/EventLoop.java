@@ -23,7 +23,7 @@ import org.HdrHistogram.Histogram;
  * which a connection was free for it: a server that stalls cannot hide the requests that it has held up (coordinated omission).
  */
 final class EventLoop implements Closeable {
-    private static final long PATIENCE = Duration.ofSeconds(90).toNanos();
+    private static final long TIMEOUT = Duration.ofSeconds(90).toNanos();
     private static final long LEAST_OVERTIME = Duration.ofSeconds(10).toNanos();
     private static final long TICK_MILLIS = 100;
 
@@ -104,7 +104,7 @@ final class EventLoop implements Closeable {
                 return;
             }
             selector.select(this::ready, TICK_MILLIS);
-            if (busy > 0 && System.nanoTime() - lastResponse > PATIENCE) {
+            if (busy > 0 && System.nanoTime() - lastResponse > TIMEOUT) {
                 failures.put("no response", (long) busy);
                 return;
             }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Requests whose latency is not measured: setting up, filling, checking. A request that is answered 503 is sent again. */
 public record Http(InetSocketAddress address) {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final Duration RETRY = Duration.ofMillis(200);
     private static final int UNAVAILABLE = 503;
 
@@ -68,7 +68,7 @@ public record Http(InetSocketAddress address) {
         long began = System.nanoTime();
         try {
             var reply = send(path, type, body, headers);
-            while (reply.status == UNAVAILABLE && System.nanoTime() - began < PATIENCE.toNanos()) {
+            while (reply.status == UNAVAILABLE && System.nanoTime() - began < TIMEOUT.toNanos()) {
                 Time.pause(RETRY);
                 reply = send(path, type, body, headers);
             }
@@ -87,7 +87,7 @@ public record Http(InetSocketAddress address) {
 
     private Reply send(String path, String type, @Nullable String body, String... headers) throws IOException {
         var connection = (HttpURLConnection) URI.create(url(path)).toURL().openConnection(Proxy.NO_PROXY);
-        connection.setReadTimeout((int) PATIENCE.toMillis());
+        connection.setReadTimeout((int) TIMEOUT.toMillis());
         connection.setRequestProperty("Accept", body == null ? "*/*" : "application/json");
         for (var header : headers) {
             var parts = header.split(": ", 2);

@@ -14,7 +14,7 @@ public final class Child implements AutoCloseable {
     /** The Java that runs the benchmark, and with it every contender. */
     public static final Path JAVA_HOME = Path.of(System.getProperty("java.home"));
 
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final Duration STOPPING = Duration.ofSeconds(20);
     private static final Duration POLL = Duration.ofMillis(10);
     private static final int LAST_LINES = 25;
@@ -52,7 +52,7 @@ public final class Child implements AutoCloseable {
     /** Runs a command to its end, which must be a success, and returns its output. */
     public static String run(String name, Path folder, List<String> command, Map<String, String> environment) {
         try (var child = start(name, folder, command, environment)) {
-            if (!child.awaitEnd(PATIENCE) || child.process.exitValue() != 0) {
+            if (!child.awaitEnd(TIMEOUT) || child.process.exitValue() != 0) {
                 throw child.failure("failed");
             }
             return child.output();
@@ -74,8 +74,8 @@ public final class Child implements AutoCloseable {
         long began = System.nanoTime();
         while (!ready.getAsBoolean()) {
             requireAlive();
-            if (System.nanoTime() - began > PATIENCE.toNanos()) {
-                throw failure("is not ready after " + PATIENCE.toMinutes() + " minutes");
+            if (System.nanoTime() - began > TIMEOUT.toNanos()) {
+                throw failure("is not ready after " + TIMEOUT.toMinutes() + " minutes");
             }
             Time.pause(POLL);
         }
@@ -115,9 +115,9 @@ public final class Child implements AutoCloseable {
         List.copyOf(RUNNING).forEach(Child::kill);
     }
 
-    private boolean awaitEnd(Duration patience) {
+    private boolean awaitEnd(Duration timeout) {
         try {
-            return process.waitFor(patience);
+            return process.waitFor(timeout);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

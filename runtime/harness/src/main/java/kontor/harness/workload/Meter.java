@@ -10,8 +10,8 @@ import kontor.harness.system.Usage;
 
 /** Measures what a contender uses from now on. */
 final class Meter {
-    private static final Duration GLANCE = Duration.ofMillis(250);
-    private static final int MOST_GLANCES = 20;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+    private static final int MAX_POLLS = 20;
     private static final double IDLE_CORES_A_PROCESS = 0.12;
 
     private final Session session;
@@ -66,13 +66,13 @@ final class Meter {
                 .with(Figure.FLUSHES, Usage.diskFlushes(session.scratch.root()));
     }
 
-    /** Waits up to five seconds for work that a contender has put off, so that it is charged to it and not to the next one. */
+    /** Waits up to five seconds for a contender's deferred work, so that it is charged to this contender and not to the next one. */
     static void settle(Contender contender) {
         var processes = contender.processes();
-        double idle = IDLE_CORES_A_PROCESS * processes.size() * GLANCE.toMillis() / 1e3;
-        for (int i = 0; i < MOST_GLANCES; i++) {
+        double idle = IDLE_CORES_A_PROCESS * processes.size() * POLL_INTERVAL.toMillis() / 1e3;
+        for (int i = 0; i < MAX_POLLS; i++) {
             double used = Usage.processorSeconds(processes);
-            Time.pause(GLANCE);
+            Time.pause(POLL_INTERVAL);
             if (Usage.processorSeconds(processes) - used <= idle) {
                 return;
             }
