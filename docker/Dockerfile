@@ -7,7 +7,7 @@
 ARG BUILD_IMAGE=maven:3.9-eclipse-temurin-25
 ARG BASE_IMAGE=debian:trixie-slim
 
-# --- the folder that people install from the archive, and a Java runtime with only the modules that it needs
+# --- the installation as in the archive, and a Java runtime with only the modules that it needs
 FROM ${BUILD_IMAGE} AS build
 WORKDIR /src
 COPY pom.xml ./
@@ -25,7 +25,7 @@ RUN case "$(uname -m)" in x86_64) arch=x86_64 ;; aarch64) arch=aarch64 ;; *) ech
     && jar --extract --file kontor-node.jar "org/sqlite/native/Linux/$arch/libsqlitejdbc.so" \
     && mv "org/sqlite/native/Linux/$arch/libsqlitejdbc.so" . \
     && rm -r org
-# jdeps sees what the classes name; the rest is found by name or asked for by operators (jcmd, DNS, zip files, agents).
+# jdeps finds static dependencies; the other modules are loaded by name or used by operators (jcmd, DNS, zip files, agents).
 RUN modules="$(jdeps --print-module-deps --ignore-missing-deps --multi-release 25 /out/kontor/lib/kontor-node.jar)" \
     && jlink --add-modules "$modules,java.instrument,java.management.rmi,jdk.jcmd,jdk.naming.dns,jdk.net,jdk.zipfs" \
         --no-header-files --no-man-pages --generate-cds-archive --output /out/kontor/jre
@@ -44,13 +44,13 @@ COPY --from=build /out/kontor/lib /opt/kontor/lib
 COPY --from=build /out/kontor/bin /opt/kontor/bin
 COPY docker/image/healthcheck /opt/kontor/bin/
 COPY conf/kontor.conf docker/image/java.options /opt/kontor/conf/
-# The start-up cache: recorded with the example businesses, of use with any. kontor.conf is where earlier images had it, too.
+# The start-up cache: recorded with the example businesses, useful with any. kontor.conf is where earlier images had it, too.
 RUN --mount=type=bind,from=build,source=/out/kontor/business-examples,target=/opt/kontor/business-examples \
     /opt/kontor/bin/kontor aot \
     && ln -s /opt/kontor/bin/kontor /usr/local/bin/kontor \
     && ln -s conf/kontor.conf /opt/kontor/kontor.conf
-# For customers: nothing is made up, and it starts only with keys (KONTOR_HTTP_KEYS or http.keys-file). KONTOR_ENV=development is
-# for trying things.
+# Production: nothing is simulated, and it starts only with keys (KONTOR_HTTP_KEYS or http.keys-file). KONTOR_ENV=development is
+# for experiments.
 ENV KONTOR_ENV=production \
     KONTOR_HTTP_HOST=0.0.0.0 \
     KONTOR_HTTP_PORT=8080 \

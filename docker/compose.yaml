@@ -18,8 +18,8 @@ x-node: &node
   security_opt: ["no-new-privileges:true"]
   pids_limit: 512
   mem_limit: 1g
-  # Requests and rules at work are finished, shards handed over. A node that was removed from the cluster ends with 4, and is
-  # started again.
+  # Time to finish requests and executing rules, and to hand over shards. A node that was removed from the cluster exits with 4,
+  # and is restarted.
   stop_grace_period: 60s
   tmpfs: ["/tmp:size=64m,mode=1777"]
   depends_on:
@@ -65,7 +65,7 @@ services:
       timeout: 10s
       retries: 12
 
-  # Makes the keyspace and the tables, or finds them there.
+  # Creates the keyspace and the tables unless they exist.
   schema:
     <<: *node
     command: ["schema"]

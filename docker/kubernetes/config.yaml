@@ -3,10 +3,10 @@ kind: ServiceAccount
 metadata:
   name: kontor
   namespace: kontor
-# A node asks nothing of Kubernetes: it finds the others by the names of the StatefulSet's pods.
+# A node does not call the Kubernetes API: it finds the others by the names of the StatefulSet's pods.
 automountServiceAccountToken: false
 ---
-# What all nodes share. Everything else of conf/kontor.conf can be given here too, as a variable or, for a file, as a volume.
+# Settings that all nodes share. Any other setting of conf/kontor.conf can be given here too, as a variable or, for a file, as a volume.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -28,7 +28,7 @@ data:
   KONTOR_CLUSTER_SERVICE: kontor-headless.kontor.svc.cluster.local
   # The replicas of the StatefulSet: the first of them are the seeds.
   KONTOR_CLUSTER_SIZE: "3"
-  # Who reaches the cluster's port can read and change everything: nodes show each other certificates.
+  # Access to the cluster's port allows reading and changing everything, so nodes use mutual TLS.
   KONTOR_CLUSTER_TLS_KEYSTORE: /run/secrets/kontor-cluster/keystore.p12
   KONTOR_CLUSTER_TLS_KEYSTORE_PASSWORD_FILE: /run/secrets/kontor-cluster/password
   KONTOR_CLUSTER_TLS_TRUSTSTORE: /run/secrets/kontor-cluster/truststore.p12

@@ -1,13 +1,13 @@
 # kubectl apply -k docker/kubernetes
-# Needs a Cassandra 5 that kontor-config names, an image in a registry of yours (below), and three Secrets, which are made with
-# these commands so that no key lies in a repository:
+# Needs a Cassandra 5 that kontor-config names, an image in a registry of yours (below), and three Secrets, which are created with
+# these commands so that no key is stored in a repository:
 #   kubectl apply -f docker/kubernetes/namespace.yaml
 #   kubectl -n kontor create secret generic kontor-secrets \
 #     --from-literal=http-keys="operator=$(openssl rand -hex 16)" \
 #     --from-literal=cassandra-user=kontor --from-literal=cassandra-password=...
 # The authority that signed the certificates of Cassandra's nodes:
 #   kubectl -n kontor create secret generic kontor-cassandra-tls --from-file=ca.crt=...
-# What the nodes show each other (one certificate for all will do), made in a temporary folder:
+# The nodes' certificates for mutual TLS (one for all will do), created in a temporary folder:
 #   keys="$(mktemp -d)"
 #   openssl rand -hex 16 > "$keys/password"
 #   keytool -genkeypair -alias kontor -keyalg EC -dname CN=kontor -validity 3650 \

@@ -1,4 +1,4 @@
-# Who may talk to a node: anybody to HTTP, which asks for keys; only nodes to the cluster's port.
+# HTTP, which requires keys, is open to all; the cluster's port is open to nodes only.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

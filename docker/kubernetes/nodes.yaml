@@ -39,7 +39,7 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      # No two nodes on one machine where that can be, and spread over zones.
+      # No two nodes on one machine if possible, and spread over zones.
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
@@ -97,8 +97,8 @@ spec:
                 secretKeyRef:
                   name: kontor-secrets
                   key: cassandra-password
-          # Two minutes to join; then alive and ready are asked apart: a node that waits for the store or the cluster is not ready,
-          # and restarting it would help nobody.
+          # Two minutes to join; then liveness and readiness are separate: a node that waits for the store or the cluster is not ready,
+          # and restarting it would not help.
           startupProbe:
             httpGet:
               path: /health/alive
@@ -122,7 +122,7 @@ spec:
           lifecycle:
             preStop:
               exec:
-                # Until no more requests are sent here.
+                # Waits until no more requests are routed here.
                 command: ["sleep", "5"]
           resources:
             requests:
@@ -158,7 +158,7 @@ spec:
         - name: tmp
           emptyDir:
             sizeLimit: 64Mi
-        # What matters is in Cassandra; here are caches, which a new pod makes anew.
+        # All data is in Cassandra; this volume holds caches, which a new pod rebuilds.
         - name: data
           emptyDir:
             sizeLimit: 1Gi

@@ -1,4 +1,4 @@
-# Makes the keyspace and the tables, or brings them to this version's format. Its pod template cannot be changed: delete the Job
+# Creates the keyspace and the tables, or upgrades them to this version's format. Its pod template cannot be changed: delete the Job
 # before you apply a new image.
 apiVersion: batch/v1
 kind: Job

@@ -15,7 +15,7 @@ spec:
       port: 8080
       targetPort: http
 ---
-# For the nodes: the name of each, whether it is ready or not, because they become ready only together.
+# For the nodes: a DNS name for each, whether it is ready or not, because they become ready only together.
 apiVersion: v1
 kind: Service
 metadata:

@@ -1,5 +1,5 @@
-# Alerts for Prometheus (rule_files). Thresholds are a beginning: raise them where more is usual. What each metric means
-# is in docs/monitoring.md#metrics; nodes are scraped as the job "kontor".
+# Alerts for Prometheus (rule_files). The thresholds are a starting point: raise them if your normal load is higher. The metrics are
+# described in docs/monitoring.md#metrics; nodes are scraped as the job "kontor".
 groups:
   - name: kontor
     rules:
@@ -8,30 +8,30 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
-          description: "Look at the process and its log. Everything that was acknowledged goes on once it is started again."
+          summary: "{{ $labels.instance }} does not respond"
+          description: "Look at the process and its log. Everything that was acknowledged continues after a restart."
 
       - alert: KontorNotReady
         expr: kontor_ready == 0
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} takes no messages"
+          summary: "{{ $labels.instance }} accepts no messages"
           description: "GET /health/ready says what is missing."
 
       - alert: KontorStoreTrouble
         expr: kontor_store_trouble == 1
         labels: { severity: critical }
         annotations:
-          summary: "The store of {{ $labels.instance }} takes no more writes"
-          description: "GET /health/ready says why: mostly a full or failing disk. Mend it and start the node again."
+          summary: "The store of {{ $labels.instance }} accepts no more writes"
+          description: "GET /health/ready says why: usually a full or failing disk. Fix it and restart the node."
 
       - alert: KontorRunsFailed
         expr: sum by (rule) (increase(kontor_runs_ended_total{state="failed"}[15m])) > 0
         labels: { severity: warning }
         annotations:
           summary: "Runs of {{ $labels.rule }} have failed"
-          description: "./kontor runs --state failed --rule {{ $labels.rule }} lists them; mend the cause, then ./kontor retry ID."
+          description: "./kontor runs --state failed --rule {{ $labels.rule }} lists them; fix the cause, then ./kontor retry ID."
 
       - alert: KontorRunsFailing
         expr: >
@@ -47,7 +47,7 @@ groups:
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.rule }} is tried again and again"
+          summary: "{{ $labels.rule }} is retried repeatedly"
           description: "A run's error says what goes wrong: ./kontor runs --state retrying --rule {{ $labels.rule }}"
 
       - alert: KontorConnectorFailing
@@ -58,7 +58,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.connector }}.{{ $labels.operation }} fails"
-          description: "{{ $value | humanizePercentage }} of its calls in ten minutes; their runs are tried again for about ten minutes, mails for five days."
+          description: "{{ $value | humanizePercentage }} of its calls in ten minutes; their runs are retried for about ten minutes, mails for five days."
 
       - alert: KontorConnectorRefusing
         expr: >
@@ -68,7 +68,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.connector }}.{{ $labels.operation }} is refused"
-          description: "A key or setting is wrong, or rules ask for what cannot be; a run's steps tell the code."
+          description: "A key or setting is wrong, or rules make invalid requests; a run's steps show the error code."
 
       - alert: KontorBacklog
         expr: sum by (instance) (kontor_node_runs_in_memory) - sum by (instance) (kontor_node_runs_at_work) > 1000
@@ -76,7 +76,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $value | humanize }} runs of {{ $labels.instance }} wait for their turn"
-          description: "Runs of one rule and subject go one after the other: look for a slow rule in GET /runs?state=running."
+          description: "Runs of one rule and subject execute one after the other: look for a slow rule in GET /runs?state=running."
 
       - alert: KontorOutboxBacklog
         expr: kontor_node_outbox_envelopes > 1000
@@ -92,14 +92,14 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} refuses requests"
-          description: "It is asked for more than it can take; senders are told to come again."
+          description: "The node is overloaded; senders are told to retry."
 
       - alert: KontorErrors
         expr: sum by (instance, route) (increase(kontor_http_requests_seconds_count{status="500"}[15m])) > 0
         labels: { severity: warning }
         annotations:
           summary: "Requests to {{ $labels.route }} end with 500"
-          description: "The log of {{ $labels.instance }} tells more under the error id of the answer."
+          description: "The log of {{ $labels.instance }} has details under the error id of the response."
 
       - alert: KontorStoreBacklog
         expr: kontor_store_store_queue_bytes > 32 * 1024 * 1024
@@ -107,7 +107,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $value | humanize1024 }}B of writes of {{ $labels.instance }} wait"
-          description: "At 64 MiB writes are refused. The disk is too slow for what comes in."
+          description: "At 64 MiB writes are refused. The disk is too slow for the load."
 
       - alert: KontorStoreSlow
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(kontor_store_commit_seconds_bucket[5m]))) > 0.5

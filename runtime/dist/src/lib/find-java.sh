@@ -1,5 +1,5 @@
-# shellcheck shell=bash disable=SC2034 # java_home is what the caller wants
-# Finds a Java that is new enough. Sourced by the launchers; needs bash alone.
+# shellcheck shell=bash disable=SC2034 # the caller reads java_home
+# Finds a Java that is new enough. Sourced by the launchers; needs only bash.
 
 needed=25
 
@@ -21,7 +21,7 @@ new_enough() {
     [[ -n "$version" ]] && ((version >= needed))
 }
 
-# Every place where a Java may be, the chosen ones first.
+# Prints every folder that may hold a Java, the configured ones first.
 candidates() {
     printf '%s\n' "${KONTOR_JAVA_HOME:-}" "${JAVA_HOME:-}"
     if command -v java >/dev/null; then
@@ -36,10 +36,10 @@ candidates() {
     fi
 }
 
-# Sets java_home, or says what to do and ends.
+# Sets java_home, or prints advice and exits.
 find_java() {
     if [[ -n "${KONTOR_JAVA_HOME:-}" ]] && ! new_enough "$KONTOR_JAVA_HOME"; then
-        say "KONTOR_JAVA_HOME is $KONTOR_JAVA_HOME, which is no JDK $needed or newer."
+        say "KONTOR_JAVA_HOME is $KONTOR_JAVA_HOME, which is not a JDK $needed or newer."
         exit 1
     fi
     local candidate
