@@ -11,7 +11,7 @@ url=${KONTOR_URL:-http://127.0.0.1:8080}
 auth=()
 [ -z "${KONTOR_KEY:-}" ] || auth=(-H "Authorization: Bearer $KONTOR_KEY")
 
-# A suffix for ids and addresses, unique to each call.
+# A suffix for ids and addresses, unique to each run of a script.
 tag=$(date +%s)-$$
 
 step() { printf '\n\033[1m%s\033[0m\n' "$*"; }

@@ -93,7 +93,7 @@ class CrashTest {
         rehearse()
                 .when($.Content.uploaded, new Content.Upload("c-1", "Learn to play swing", ADA.id(), null))
                 .after(hours(1))
-                .when($.Content.uploaded, new Content.Upload("c-1", "Learn to play swing, mended", ADA.id(), null))
+                .when($.Content.uploaded, new Content.Upload("c-1", "Learn to play swing, revised", ADA.id(), null))
                 .after(hours(1))
                 .whenSeeing($.Task.complete, world -> answer(world, "c-1", "approved", null))
                 .afterCrashAtEveryStep()

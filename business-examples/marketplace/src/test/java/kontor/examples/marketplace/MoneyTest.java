@@ -150,7 +150,7 @@ class MoneyTest {
 
     @Test
     void unpublishedContentCanBeBoughtAndItsUnknownCreatorsShareStaysDue() {
-        var made = new Content("c-2", null, null, "By hand", null, null, null, null, null, null, null, null);
+        var made = new Content("c-2", null, null, "Imported", null, null, null, null, null, null, null, null);
         market().given($.Content, made)
                 .when($.Purchase.initiated, new Initiated("p-1", "c-2", "carl", new BigDecimal("5"), "forever"))
                 .thenNothingFails()

@@ -55,7 +55,7 @@ class UploadTest {
 
     @Test
     void contentWithoutACreatorBecomesTheUploaders() {
-        var made = new Content("c-1", null, null, "By hand", null, null, null, null, null, null, null, null);
+        var made = new Content("c-1", null, null, "Imported", null, null, null, null, null, null, null, null);
         rehearse()
                 .given($.Content, made)
                 .when($.Content.uploaded, new Content.Upload("c-1", "Text", ADA.id(), new BigDecimal("2.005")))

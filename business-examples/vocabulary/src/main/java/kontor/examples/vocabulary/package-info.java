@@ -1,6 +1,6 @@
 /**
- * The nouns of the example businesses: one {@code $} for all of them, so that a cancelled subscription means the same to each. Begin with
- * {@link Account}.
+ * The nouns of the example businesses: one {@code $} for all of them, so that a cancelled subscription means the same to
+ * each. Begin with {@link Account}.
  */
 @NullMarked
 @Vocabulary
