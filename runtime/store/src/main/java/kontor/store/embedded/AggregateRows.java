@@ -22,7 +22,7 @@ final class AggregateRows {
 
     static List<Figure> figures(Db db, NounTable table, Filter where, Aggregation what, int limit) throws SQLException {
         var tally = new Tally(table.noun(), what);
-        var matches = db.matches();
+        var matches = new Matches(db);
         var sql = new WhereSql(table, matches);
         var group = what.by() == null ? null : FieldSql.of(table, matches, what.by());
         var value = what.field() == null ? null : FieldSql.of(table, matches, what.field());

@@ -25,7 +25,7 @@ final class Db implements AutoCloseable {
     // Statements whose text depends on what users ask for: bounded, the one used longest ago goes.
     private final LinkedHashMap<String, PreparedStatement> variable = new LinkedHashMap<>(64, 0.75f, true);
 
-    private @Nullable Matches matches;
+    private @Nullable CallbackFunction callbacks;
     private @Nullable Statements recording;
     private volatile long deadline = System.nanoTime() + Long.MAX_VALUE / 2;
 
@@ -63,13 +63,14 @@ final class Db implements AutoCloseable {
         deadline = nanos;
     }
 
-    /** The questions of the next query, none so far. */
-    Matches matches() throws SQLException {
-        if (matches == null) {
-            matches = new Matches();
-            Function.create(connection, Matches.NAME, matches, 2, Function.FLAG_DETERMINISTIC);
+    /** Returns the connection's callback function, emptied for the next query. */
+    CallbackFunction resetCallbacks() throws SQLException {
+        if (callbacks == null) {
+            callbacks = new CallbackFunction();
+            Function.create(connection, CallbackFunction.NAME, callbacks, 2, Function.FLAG_DETERMINISTIC);
         }
-        return matches.begin();
+        callbacks.clear();
+        return callbacks;
     }
 
     private PreparedStatement prepared(String sql) throws SQLException {

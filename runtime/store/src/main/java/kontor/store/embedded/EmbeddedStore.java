@@ -448,7 +448,7 @@ public final class EmbeddedStore implements JournalStore {
 
     @Override
     public CompletionStage<List<String>> storedNouns() {
-        return lists.ask(StoredRows::nouns);
+        return lists.ask(Nouns::storedNames);
     }
 
     @Override
@@ -493,7 +493,8 @@ public final class EmbeddedStore implements JournalStore {
 
     @Override
     public Map<String, Double> figures() {
-        return figures.all(writer.queue(), readers.waiting() + (people == null ? 0 : people.lists.waiting()));
+        var queue = writer.queue();
+        return figures.all(queue.depth(), queue.bytes(), readers.waiting() + (people == null ? 0 : people.lists.waiting()));
     }
 
     /** Writes what waits, puts the log into the database file, and gives the folder free. */

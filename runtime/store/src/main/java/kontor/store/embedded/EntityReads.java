@@ -133,7 +133,7 @@ final class EntityReads {
     static Page<EntityRow> rows(
             Db db, NounTable table, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor)
             throws SQLException {
-        var query = new RowQuery(table, db.matches(), where, sort, cursor);
+        var query = new RowQuery(table, new Matches(db), where, sort, cursor);
         var found = db.composed(query.select(limit + 1), row -> Place.of(row, sort.size()), query.values());
         var page = PageItems.ofRows(limit);
         for (int from = 0; from < found.size() && !page.isFull(); ) {
@@ -177,7 +177,7 @@ final class EntityReads {
 
     static List<String> ids(Db db, NounTable table, Filter where, @Nullable String after, int limit)
             throws SQLException {
-        var condition = new WhereSql(table, db.matches());
+        var condition = new WhereSql(table, new Matches(db));
         var sql = "SELECT id FROM " + table.relation() + " WHERE _deleted = 0 AND " + condition.of(where);
         var values = condition.values();
         if (after != null) {
@@ -189,7 +189,7 @@ final class EntityReads {
     }
 
     static long count(Db db, NounTable table, Filter where) throws SQLException {
-        var condition = new WhereSql(table, db.matches());
+        var condition = new WhereSql(table, new Matches(db));
         var sql = "SELECT count(*) FROM " + table.relation() + " WHERE _deleted = 0 AND " + condition.of(where);
         return db.composed(sql, row -> row.getLong(1), condition.values()).getFirst();
     }

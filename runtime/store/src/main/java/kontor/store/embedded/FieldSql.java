@@ -19,7 +19,7 @@ record FieldSql(
         return column.field().equals(field)
                 ? new FieldSql(column.quoted(), List.of(), column)
                 : new FieldSql(
-                        Matches.NAME + "(?, " + column.quoted() + ")", List.of(matches.inside(column, field)), null);
+                        Matches.call(column), List.of(matches.inside(column, field)), null);
     }
 
     JsonNode json(@Nullable Object value) {

@@ -72,7 +72,7 @@ final class Figures {
     }
 
     /** Names as Prometheus has them: totals grow, the rest is as it is now. */
-    Map<String, Double> all(WriteQueue queue, int readsWaiting) {
+    Map<String, Double> all(int queuedWrites, long queuedBytes, int readsWaiting) {
         var result = new LinkedHashMap<String, Double>();
         result.put("store_writes_total", (double) writes.sum());
         result.put("store_commits_total", (double) commits.sum());
@@ -80,8 +80,8 @@ final class Figures {
         result.put("store_entry_bytes_total", (double) entryBytes.sum());
         result.put("store_table_commits_total", (double) tableCommits.sum());
         result.put("store_batch_last", (double) lastBatch.get());
-        result.put("store_queue_writes", (double) queue.depth());
-        result.put("store_queue_bytes", (double) queue.bytes());
+        result.put("store_queue_writes", (double) queuedWrites);
+        result.put("store_queue_bytes", (double) queuedBytes);
         result.put("store_log_pages", (double) logPages.get());
         result.put("store_checkpoints_total", (double) checkpoints.sum());
         result.put("store_checkpoints_held_up_total", (double) checkpointsHeldUp.sum());

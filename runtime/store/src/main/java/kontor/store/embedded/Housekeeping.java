@@ -162,13 +162,13 @@ final class Housekeeping {
         long row = after;
         while (UniqueValues.any(table.noun())) {
             long from = row;
-            var piece = readers.ask(db -> UniqueFields.standing(db, table, from, until, PIECE))
+            var piece = readers.ask(db -> UniqueTable.standing(db, table, from, until, PIECE))
                     .get();
             if (piece.isEmpty()) {
                 return;
             }
             var problems = new ArrayList<String>();
-            written(tables -> problems.addAll(UniqueFields.claim(tables.db, table, piece)));
+            written(tables -> problems.addAll(UniqueTable.claimExisting(tables.db, table, piece)));
             problems.forEach(LOG::warn);
             row = piece.getLast().row();
         }

@@ -107,7 +107,7 @@ final class LogReplay {
         int lost = byPlace.tailMap(place, false).size();
         return lost == 0
                 ? null
-                : Opening.damaged(
+                : Corruption.at(
                         path,
                         last == null ? 0 : last.end(),
                         "entry " + (place + 1) + " was acknowledged and cannot be read, and " + lost

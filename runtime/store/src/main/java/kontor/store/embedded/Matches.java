@@ -16,18 +16,18 @@ import org.jspecify.annotations.Nullable;
  * What SQL cannot compare as the kernel does (fields of any JSON, lists, decimals inside of records): a function of SQL
  * that asks the kernel. One for each connection; it holds what the query that is running asks for.
  */
-final class Matches extends org.sqlite.Function {
-    /** The function's name in SQL; it takes the number of a question and a column. */
-    static final String NAME = "k_ask";
+final class Matches {
 
-    private final List<Function<JsonNode, @Nullable Object>> questions = new ArrayList<>();
-    private final List<Column> columns = new ArrayList<>();
+    private final CallbackFunction function;
 
-    /** Forgets the questions of the query before. */
-    Matches begin() {
-        questions.clear();
-        columns.clear();
-        return this;
+    /** Begins a query on this connection, and drops the callbacks of the previous one. */
+    Matches(Db db) throws SQLException {
+        this.function = db.resetCallbacks();
+    }
+
+    /** Returns the SQL that applies a callback to a column. The callback's number is its one parameter. */
+    static String call(Column column) {
+        return CallbackFunction.NAME + "(?, " + column.quoted() + ")";
     }
 
     /** Adds a comparison; answers its number. */
@@ -66,30 +66,7 @@ final class Matches extends org.sqlite.Function {
         });
     }
 
-    private int add(Column column, Function<JsonNode, @Nullable Object> question) {
-        questions.add(question);
-        columns.add(column);
-        return questions.size() - 1;
-    }
-
-    @Override
-    protected void xFunc() throws SQLException {
-        int number = value_int(0);
-        var field = columns.get(number).json(argument());
-        switch (questions.get(number).apply(field)) {
-            case null -> result();
-            case Long whole -> result(whole);
-            case Double real -> result(real);
-            case Object text -> result(text.toString());
-        }
-    }
-
-    private @Nullable Object argument() throws SQLException {
-        return switch (value_type(1)) {
-            case 1 -> value_long(1);
-            case 2 -> value_double(1);
-            case 5 -> null;
-            default -> value_text(1);
-        };
+    private int add(Column column, Function<JsonNode, @Nullable Object> callback) {
+        return function.add(value -> callback.apply(column.json(value)));
     }
 }

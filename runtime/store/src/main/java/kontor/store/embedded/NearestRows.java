@@ -85,7 +85,7 @@ final class NearestRows {
     }
 
     private long[] matching() throws SQLException {
-        var condition = new WhereSql(table, db.matches());
+        var condition = new WhereSql(table, new Matches(db));
         var sql = "SELECT _row FROM " + table.relation() + " WHERE _deleted = 0 AND " + condition.of(where)
                 + " ORDER BY _row";
         var rows = new long[1_024];

@@ -73,8 +73,13 @@ final class Nouns {
         return table;
     }
 
+    /** Returns the names under which nouns have tables, whichever nouns the store was opened with. */
+    static List<String> storedNames(Db db) throws SQLException {
+        return db.list("SELECT name FROM k_noun ORDER BY name", row -> row.getString(1));
+    }
+
     private NounTable table(Db db, NounModel model) throws SQLException {
-        var key = StoredNames.key(model.names(), model.name(), StoredRows.nouns(db));
+        var key = StoredNames.key(model.names(), model.name(), storedNames(db));
         var found = db.first(
                 "SELECT noun, relation FROM k_noun WHERE name = ?",
                 row -> Map.entry(row.getInt(1), row.getString(2)),

@@ -73,10 +73,10 @@ final class Opening {
             int page = header.getShort(16) & 0xffff;
             int size = page == 1 ? 65536 : page;
             if (!java.util.Arrays.equals(magic, MAGIC)) {
-                throw damaged(file, 0, "it does not begin as a SQLite database");
+                throw Corruption.at(file, 0, "it does not begin as a SQLite database");
             }
             if (size < 512 || Integer.bitCount(size) != 1 || channel.size() < size) {
-                throw damaged(file, 16, "its page size of " + size + " bytes cannot be");
+                throw Corruption.at(file, 16, "its page size of " + size + " bytes cannot be");
             }
             return header;
         }
@@ -84,7 +84,7 @@ final class Opening {
 
     private static void log(Path wal, WalFile.Found found, Settings settings) {
         if (found.lost() && !settings.acceptLoss()) {
-            throw damaged(
+            throw Corruption.at(
                     wal,
                     found.offset(),
                     found.lostCommits() + " commits behind it cannot be read, and all but the last were acknowledged");
@@ -94,14 +94,6 @@ final class Opening {
         } else if (found.dropped() > 0) {
             LOG.info("{} frames of an unfinished write in {} were dropped", found.dropped(), wal);
         }
-    }
-
-    static KontorException damaged(Path file, long offset, String what) {
-        return new KontorException(
-                "KON-3004",
-                file + " is damaged at byte " + offset + ": " + what
-                        + ". Keep a copy of the folder, then restore the last backup; to go on with what can still be read and"
-                        + " lose the rest, set kontor.store.accept-loss = true");
     }
 
     /** Once SQLite has them open. */
@@ -115,7 +107,7 @@ final class Opening {
         LogMark.next(db);
         Schema.prepare(db, shards, file.toString());
         new LogReplay(file).recover(db, settings);
-        Schema.put(db, "clean", "no");
+        Schema.putClean(db, false);
         var nouns = Nouns.prepare(db, models);
         db.exec("COMMIT");
         return nouns;
@@ -134,7 +126,7 @@ final class Opening {
         if (db.number("SELECT count(*) FROM sqlite_schema WHERE name = 'k_meta'") == 0 && bytes <= Sqlite.PAGE) {
             return;
         }
-        var clean = Schema.get(db, "clean").equals("yes");
+        var clean = Schema.isClean(db);
         if (bytes > settings.checkBytes() * (clean ? 1 : CRASHED)) {
             return;
         }
@@ -146,11 +138,5 @@ final class Opening {
                     file + " is damaged: " + problem + ". Keep a copy of the folder, then restore the last backup");
         }
         LOG.debug("{} bytes checked in {} ms", bytes, (System.nanoTime() - begun) / 1_000_000);
-    }
-
-    /** When the store is closed in order. */
-    static void closed(Db db) throws SQLException {
-        LogReplay.detach(db);
-        Schema.put(db, "clean", "yes");
     }
 }

@@ -213,4 +213,13 @@ final class Schema {
     static void put(Db db, String name, String value) throws SQLException {
         db.update("INSERT OR REPLACE INTO k_meta(name, value) VALUES(?, ?)", name, value);
     }
+
+    /** Returns whether the store was last closed cleanly. */
+    static boolean isClean(Db db) throws SQLException {
+        return get(db, "clean").equals("yes");
+    }
+
+    static void putClean(Db db, boolean clean) throws SQLException {
+        put(db, "clean", clean ? "yes" : "no");
+    }
 }

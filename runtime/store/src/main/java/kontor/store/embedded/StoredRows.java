@@ -20,10 +20,6 @@ final class StoredRows {
 
     private StoredRows() {}
 
-    static List<String> nouns(Db db) throws SQLException {
-        return db.list("SELECT name FROM k_noun ORDER BY name", row -> row.getString(1));
-    }
-
     static Page<JsonNode> page(Db db, String noun, @Nullable String after) throws SQLException {
         var relation = db.first("SELECT relation FROM k_noun WHERE name = ?", row -> row.getString(1), noun)
                 .orElseThrow(() -> new KontorException("KON-3404", "the store has no noun '" + noun + "'"));

@@ -15,9 +15,6 @@ final class UniqueFields {
 
     private UniqueFields() {}
 
-    /** An entity as it stands, and the number of its row. */
-    record Standing(long row, String id, EntityState entity) {}
-
     /** Drops the claims of fields that are unique no more; answers whether there are new ones, to be claimed. */
     static boolean prepare(Db db, NounTable table) throws SQLException {
         var prefix = prefix(table);
@@ -52,27 +49,5 @@ final class UniqueFields {
         for (var field : unique(table)) {
             Schema.put(db, prefix(table) + field.name(), CLAIMED);
         }
-    }
-
-    /** Entities after a row up to another, in the order of rows: of several that share a value, the first one keeps it. */
-    static List<Standing> standing(Db db, NounTable table, long after, long until, int limit) throws SQLException {
-        return db.list(
-                table.select() + " WHERE _row > ? AND _row <= ? AND _deleted = 0 ORDER BY _row LIMIT ?",
-                row -> new Standing(row.getLong(1), row.getString(2), table.entity(row)),
-                after,
-                until,
-                limit);
-    }
-
-    /** Claims what they have; answers what several have at once, a sentence each. */
-    static List<String> claim(Db db, NounTable table, List<Standing> entities) throws SQLException {
-        var problems = new ArrayList<String>();
-        for (var one : entities) {
-            var problem = UniqueTable.claimAll(db, table, one.id(), one.entity());
-            if (problem != null) {
-                problems.add(problem);
-            }
-        }
-        return problems;
     }
 }

@@ -1,5 +1,7 @@
 package kontor.store.embedded;
 
+import java.util.List;
+import java.util.ArrayList;
 import java.sql.SQLException;
 import java.util.Optional;
 import kontor.kernel.entity.EntityState;
@@ -59,8 +61,33 @@ final class UniqueTable {
                 claim.version());
     }
 
+    /** An entity as it stands, and the number of its row. */
+    record Standing(long row, String id, EntityState entity) {}
+
+    /** Entities after a row up to another, in the order of rows: of several that share a value, the first one keeps it. */
+    static List<Standing> standing(Db db, NounTable table, long after, long until, int limit) throws SQLException {
+        return db.list(
+                table.select() + " WHERE _row > ? AND _row <= ? AND _deleted = 0 ORDER BY _row LIMIT ?",
+                row -> new Standing(row.getLong(1), row.getString(2), table.entity(row)),
+                after,
+                until,
+                limit);
+    }
+
+    /** Claims what they have; answers what several have at once, a sentence each. */
+    static List<String> claimExisting(Db db, NounTable table, List<Standing> entities) throws SQLException {
+        var problems = new ArrayList<String>();
+        for (var one : entities) {
+            var problem = claimAll(db, table, one.id(), one.entity());
+            if (problem != null) {
+                problems.add(problem);
+            }
+        }
+        return problems;
+    }
+
     /** Claims what an entity has; answers a sentence when another has something of it, too. */
-    static @Nullable String claimAll(Db db, NounTable table, String id, EntityState entity) throws SQLException {
+    private static @Nullable String claimAll(Db db, NounTable table, String id, EntityState entity) throws SQLException {
         String problem = null;
         for (var value : UniqueValues.held(table.noun(), entity)) {
             var owner = claim(db, table, UniqueValues.claim(table.noun(), id, value, entity.version()));

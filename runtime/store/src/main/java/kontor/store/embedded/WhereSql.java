@@ -121,7 +121,7 @@ final class WhereSql {
 
     private String asked(Column column, Filter.Compare compare) {
         values.add(matches.test(table, column, compare));
-        return Matches.NAME + "(?, " + column.quoted() + ")";
+        return Matches.call(column);
     }
 
     /** What rows are ordered by for a field. */
@@ -130,7 +130,7 @@ final class WhereSql {
         if (column.field().equals(field) && column.kind() != Column.Kind.JSON) {
             return new Key(column.comparable(), List.of());
         }
-        return new Key(Matches.NAME + "(?, " + column.quoted() + ")", List.of(matches.key(table, column, field)));
+        return new Key(Matches.call(column), List.of(matches.key(table, column, field)));
     }
 
     private String plain(Column column, Operator operator, JsonNode value) {

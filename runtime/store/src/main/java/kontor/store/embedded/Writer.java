@@ -267,7 +267,8 @@ final class Writer {
             checkpoints.close();
             if (trouble == null && stalled == null && !thread.isAlive()) {
                 log.delete();
-                Opening.closed(db);
+                LogReplay.detach(db);
+                Schema.putClean(db, true);
                 checkpoints.last();
             }
         }
