@@ -104,13 +104,13 @@ public final class Backups {
                 log.complete(copy);
                 copy.exec("COMMIT");
             }
-            sync(part, StandardOpenOption.WRITE);
+            sync(part);
             if (Files.exists(target)) {
                 throw exists(target);
             }
             long bytes = Files.size(part);
             Files.move(part, target);
-            sync(folder, StandardOpenOption.READ);
+            DataFolder.syncName(target);
             return bytes;
         } finally {
             Files.deleteIfExists(part);
@@ -161,8 +161,8 @@ public final class Backups {
         return DriverManager.getConnection("jdbc:sqlite:" + file, properties);
     }
 
-    private static void sync(Path path, StandardOpenOption option) throws IOException {
-        try (var channel = FileChannel.open(path, option)) {
+    private static void sync(Path file) throws IOException {
+        try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.force(true);
         }
     }

@@ -42,7 +42,7 @@ public final class DataFolder {
     }
 
     /** Makes a new file's name durable. Windows needs no such call, and has none. */
-    static void syncName(Path file) throws IOException {
+    public static void syncName(Path file) throws IOException {
         if (isPosix(file)) {
             try (var folder = FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
                 folder.force(true);

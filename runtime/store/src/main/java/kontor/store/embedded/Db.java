@@ -39,10 +39,6 @@ final class Db implements AutoCloseable {
         T read(ResultSet row) throws SQLException;
     }
 
-    Connection connection() {
-        return connection;
-    }
-
     /** Gives up, with SQLITE_INTERRUPT, whatever runs past the deadline of {@link #until}. */
     void watch() throws SQLException {
         ProgressHandler.setHandler(connection, WATCHED, new ProgressHandler() {

@@ -1,5 +1,6 @@
 package kontor.store.embedded;
 
+import kontor.store.embedded.EntityTable.Head;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -40,19 +41,9 @@ final class EntityReads {
         return db.first(EVENT, row -> new Link(Rows.event(row), row.getLong(10)), event);
     }
 
-    /** An entity's row number and its last event. */
-    record Head(long row, long version, long event) {}
-
-    static Optional<Head> head(Db db, NounTable table, String id) throws SQLException {
-        return db.first(
-                "SELECT _row, _version, _head FROM " + table.relation() + " WHERE id = ?",
-                row -> new Head(row.getLong(1), row.getLong(2), row.getLong(3)),
-                id);
-    }
-
     static Optional<EntityEvent> applied(Db db, NounTable table, String id, StepKey key, Instant since)
             throws SQLException {
-        long next = head(db, table, id).map(Head::event).orElse(0L);
+        long next = EntityTable.readHead(db, table, id).map(Head::event).orElse(0L);
         while (next != 0) {
             var link = link(db, next);
             if (link.isEmpty() || link.get().event().time().isBefore(since)) {
@@ -68,7 +59,7 @@ final class EntityReads {
     }
 
     static List<EntityEvent> history(Db db, NounTable table, String id, long after, int limit) throws SQLException {
-        var head = head(db, table, id);
+        var head = EntityTable.readHead(db, table, id);
         var page = new PageItems<EntityEvent>(limit, event -> Sizes.of(event.change()));
         if (head.isEmpty()) {
             return page.items();

@@ -1,5 +1,6 @@
 package kontor.store.embedded;
 
+import java.util.Optional;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,7 +36,7 @@ final class EntityTable {
     private record Key(int noun, String id) {}
 
     /** Where an entity stands: its row, its version, the row of its last event. */
-    private record Head(long row, long version, long event) {
+    record Head(long row, long version, long event) {
         static final Head NONE = new Head(0, 0, 0);
     }
 
@@ -67,14 +68,14 @@ final class EntityTable {
 
     private Head head(NounTable table, Key key) throws SQLException {
         var known = heads.get(key);
-        if (known != null) {
-            return known;
-        }
+        return known != null ? known : readHead(db, table, key.id()).orElse(Head.NONE);
+    }
+
+    static Optional<Head> readHead(Db db, NounTable table, String id) throws SQLException {
         return db.first(
-                        "SELECT _row, _version, _head FROM " + table.relation() + " WHERE id = ?",
-                        row -> new Head(row.getLong(1), row.getLong(2), row.getLong(3)),
-                        key.id())
-                .orElse(Head.NONE);
+                "SELECT _row, _version, _head FROM " + table.relation() + " WHERE id = ?",
+                row -> new Head(row.getLong(1), row.getLong(2), row.getLong(3)),
+                id);
     }
 
     private long nextRow(NounTable table) throws SQLException {

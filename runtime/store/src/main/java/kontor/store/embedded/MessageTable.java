@@ -31,10 +31,6 @@ final class MessageTable {
                 .orElse(Long.MIN_VALUE);
     }
 
-    long last() {
-        return last;
-    }
-
     /** Appends what an entity's write caused: it belongs to its subject's shard, whoever wrote it. */
     void caused(Message message, boolean pending) throws SQLException {
         append(message, Ids.shard(message.subject(), shards), pending, 0, 0);

@@ -53,10 +53,6 @@ final class Nouns {
         return unclaimed;
     }
 
-    Collection<NounTable> all() {
-        return tables;
-    }
-
     /** By name. */
     List<NounTable> inOrder() {
         return tables.stream()

@@ -64,18 +64,10 @@ final class DurableFiles {
 
     /** Makes the name of a file durable, and that of its folder, which may be new. Windows needs no such call, and has none. */
     static void syncName(Path file) throws IOException {
-        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            var folder = parent(file);
-            sync(folder);
-            if (folder.getParent() != null && Files.isReadable(folder.getParent())) {
-                sync(folder.getParent());
-            }
-        }
-    }
-
-    private static void sync(Path folder) throws IOException {
-        try (var channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-            channel.force(true);
+        DataFolder.syncName(file);
+        var folder = parent(file);
+        if (folder.getParent() != null && Files.isReadable(folder.getParent())) {
+            DataFolder.syncName(folder);
         }
     }
 
