@@ -6,7 +6,7 @@ import kontor.sdk.KontorException;
 
 /** Bounds what a search by meaning holds in memory. Its answer has no next page, so one that is too large is refused. */
 public final class SearchSize {
-    private static final long MOST_BYTES = 16 * 1024 * 1024;
+    private static final long MAX_BYTES = 16 * 1024 * 1024;
 
     private final String noun;
     private final int limit;
@@ -21,10 +21,10 @@ public final class SearchSize {
     /** A row was found. Refused with KON-3471 when all together are too large. */
     public void add(EntityRow row) {
         bytes += Sizes.of(row.entity().state());
-        if (bytes > MOST_BYTES) {
+        if (bytes > MAX_BYTES) {
             throw new KontorException(
                     "KON-3471",
-                    "the " + limit + " nearest rows of " + noun + " have more than " + (MOST_BYTES >> 20)
+                    "the " + limit + " nearest rows of " + noun + " have more than " + (MAX_BYTES >> 20)
                             + " MiB together; search with a smaller limit");
         }
     }

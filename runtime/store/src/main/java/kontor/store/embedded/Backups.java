@@ -17,7 +17,7 @@ import kontor.sdk.KontorException;
 /** Copies of a store, taken from outside the node that has it, while that node works or not. */
 public final class Backups {
     private static final String READ_ONLY = "1";
-    private static final String PATIENCE_MILLIS = "10000";
+    private static final String BUSY_TIMEOUT_MILLIS = "10000";
 
     private Backups() {}
 
@@ -43,7 +43,7 @@ public final class Backups {
         }
         SqliteLibrary.load(folder);
         try {
-            if (Opening.hasForeignLog(source)) {
+            if (StoreStartup.hasForeignWal(source)) {
                 throw new KontorException(
                         "KON-3071",
                         source
@@ -51,7 +51,7 @@ public final class Backups {
                                 + " mix the two. Start the node once, which sets that log aside, or delete " + source
                                 + "-wal");
             }
-            return copied(source, target.toAbsolutePath());
+            return writeCopy(source, target.toAbsolutePath());
         } catch (IOException e) {
             throw new KontorException(
                     "KON-3006",
@@ -67,7 +67,7 @@ public final class Backups {
     public static void copyForReading(Path folder, Path into) throws IOException {
         var lock = folder.resolve("lock");
         try (var channel = Files.exists(lock) ? FileChannel.open(lock, StandardOpenOption.READ) : null) {
-            if (!Files.isRegularFile(folder.resolve("kontor.db")) || (channel != null && isTaken(channel))) {
+            if (!Files.isRegularFile(folder.resolve("kontor.db")) || (channel != null && isLocked(channel))) {
                 copy(folder, into.resolve("kontor.db"));
                 return;
             }
@@ -82,7 +82,7 @@ public final class Backups {
         }
     }
 
-    private static boolean isTaken(FileChannel lock) throws IOException {
+    private static boolean isLocked(FileChannel lock) throws IOException {
         try {
             return lock.tryLock(0, Long.MAX_VALUE, true) == null;
         } catch (OverlappingFileLockException e) {
@@ -90,7 +90,7 @@ public final class Backups {
         }
     }
 
-    private static long copied(Path source, Path target) throws IOException, SQLException {
+    private static long writeCopy(Path source, Path target) throws IOException, SQLException {
         // Beside the target, so that it can be renamed; SQLite fills a file that is empty.
         var folder = Objects.requireNonNull(target.getParent(), "an absolute path has a folder");
         var part = Files.createTempFile(folder, target.getFileName() + ".", ".part");
@@ -99,9 +99,9 @@ public final class Backups {
             var log = new LogReplay(source);
             vacuum(source, part);
             check(source, part);
-            try (var copy = new Db(DriverManager.getConnection("jdbc:sqlite:" + part))) {
+            try (var copy = new SqlConnection(DriverManager.getConnection("jdbc:sqlite:" + part))) {
                 copy.exec("BEGIN");
-                log.complete(copy);
+                log.replayInto(copy);
                 copy.exec("COMMIT");
             }
             sync(part);
@@ -120,7 +120,7 @@ public final class Backups {
     private static void vacuum(Path source, Path part) throws SQLException {
         try (var connection = open(source)) {
             // Of the copy, where the store comes from an earlier release; a store that has it would be written to.
-            if (!givesBackSpace(connection)) {
+            if (!hasAutoVacuum(connection)) {
                 try (var setting = connection.createStatement()) {
                     setting.execute(Sqlite.AUTO_VACUUM);
                 }
@@ -132,18 +132,18 @@ public final class Backups {
         }
     }
 
-    private static boolean givesBackSpace(Connection connection) throws SQLException {
+    private static boolean hasAutoVacuum(Connection connection) throws SQLException {
         try (var statement = connection.createStatement();
-                var answer = statement.executeQuery("PRAGMA auto_vacuum")) {
-            return answer.getInt(1) != 0;
+                var result = statement.executeQuery("PRAGMA auto_vacuum")) {
+            return result.getInt(1) != 0;
         }
     }
 
     private static void check(Path source, Path part) throws SQLException {
         try (var connection = open(part);
                 var statement = connection.createStatement();
-                var answer = statement.executeQuery("PRAGMA quick_check(1)")) {
-            var found = answer.next() ? answer.getString(1) : "no answer";
+                var result = statement.executeQuery("PRAGMA quick_check(1)")) {
+            var found = result.next() ? result.getString(1) : "no answer";
             if (!found.equals("ok")) {
                 throw new KontorException(
                         "KON-3004",
@@ -157,7 +157,7 @@ public final class Backups {
     private static Connection open(Path file) throws SQLException {
         var properties = new Properties();
         properties.setProperty("open_mode", READ_ONLY);
-        properties.setProperty("busy_timeout", PATIENCE_MILLIS);
+        properties.setProperty("busy_timeout", BUSY_TIMEOUT_MILLIS);
         return DriverManager.getConnection("jdbc:sqlite:" + file, properties);
     }
 

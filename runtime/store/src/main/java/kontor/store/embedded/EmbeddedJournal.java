@@ -15,10 +15,10 @@ import org.sqlite.SQLiteException;
 /** Plain events and snapshots in two tables. */
 final class EmbeddedJournal implements PlainJournal {
     private static final String BOUNDS = " WHERE actor = ? AND sequence BETWEEN ? AND ? AND time BETWEEN ? AND ?";
-    private final Writer writer;
-    private final Readers readers;
+    private final LogWriter writer;
+    private final ReaderPool readers;
 
-    EmbeddedJournal(Writer writer, Readers readers) {
+    EmbeddedJournal(LogWriter writer, ReaderPool readers) {
         this.writer = writer;
         this.readers = readers;
     }
@@ -30,12 +30,12 @@ final class EmbeddedJournal implements PlainJournal {
                 .sum();
         return writer.submit(
                 entries.stream()
-                        .<Change>map(entry -> tables -> insert(tables.db, entry))
+                        .<TableChange>map(entry -> tables -> insert(tables.db, entry))
                         .toList(),
                 bytes);
     }
 
-    private static void insert(Db db, Entry entry) throws SQLException {
+    private static void insert(SqlConnection db, Entry entry) throws SQLException {
         try {
             db.update(
                     "INSERT INTO k_journal(actor, sequence, time, writer, manifest, serializer, type, payload,"
@@ -62,7 +62,7 @@ final class EmbeddedJournal implements PlainJournal {
         highest(db, entry.actor(), entry.sequence());
     }
 
-    private static void highest(Db db, String actor, long sequence) throws SQLException {
+    private static void highest(SqlConnection db, String actor, long sequence) throws SQLException {
         db.update(
                 "INSERT INTO k_actor(actor, highest) VALUES(?1, ?2)"
                         + " ON CONFLICT(actor) DO UPDATE SET highest = max(highest, ?2)",
@@ -72,7 +72,7 @@ final class EmbeddedJournal implements PlainJournal {
 
     @Override
     public CompletionStage<List<Entry>> read(String actor, long from, long to, int limit) {
-        return readers.ask(db -> db.list(
+        return readers.read(db -> db.list(
                 "SELECT sequence, time, writer, manifest, serializer, type, payload, meta_serializer, meta_type, meta"
                         + " FROM k_journal WHERE actor = ? AND sequence BETWEEN ? AND ? ORDER BY sequence LIMIT ?",
                 row -> new Entry(
@@ -104,12 +104,12 @@ final class EmbeddedJournal implements PlainJournal {
 
     @Override
     public CompletionStage<Long> highest(String actor) {
-        return readers.ask(db -> db.number("SELECT highest FROM k_actor WHERE actor = ?", actor));
+        return readers.read(db -> db.number("SELECT highest FROM k_actor WHERE actor = ?", actor));
     }
 
     @Override
     public CompletionStage<List<String>> actors(@Nullable String after, int limit) {
-        return readers.ask(db -> db.list(
+        return readers.read(db -> db.list(
                 "SELECT actor FROM k_actor WHERE actor > ? ORDER BY actor LIMIT ?",
                 row -> row.getString(1),
                 after == null ? "" : after,
@@ -136,7 +136,7 @@ final class EmbeddedJournal implements PlainJournal {
 
     @Override
     public CompletionStage<Optional<Snapshot>> load(String actor, Bounds bounds) {
-        return readers.ask(db -> db.first(
+        return readers.read(db -> db.first(
                 "SELECT sequence, time, serializer, type, payload, meta_serializer, meta_type, meta FROM k_snapshot"
                         + BOUNDS + " ORDER BY sequence DESC LIMIT 1",
                 row -> new Snapshot(

@@ -50,55 +50,55 @@ import org.jspecify.annotations.Nullable;
 public final class EmbeddedStore implements JournalStore {
     private static final long EPOCH = 1;
     private final FolderLock lock;
-    private final Nouns nouns;
-    private final Figures figures;
+    private final NounCatalog nouns;
+    private final EmbeddedMetrics metrics;
     private final TableLag lag;
-    private final Writer writer;
-    private final Readers readers;
+    private final LogWriter writer;
+    private final ReaderPool readers;
     /** Who reads what may take long: the same, or threads for people. */
-    private final Readers lists;
+    private final ReaderPool listReaders;
 
-    private final @Nullable EmbeddedStore people;
-    private final Meanings meanings;
+    private final @Nullable EmbeddedStore forPeople;
+    private final EmbeddingIndex embeddings;
     private final Housekeeping housekeeping;
     private final PlainJournal plain;
 
     private EmbeddedStore(
-            FolderLock lock, Path folder, LogFile log, Db db, Nouns nouns, int shards, Settings settings, Meters meters)
+            FolderLock lock, Path folder, LogFile log, SqlConnection db, NounCatalog nouns, int shards, Settings settings, Meters meters)
             throws SQLException {
         var file = file(folder);
         var queue = new WriteQueue(settings.queueBytes());
         this.lag = new TableLag(queue::wake);
         this.lock = lock;
         this.nouns = nouns;
-        this.figures = new Figures(meters);
-        this.readers = new Readers(() -> Sqlite.reader(file, settings), lag, settings, figures);
-        this.lists = readers;
-        this.meanings = new Meanings(readers, settings, figures);
-        var tables = new Tables(db, shards, lag, meanings::changed);
-        this.writer = new Writer(tables, log, Sqlite.checkpointer(file), queue, settings, figures);
+        this.metrics = new EmbeddedMetrics(meters);
+        this.readers = new ReaderPool(() -> Sqlite.reader(file, settings), lag, settings, metrics);
+        this.listReaders = readers;
+        this.embeddings = new EmbeddingIndex(readers, settings, metrics);
+        var tables = new WriterTables(db, shards, lag, embeddings::changed);
+        this.writer = new LogWriter(tables, log, Sqlite.checkpointer(file), queue, settings, metrics);
         this.housekeeping = new Housekeeping(folder, nouns, writer, readers);
         this.plain = new EmbeddedJournal(writer, readers);
-        this.people = new EmbeddedStore(this, new Readers(() -> Sqlite.reader(file, settings), lag, settings, figures));
+        this.forPeople = new EmbeddedStore(this, new ReaderPool(() -> Sqlite.reader(file, settings), lag, settings, metrics));
         fill(nouns);
     }
 
-    private void fill(Nouns prepared) {
-        housekeeping.refresh(prepared.stale());
+    private void fill(NounCatalog prepared) {
+        housekeeping.rebuildStale(prepared.stale());
         housekeeping.claim(prepared.unclaimed());
     }
 
     // The same store with other threads for lists and figures.
-    private EmbeddedStore(EmbeddedStore same, Readers lists) {
+    private EmbeddedStore(EmbeddedStore same, ReaderPool listReaders) {
         this.lock = same.lock;
         this.nouns = same.nouns;
-        this.figures = same.figures;
+        this.metrics = same.metrics;
         this.lag = same.lag;
         this.writer = same.writer;
         this.readers = same.readers;
-        this.lists = lists;
-        this.people = null;
-        this.meanings = same.meanings;
+        this.listReaders = listReaders;
+        this.forPeople = null;
+        this.embeddings = same.embeddings;
         this.housekeeping = same.housekeeping;
         this.plain = same.plain;
     }
@@ -133,8 +133,8 @@ public final class EmbeddedStore implements JournalStore {
         var file = file(folder);
         try {
             SqliteLibrary.load(folder);
-            Opening.check(file, settings);
-            return opened(lock, folder, models, shards, settings, meters, disk);
+            StoreStartup.check(file, settings);
+            return openLocked(lock, folder, models, shards, settings, meters, disk);
         } catch (IOException e) {
             release(lock);
             throw new KontorException(
@@ -160,7 +160,7 @@ public final class EmbeddedStore implements JournalStore {
         return folder.resolve("kontor.db");
     }
 
-    private static EmbeddedStore opened(
+    private static EmbeddedStore openLocked(
             FolderLock lock,
             Path folder,
             Collection<NounModel> models,
@@ -172,9 +172,9 @@ public final class EmbeddedStore implements JournalStore {
         var file = file(folder);
         var db = Sqlite.writer(file, settings);
         try {
-            var nouns = Opening.prepare(db, file, models, shards, settings);
+            var nouns = StoreStartup.prepare(db, file, models, shards, settings);
             return new EmbeddedStore(
-                    lock, folder, Opening.beginLog(db, file, disk), db, nouns, shards, settings, meters);
+                    lock, folder, StoreStartup.beginLog(db, file, disk), db, nouns, shards, settings, meters);
         } catch (SQLException | IOException | RuntimeException e) {
             db.close();
             throw e;
@@ -212,7 +212,7 @@ public final class EmbeddedStore implements JournalStore {
             default -> throw new IllegalArgumentException("not a write of this store: " + write.getClass());
         };
         return writer.submit(
-                List.of(tables -> RowChanges.apply(write, new SqliteRows(tables, nouns, shard))), WriteSizes.of(write));
+                List.of(tables -> RowChanges.apply(write, new SqliteRowAccess(tables, nouns, shard))), WriteSizes.of(write));
     }
 
     @Override
@@ -224,75 +224,75 @@ public final class EmbeddedStore implements JournalStore {
 
     @Override
     public CompletionStage<ShardSnapshot> shard(int shard, Instant horizon) {
-        return readers.together(db -> ShardReads.shard(db, shard, horizon));
+        return readers.readInTransaction(db -> ShardReads.shard(db, shard, horizon));
     }
 
     @Override
     public CompletionStage<Optional<ActiveRun>> parked(String run) {
-        return readers.about(run, db -> ShardReads.run(db, run));
+        return readers.readById(run, db -> ShardReads.run(db, run));
     }
 
     @Override
     public CompletionStage<List<Due>> due(int shard, Instant after, Instant until) {
-        return readers.ask(db -> ShardReads.due(db, shard, after, until));
+        return readers.read(db -> ShardReads.due(db, shard, after, until));
     }
 
     @Override
     public CompletionStage<List<Waiting>> waiting(String type) {
-        return readers.about(TableLag.WAITS, db -> ShardReads.waiting(db, type));
+        return readers.readById(TableLag.WAITS, db -> ShardReads.waiting(db, type));
     }
 
     @Override
     public CompletionStage<List<Message>> arrived(String type, Map<String, String> equals, Instant since, int limit) {
-        return readers.ask(db -> LogReads.arrived(db, type, equals, since, limit));
+        return readers.read(db -> MessageAndRunReads.arrived(db, type, equals, since, limit));
     }
 
     @Override
     public CompletionStage<Map<String, Long>> openRuns() {
-        return readers.ask(ShardReads::openRuns);
+        return readers.read(ShardReads::openRuns);
     }
 
     // --- entities
 
     @Override
     public CompletionStage<Optional<EntityState>> entity(String noun, String id) {
-        return of(noun, table -> {
+        return withTable(noun, table -> {
             var last = lag.entity(table, id);
             return last == null
-                    ? readers.atOnce(db -> EntityReads.entity(db, table, id))
+                    ? readers.readWithoutWaiting(db -> EntityReads.entity(db, table, id))
                     : CompletableFuture.completedStage(Optional.of(last.afterIn(table.noun())));
         });
     }
 
     @Override
     public CompletionStage<Optional<EntityEvent>> applied(String noun, String id, StepKey key, Instant since) {
-        return of(noun, table -> readers.together(db -> EntityReads.applied(db, table, id, key, since)));
+        return withTable(noun, table -> readers.readInTransaction(db -> EntityReads.applied(db, table, id, key, since)));
     }
 
     @Override
     public CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit) {
-        return of(noun, table -> readers.together(db -> EntityReads.history(db, table, id, after, limit)));
+        return withTable(noun, table -> readers.readInTransaction(db -> EntityReads.history(db, table, id, after, limit)));
     }
 
     @Override
     public CompletionStage<Page<EntityRow>> rows(
             String noun, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
-        return of(noun, table -> lists.together(db -> EntityReads.rows(db, table, where, sort, limit, cursor)));
+        return withTable(noun, table -> listReaders.readInTransaction(db -> EntityReads.rows(db, table, where, sort, limit, cursor)));
     }
 
     @Override
     public CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit) {
-        return of(noun, table -> readers.ask(db -> EntityReads.ids(db, table, where, after, limit)));
+        return withTable(noun, table -> readers.read(db -> EntityReads.ids(db, table, where, after, limit)));
     }
 
     @Override
     public CompletionStage<Long> count(String noun, Filter where) {
-        return of(noun, table -> lists.ask(db -> EntityReads.count(db, table, where)));
+        return withTable(noun, table -> listReaders.read(db -> EntityReads.count(db, table, where)));
     }
 
     @Override
-    public CompletionStage<List<Figure>> aggregate(String noun, Filter where, Aggregation what, int limit) {
-        return of(noun, table -> lists.ask(db -> AggregateRows.figures(db, table, where, what, limit)));
+    public CompletionStage<List<Figure>> aggregate(String noun, Filter where, Aggregation aggregation, int limit) {
+        return withTable(noun, table -> listReaders.read(db -> AggregateQuery.run(db, table, where, aggregation, limit)));
     }
 
     // --- values that only one entity may have
@@ -300,44 +300,44 @@ public final class EmbeddedStore implements JournalStore {
     @Override
     public CompletionStage<Optional<String>> claim(Claim claim) {
         var owner = new AtomicReference<@Nullable String>();
-        return changed(claim, (db, table) -> owner.set(UniqueTable.claim(db, table, claim)))
+        return changeClaim(claim, (db, table) -> owner.set(UniqueTable.claim(db, table, claim)))
                 .thenApply(_ -> Optional.ofNullable(owner.get()));
     }
 
     @Override
     public CompletionStage<Void> release(Claim claim) {
-        return changed(claim, (db, table) -> UniqueTable.release(db, table, claim));
+        return changeClaim(claim, (db, table) -> UniqueTable.release(db, table, claim));
     }
 
-    private CompletionStage<Void> changed(Claim claim, UniqueTable.ClaimChange change) {
+    private CompletionStage<Void> changeClaim(Claim claim, UniqueTable.ClaimChange change) {
         long bytes = 200L + claim.value().length() + claim.id().length();
-        return of(claim.noun(), table -> writer.submit(List.of(tables -> change.apply(tables.db, table)), bytes));
+        return withTable(claim.noun(), table -> writer.submit(List.of(tables -> change.apply(tables.db, table)), bytes));
     }
 
     // --- meaning
 
     @Override
     public CompletionStage<Void> embed(String noun, String id, long version, float[] vector) {
-        return of(noun, table -> {
-            var encoded = VectorTable.Encoded.of(table, id, version, vector);
+        return withTable(noun, table -> {
+            var encoded = VectorTable.EncodedVector.of(table, id, version, vector);
             return writer.submit(List.of(tables -> tables.vectors.embed(encoded)), encoded.bytes());
         });
     }
 
     @Override
     public CompletionStage<List<Scored>> nearest(String noun, float[] vector, Filter where, int limit) {
-        return of(noun, table -> meanings.nearest(lists, table, vector, where, limit));
+        return withTable(noun, table -> embeddings.nearest(listReaders, table, vector, where, limit));
     }
 
     @Override
     public CompletionStage<List<EntityId>> entities(@Nullable EntityId after, int limit) {
-        return readers.ask(db -> EntityReads.entities(db, nouns, after, limit));
+        return readers.read(db -> EntityReads.entities(db, nouns, after, limit));
     }
 
-    private <T> CompletionStage<T> of(
-            String noun, java.util.function.Function<NounTable, CompletionStage<T>> question) {
+    private <T> CompletionStage<T> withTable(
+            String noun, java.util.function.Function<NounTable, CompletionStage<T>> operation) {
         try {
-            return question.apply(nouns.get(noun));
+            return operation.apply(nouns.get(noun));
         } catch (KontorException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -345,77 +345,77 @@ public final class EmbeddedStore implements JournalStore {
 
     @Override
     public CompletionStage<List<String>> notEmbedded(String noun, int length, @Nullable String after, int limit) {
-        return of(noun, table -> readers.ask(db -> VectorTable.without(db, table, length, after, limit)));
+        return withTable(noun, table -> readers.read(db -> VectorTable.notEmbedded(db, table, length, after, limit)));
     }
 
     // --- messages, runs, schedules
 
     @Override
     public CompletionStage<Optional<LoggedMessage>> message(String source, String id) {
-        Readers.Query<Optional<LoggedMessage>> query = db -> LogReads.message(db, source, id);
+        ReaderPool.Query<Optional<LoggedMessage>> query = db -> MessageAndRunReads.message(db, source, id);
         // Most ids are new, and need no wait. A message that is there is read again, because its runs may have moved.
         return lag.touches(id)
-                ? readers.ask(query)
-                : readers.atOnce(query)
+                ? readers.read(query)
+                : readers.readWithoutWaiting(query)
                         .thenCompose(found ->
-                                found.isEmpty() ? CompletableFuture.completedStage(found) : readers.ask(query));
+                                found.isEmpty() ? CompletableFuture.completedStage(found) : readers.read(query));
     }
 
     @Override
     public CompletionStage<Optional<LoggedMessage>> message(String id) {
-        return readers.ask(db -> LogReads.message(db, id));
+        return readers.read(db -> MessageAndRunReads.message(db, id));
     }
 
     @Override
     public CompletionStage<Page<LoggedMessage>> messages(
             @Nullable String type, @Nullable Instant since, int limit, @Nullable String cursor) {
-        return lists.ask(db -> LogReads.messages(db, type, since, limit, cursor));
+        return listReaders.read(db -> MessageAndRunReads.messages(db, type, since, limit, cursor));
     }
 
     @Override
     public CompletionStage<List<LoggedMessage>> messagesAfter(long position, int limit) {
-        return lists.ask(db -> LogReads.after(db, position, limit));
+        return listReaders.read(db -> MessageAndRunReads.after(db, position, limit));
     }
 
     @Override
     public CompletionStage<Long> lastPosition() {
-        return readers.ask(db -> db.number("SELECT max(position) FROM k_message"));
+        return readers.read(db -> db.number("SELECT max(position) FROM k_message"));
     }
 
     @Override
     public CompletionStage<Page<RunRecord>> runs(
             @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {
-        return lists.ask(db -> LogReads.runs(db, state, rule, limit, cursor));
+        return listReaders.read(db -> MessageAndRunReads.runs(db, state, rule, limit, cursor));
     }
 
     @Override
-    public CompletionStage<Counted> countRuns(RunState state, @Nullable String rule, int most) {
-        return lists.ask(db -> LogReads.countRuns(db, state, rule, most));
+    public CompletionStage<Counted> countRuns(RunState state, @Nullable String rule, int max) {
+        return listReaders.read(db -> MessageAndRunReads.countRuns(db, state, rule, max));
     }
 
     @Override
     public CompletionStage<Optional<RunWithSteps>> run(String id) {
-        return readers.about(id, db -> LogReads.run(db, id));
+        return readers.readById(id, db -> MessageAndRunReads.run(db, id));
     }
 
     @Override
     public CompletionStage<Optional<EachState>> openEach(String run) {
-        return readers.ask(db -> LogReads.openEach(db, run));
+        return readers.read(db -> MessageAndRunReads.openEach(db, run));
     }
 
     @Override
     public CompletionStage<List<ScheduleRow>> schedules() {
-        return readers.together(LogReads::schedules);
+        return readers.readInTransaction(MessageAndRunReads::schedules);
     }
 
     @Override
     public CompletionStage<List<Integer>> shards() {
-        return readers.ask(db -> db.list("SELECT shard FROM k_shard ORDER BY shard", row -> row.getInt(1)));
+        return readers.read(db -> db.list("SELECT shard FROM k_shard ORDER BY shard", row -> row.getInt(1)));
     }
 
     @Override
     public CompletionStage<Long> sequence(int shard) {
-        return readers.ask(db -> db.number("SELECT sequence FROM k_shard WHERE shard = ?", shard));
+        return readers.read(db -> db.number("SELECT sequence FROM k_shard WHERE shard = ?", shard));
     }
 
     @Override
@@ -425,7 +425,7 @@ public final class EmbeddedStore implements JournalStore {
 
     @Override
     public Store forPeople() {
-        return people == null ? this : people;
+        return forPeople == null ? this : forPeople;
     }
 
     // --- keeping house
@@ -434,7 +434,7 @@ public final class EmbeddedStore implements JournalStore {
     public void adopt(Collection<NounModel> models) {
         var made = new AtomicReference<>(nouns);
         try {
-            writer.maintain(tables -> made.set(Nouns.prepare(tables.db, models)))
+            writer.submitUnlogged(tables -> made.set(NounCatalog.prepare(tables.db, models)))
                     .toCompletableFuture()
                     .join();
             var prepared = Objects.requireNonNull(made.get());
@@ -448,12 +448,12 @@ public final class EmbeddedStore implements JournalStore {
 
     @Override
     public CompletionStage<List<String>> storedNouns() {
-        return lists.ask(Nouns::storedNames);
+        return listReaders.read(NounCatalog::storedNames);
     }
 
     @Override
     public CompletionStage<Page<JsonNode>> storedRows(String noun, @Nullable String cursor) {
-        return lists.together(db -> StoredRows.page(db, noun, cursor));
+        return listReaders.readInTransaction(db -> RawRows.page(db, noun, cursor));
     }
 
     @Override
@@ -463,7 +463,7 @@ public final class EmbeddedStore implements JournalStore {
 
     @Override
     public CompletionStage<Long> rebuild(String noun, LongConsumer progress) {
-        return of(noun, table -> housekeeping.rebuild(table, progress));
+        return withTable(noun, table -> housekeeping.rebuild(table, progress));
     }
 
     @Override
@@ -494,7 +494,7 @@ public final class EmbeddedStore implements JournalStore {
     @Override
     public Map<String, Double> figures() {
         var queue = writer.queue();
-        return figures.all(queue.depth(), queue.bytes(), readers.waiting() + (people == null ? 0 : people.lists.waiting()));
+        return metrics.snapshot(queue.depth(), queue.bytes(), readers.waiting() + (forPeople == null ? 0 : forPeople.listReaders.waiting()));
     }
 
     /** Writes what waits, puts the log into the database file, and gives the folder free. */
@@ -502,8 +502,8 @@ public final class EmbeddedStore implements JournalStore {
     public void close() {
         try {
             housekeeping.close();
-            if (people != null) {
-                people.lists.close();
+            if (forPeople != null) {
+                forPeople.listReaders.close();
             }
             readers.close();
             writer.close();

@@ -26,22 +26,22 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads entities: as they stand, their history, their rows. */
 final class EntityReads {
-    private static final String EVENT = "SELECT " + Rows.EVENT + " FROM k_event WHERE event = ?";
+    private static final String EVENT = "SELECT " + RowMappers.EVENT + " FROM k_event WHERE event = ?";
 
     private EntityReads() {}
 
-    static Optional<EntityState> entity(Db db, NounTable table, String id) throws SQLException {
+    static Optional<EntityState> entity(SqlConnection db, NounTable table, String id) throws SQLException {
         return db.first(table.select() + " WHERE id = ?", table::entity, id);
     }
 
     /** An event and where the one before it is; 0 when it is the first. */
     record Link(EntityEvent event, long previous) {}
 
-    static Optional<Link> link(Db db, long event) throws SQLException {
-        return db.first(EVENT, row -> new Link(Rows.event(row), row.getLong(10)), event);
+    static Optional<Link> link(SqlConnection db, long event) throws SQLException {
+        return db.first(EVENT, row -> new Link(RowMappers.event(row), row.getLong(10)), event);
     }
 
-    static Optional<EntityEvent> applied(Db db, NounTable table, String id, StepKey key, Instant since)
+    static Optional<EntityEvent> applied(SqlConnection db, NounTable table, String id, StepKey key, Instant since)
             throws SQLException {
         long next = EntityTable.readHead(db, table, id).map(Head::event).orElse(0L);
         while (next != 0) {
@@ -58,7 +58,7 @@ final class EntityReads {
         return Optional.empty();
     }
 
-    static List<EntityEvent> history(Db db, NounTable table, String id, long after, int limit) throws SQLException {
+    static List<EntityEvent> history(SqlConnection db, NounTable table, String id, long after, int limit) throws SQLException {
         var head = EntityTable.readHead(db, table, id);
         var page = new PageItems<EntityEvent>(limit, event -> Sizes.of(event.change()));
         if (head.isEmpty()) {
@@ -67,7 +67,7 @@ final class EntityReads {
         long last = Math.min(head.get().version(), after + limit);
         // From mark to mark: the way back to the first event would hold all of them.
         for (long from = after; from < last && !page.isFull(); ) {
-            long until = Math.min(last, (from / Schema.MARK + 1) * Schema.MARK);
+            long until = Math.min(last, (from / SqliteSchema.MARK_INTERVAL + 1) * SqliteSchema.MARK_INTERVAL);
             var events = walk(db, start(db, table, head.get(), until), from, until);
             for (int i = 0; i < events.size() && page.add(events.get(i)); i++) {
                 // Goes on.
@@ -78,7 +78,7 @@ final class EntityReads {
     }
 
     // The nearest marked event at or after a version; the last event when none is marked.
-    private static long start(Db db, NounTable table, Head head, long version) throws SQLException {
+    private static long start(SqlConnection db, NounTable table, Head head, long version) throws SQLException {
         return db.first(
                         "SELECT event FROM k_mark WHERE noun = ? AND entity = ? AND version >= ? ORDER BY version LIMIT 1",
                         row -> row.getLong(1),
@@ -88,7 +88,7 @@ final class EntityReads {
                 .orElse(head.event());
     }
 
-    private static List<EntityEvent> walk(Db db, long from, long after, long until) throws SQLException {
+    private static List<EntityEvent> walk(SqlConnection db, long from, long after, long until) throws SQLException {
         var events = new ArrayList<EntityEvent>();
         long next = from;
         while (next != 0) {
@@ -105,7 +105,7 @@ final class EntityReads {
         return events;
     }
 
-    static List<EntityId> entities(Db db, Nouns nouns, @Nullable EntityId after, int limit) throws SQLException {
+    static List<EntityId> entities(SqlConnection db, NounCatalog nouns, @Nullable EntityId after, int limit) throws SQLException {
         var result = new ArrayList<EntityId>();
         for (var table : nouns.inOrder()) {
             var noun = table.noun().name();
@@ -122,14 +122,14 @@ final class EntityReads {
     }
 
     static Page<EntityRow> rows(
-            Db db, NounTable table, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor)
+            SqlConnection db, NounTable table, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor)
             throws SQLException {
-        var query = new RowQuery(table, new Matches(db), where, sort, cursor);
-        var found = db.composed(query.select(limit + 1), row -> Place.of(row, sort.size()), query.values());
+        var query = new RowQuery(table, new KernelCallbacks(db), where, sort, cursor);
+        var found = db.listDynamic(query.select(limit + 1), row -> SortedRow.of(row, sort.size()), query.values());
         var page = PageItems.ofRows(limit);
         for (int from = 0; from < found.size() && !page.isFull(); ) {
             var some = found.subList(from, Math.min(found.size(), from + page.room()));
-            var rows = rows(db, table, some.stream().map(Place::row).toList());
+            var rows = rows(db, table, some.stream().map(SortedRow::row).toList());
             for (var place : some) {
                 // It is there: both reads are of one transaction.
                 if (!page.add(Objects.requireNonNull(rows.get(place.row())))) {
@@ -141,11 +141,11 @@ final class EntityReads {
         int size = page.items().size();
         return new Page<>(
                 page.items(),
-                page.isFull() && size > 0 ? Cursor.of(found.get(size - 1).keys()) : null);
+                page.isFull() && size > 0 ? PageCursor.of(found.get(size - 1).keys()) : null);
     }
 
     /** Rows by their numbers; those that are not there are left out. */
-    static Map<Long, EntityRow> rows(Db db, NounTable table, List<Long> numbers) throws SQLException {
+    static Map<Long, EntityRow> rows(SqlConnection db, NounTable table, List<Long> numbers) throws SQLException {
         var rows = new HashMap<Long, EntityRow>();
         db.list(
                 table.select() + " WHERE _deleted = 0 AND _row IN (SELECT value FROM json_each(?))",
@@ -155,20 +155,20 @@ final class EntityReads {
     }
 
     /** Where a row is in a sorted list: its number, and the keys of the sorts with its id. */
-    private record Place(long row, List<@Nullable Object> keys) {
-        static Place of(ResultSet row, int sorts) throws SQLException {
+    private record SortedRow(long row, List<@Nullable Object> keys) {
+        static SortedRow of(ResultSet row, int sorts) throws SQLException {
             var keys = new ArrayList<@Nullable Object>();
             for (int i = 0; i < sorts; i++) {
                 keys.add(row.getObject(3 + i));
             }
             keys.add(row.getString(2));
-            return new Place(row.getLong(1), keys);
+            return new SortedRow(row.getLong(1), keys);
         }
     }
 
-    static List<String> ids(Db db, NounTable table, Filter where, @Nullable String after, int limit)
+    static List<String> ids(SqlConnection db, NounTable table, Filter where, @Nullable String after, int limit)
             throws SQLException {
-        var condition = new WhereSql(table, new Matches(db));
+        var condition = new WhereSql(table, new KernelCallbacks(db));
         var sql = "SELECT id FROM " + table.relation() + " WHERE _deleted = 0 AND " + condition.of(where);
         var values = condition.values();
         if (after != null) {
@@ -176,12 +176,12 @@ final class EntityReads {
             values.add(after);
         }
         values.add(limit);
-        return db.composed(sql + " ORDER BY id LIMIT ?", row -> row.getString(1), values);
+        return db.listDynamic(sql + " ORDER BY id LIMIT ?", row -> row.getString(1), values);
     }
 
-    static long count(Db db, NounTable table, Filter where) throws SQLException {
-        var condition = new WhereSql(table, new Matches(db));
+    static long count(SqlConnection db, NounTable table, Filter where) throws SQLException {
+        var condition = new WhereSql(table, new KernelCallbacks(db));
         var sql = "SELECT count(*) FROM " + table.relation() + " WHERE _deleted = 0 AND " + condition.of(where);
-        return db.composed(sql, row -> row.getLong(1), condition.values()).getFirst();
+        return db.listDynamic(sql, row -> row.getLong(1), condition.values()).getFirst();
     }
 }

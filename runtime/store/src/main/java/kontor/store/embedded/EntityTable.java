@@ -15,20 +15,20 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes entities: their events and their rows. */
 final class EntityTable {
-    private static final int REMEMBERED = 65_536;
-    private final Db db;
+    private static final int MAX_CACHED = 65_536;
+    private final SqlConnection db;
     private final Map<Key, Head> heads = new LinkedHashMap<>(1024, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<Key, Head> eldest) {
-            return size() > REMEMBERED;
+            return size() > MAX_CACHED;
         }
     };
-    private final Map<Integer, Long> rows = new HashMap<>();
+    private final Map<Integer, Long> lastRows = new HashMap<>();
     private long last;
 
-    EntityTable(Db db) throws SQLException {
+    EntityTable(SqlConnection db) throws SQLException {
         this.db = db;
         load();
     }
@@ -42,7 +42,7 @@ final class EntityTable {
 
     void load() throws SQLException {
         heads.clear();
-        rows.clear();
+        lastRows.clear();
         last = db.number("SELECT coalesce(max(event), 0) FROM k_event");
     }
 
@@ -71,7 +71,7 @@ final class EntityTable {
         return known != null ? known : readHead(db, table, key.id()).orElse(Head.NONE);
     }
 
-    static Optional<Head> readHead(Db db, NounTable table, String id) throws SQLException {
+    static Optional<Head> readHead(SqlConnection db, NounTable table, String id) throws SQLException {
         return db.first(
                 "SELECT _row, _version, _head FROM " + table.relation() + " WHERE id = ?",
                 row -> new Head(row.getLong(1), row.getLong(2), row.getLong(3)),
@@ -79,9 +79,9 @@ final class EntityTable {
     }
 
     private long nextRow(NounTable table) throws SQLException {
-        var known = rows.get(table.number());
+        var known = lastRows.get(table.number());
         long next = (known == null ? db.number("SELECT coalesce(max(_row), 0) FROM " + table.relation()) : known) + 1;
-        rows.put(table.number(), next);
+        lastRows.put(table.number(), next);
         return next;
     }
 
@@ -94,16 +94,16 @@ final class EntityTable {
                 noun,
                 row,
                 event.version(),
-                Times.of(event.time()),
+                TimeColumns.of(event.time()),
                 event.kind().word(),
                 Json.text(event.change()),
-                Codec.cause(event.cause()),
+                JsonColumns.cause(event.cause()),
                 event.key().run(),
                 event.key().step(),
                 event.key().hash(),
                 event.hash(),
                 head.version() == 0 ? null : head.event());
-        if (event.version() % Schema.MARK == 0) {
+        if (event.version() % SqliteSchema.MARK_INTERVAL == 0) {
             db.update(
                     "INSERT INTO k_mark(noun, entity, version, event) VALUES(?, ?, ?, ?)",
                     noun,
@@ -129,15 +129,15 @@ final class EntityTable {
             values.add(stored.id());
             values.add(after.version());
             values.add(event);
-            values.add(Times.of(after.createdAt()));
+            values.add(TimeColumns.of(after.createdAt()));
         } else {
             if (created) {
-                values.add(Times.of(after.createdAt()));
+                values.add(TimeColumns.of(after.createdAt()));
             }
             values.add(after.version());
             values.add(event);
         }
-        values.add(Times.of(after.updatedAt()));
+        values.add(TimeColumns.of(after.updatedAt()));
         values.add(after.deleted() ? 1 : 0);
         values.add(after.hash());
         NounTable.values(columns, stored.stateIn(table.noun()), values);

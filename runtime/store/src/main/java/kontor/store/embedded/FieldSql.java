@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param column the column that its values are read as, null for JSON
  */
 record FieldSql(
-        String sql, List<@Nullable Object> values, @Nullable Column column) {
-    static FieldSql of(NounTable table, Matches matches, String field) {
+        String sql, List<@Nullable Object> values, @Nullable FieldColumn column) {
+    static FieldSql of(NounTable table, KernelCallbacks callbacks, String field) {
         var column = WhereSql.column(table, field);
         return column.field().equals(field)
                 ? new FieldSql(column.quoted(), List.of(), column)
                 : new FieldSql(
-                        Matches.call(column), List.of(matches.inside(column, field)), null);
+                        KernelCallbacks.call(column), List.of(callbacks.inside(column, field)), null);
     }
 
     JsonNode json(@Nullable Object value) {

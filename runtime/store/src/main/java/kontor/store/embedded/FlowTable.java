@@ -10,7 +10,7 @@ import kontor.kernel.message.Wire;
 final class FlowTable {
     private FlowTable() {}
 
-    static void put(Db db, int shard, FlowRow row) throws SQLException {
+    static void put(SqlConnection db, int shard, FlowRow row) throws SQLException {
         db.update(
                 "INSERT INTO k_flow(shard, name, row) VALUES(?1, ?2, ?3) ON CONFLICT(shard, name) DO UPDATE SET row = ?3",
                 shard,
@@ -18,11 +18,11 @@ final class FlowTable {
                 new String(Wire.write(row, FlowRow.class), StandardCharsets.UTF_8));
     }
 
-    static void delete(Db db, int shard, String name) throws SQLException {
+    static void delete(SqlConnection db, int shard, String name) throws SQLException {
         db.update("DELETE FROM k_flow WHERE name = ? AND shard = ?", name, shard);
     }
 
-    static List<FlowRow> read(Db db, int shard) throws SQLException {
+    static List<FlowRow> read(SqlConnection db, int shard) throws SQLException {
         return db.list(
                 "SELECT row FROM k_flow WHERE shard = ?",
                 row -> Wire.read(row.getString(1).getBytes(StandardCharsets.UTF_8), FlowRow.class),

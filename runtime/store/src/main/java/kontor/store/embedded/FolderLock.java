@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * takes the place of the cluster's fence.
  */
 final class FolderLock implements AutoCloseable {
-    private static final int MOST = 32;
+    private static final int MAX_PID_BYTES = 32;
     private final FileChannel channel;
 
     private FolderLock(FileChannel channel) {
@@ -30,7 +30,7 @@ final class FolderLock implements AutoCloseable {
             DataFolder.make(folder);
             var channel = FileChannel.open(
                     file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-            if (tried(channel) == null) {
+            if (tryLock(channel) == null) {
                 var owner = owner(channel);
                 channel.close();
                 throw new KontorException(
@@ -52,7 +52,7 @@ final class FolderLock implements AutoCloseable {
         }
     }
 
-    private static @Nullable FileLock tried(FileChannel channel) throws IOException {
+    private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {
         try {
             return channel.tryLock();
         } catch (OverlappingFileLockException e) {
@@ -61,7 +61,7 @@ final class FolderLock implements AutoCloseable {
     }
 
     private static String owner(FileChannel channel) throws IOException {
-        var buffer = ByteBuffer.allocate(MOST);
+        var buffer = ByteBuffer.allocate(MAX_PID_BYTES);
         int length = channel.read(buffer, 0);
         return length <= 0 ? "unknown" : new String(buffer.array(), 0, length, StandardCharsets.US_ASCII).strip();
     }

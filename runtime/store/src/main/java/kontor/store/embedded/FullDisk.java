@@ -15,10 +15,10 @@ final class FullDisk {
     private static final Logger LOG = LoggerFactory.getLogger(FullDisk.class);
 
     /** Longer than the pause after which shards repeat their writes. */
-    private static final long REMEMBERED_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /** No space, a quota, or a limit on the size of files. A failed fsync is none of them: nobody knows what it has left on the disk. */
-    private static final Set<SQLiteErrorCode> NO_ROOM = Set.of(
+    private static final Set<SQLiteErrorCode> DISK_FULL_CODES = Set.of(
             SQLiteErrorCode.SQLITE_FULL, SQLiteErrorCode.SQLITE_IOERR_WRITE, SQLiteErrorCode.SQLITE_IOERR_SHMSIZE);
 
     private record Failure(KontorException refusal, long nanos) {}
@@ -26,12 +26,12 @@ final class FullDisk {
     private volatile @Nullable Failure last;
 
     static boolean explains(Throwable failure) {
-        return failure instanceof LogFile.NoRoomException
-                || (failure instanceof SQLiteException sqlite && NO_ROOM.contains(sqlite.getResultCode()));
+        return failure instanceof LogFile.DiskFullException
+                || (failure instanceof SQLiteException sqlite && DISK_FULL_CODES.contains(sqlite.getResultCode()));
     }
 
     /** Notes a write that found no room; returns its refusal. */
-    KontorException met(Throwable failure) {
+    KontorException record(Throwable failure) {
         var refusal = new KontorException(
                 Store.DISK_FULL,
                 "the disk of the data folder is full, or takes no writes ("
@@ -50,6 +50,6 @@ final class FullDisk {
     @Nullable
     KontorException refusal() {
         var failure = last;
-        return failure != null && System.nanoTime() - failure.nanos() < REMEMBERED_NANOS ? failure.refusal() : null;
+        return failure != null && System.nanoTime() - failure.nanos() < EXPIRY_NANOS ? failure.refusal() : null;
     }
 }

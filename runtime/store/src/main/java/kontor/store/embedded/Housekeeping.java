@@ -21,16 +21,16 @@ import org.slf4j.LoggerFactory;
 /** Long work beside the node's own: in small pieces, so that nobody waits for it. */
 final class Housekeeping {
     private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
-    private static final int PIECE = 500;
+    private static final int PAGE = 500;
 
     private final Path folder;
-    private final Nouns nouns;
-    private final Writer writer;
-    private final Readers readers;
+    private final NounCatalog nouns;
+    private final LogWriter writer;
+    private final ReaderPool readers;
     private final ExecutorService worker = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("kontor-store-house").factory());
 
-    Housekeeping(Path folder, Nouns nouns, Writer writer, Readers readers) {
+    Housekeeping(Path folder, NounCatalog nouns, LogWriter writer, ReaderPool readers) {
         this.folder = folder;
         this.nouns = nouns;
         this.writer = writer;
@@ -43,7 +43,7 @@ final class Housekeeping {
         T run() throws InterruptedException, ExecutionException;
     }
 
-    private <T> CompletionStage<T> beside(Work<T> work) {
+    private <T> CompletionStage<T> inBackground(Work<T> work) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
@@ -58,83 +58,83 @@ final class Housekeeping {
                 worker);
     }
 
-    private void written(Change change) throws InterruptedException, ExecutionException {
-        writer.maintain(change).toCompletableFuture().get();
+    private void write(TableChange change) throws InterruptedException, ExecutionException {
+        writer.submitUnlogged(change).toCompletableFuture().get();
     }
 
     // --- prune
 
     CompletionStage<Long> prune(Instant before) {
-        return beside(() -> {
+        return inBackground(() -> {
             long pruned = 0;
             long position = 0;
             while (true) {
                 long from = position;
-                var piece = readers.ask(db -> Pruning.candidates(db, from, before, PIECE))
+                var page = readers.read(db -> Pruning.candidates(db, from, before, PAGE))
                         .get();
-                if (piece.isEmpty()) {
-                    release();
+                if (page.isEmpty()) {
+                    reclaimSpace();
                     return pruned;
                 }
-                position = piece.getLast().position();
-                var gone = new AtomicLong();
-                written(tables -> gone.set(Pruning.delete(tables, piece, before)));
-                pruned += gone.get();
+                position = page.getLast().position();
+                var deleted = new AtomicLong();
+                write(tables -> deleted.set(Pruning.delete(tables, page, before)));
+                pruned += deleted.get();
             }
         });
     }
 
     /** Gives back the disk space of what was deleted. */
-    private void release() throws InterruptedException, ExecutionException {
+    private void reclaimSpace() throws InterruptedException, ExecutionException {
         var pages = new AtomicLong();
         long all = 0;
         do {
-            written(tables -> pages.set(Space.release(tables.db)));
+            write(tables -> pages.set(Vacuum.reclaim(tables.db)));
             all += pages.get();
         } while (pages.get() > 0);
         if (all > 0) {
-            writer.copySoon();
-            LOG.info("{} MiB of disk space were given back", all * Sqlite.PAGE >> 20);
+            writer.checkpointSoon();
+            LOG.info("{} MiB of disk space were given back", all * Sqlite.PAGE_BYTES >> 20);
         }
     }
 
     // --- rebuild
 
     CompletionStage<Long> rebuild(NounTable table, LongConsumer progress) {
-        return beside(() -> rebuilt(table, progress));
+        return inBackground(() -> rebuildRows(table, progress));
     }
 
-    private long rebuilt(NounTable table, LongConsumer progress) throws InterruptedException, ExecutionException {
+    private long rebuildRows(NounTable table, LongConsumer progress) throws InterruptedException, ExecutionException {
         long done = 0;
         long row = 0;
         while (true) {
             long from = row;
-            var piece =
-                    readers.together(db -> Folding.fold(db, table, from, PIECE)).get();
-            if (piece.isEmpty()) {
-                written(tables -> Schema.put(tables.db, "stale " + table.number(), "no"));
+            var page =
+                    readers.readInTransaction(db -> HistoryFold.fold(db, table, from, PAGE)).get();
+            if (page.isEmpty()) {
+                write(tables -> SqliteSchema.putMeta(tables.db, "stale " + table.number(), "no"));
                 return done;
             }
-            written(tables -> {
-                for (var folded : piece) {
-                    Folding.store(tables.db, table, folded);
+            write(tables -> {
+                for (var folded : page) {
+                    HistoryFold.store(tables.db, table, folded);
                 }
             });
-            claim(table, from, piece.getLast().row());
-            done += piece.size();
-            row = piece.getLast().row();
+            claim(table, from, page.getLast().row());
+            done += page.size();
+            row = page.getLast().row();
             progress.accept(done);
         }
     }
 
     /** Makes the rows of these tables anew before the store is used. */
-    void refresh(List<NounTable> stale) {
+    void rebuildStale(List<NounTable> stale) {
         for (var table : stale) {
             LOG.info(
                     "a field of {} has another type or default than before: its rows are made anew from its events",
                     table.noun().name());
             rebuild(table, rows -> {
-                        if (rows % (PIECE * 20) == 0) {
+                        if (rows % (PAGE * 20) == 0) {
                             LOG.info("{} rows of {} done", rows, table.noun().name());
                         }
                     })
@@ -148,9 +148,9 @@ final class Housekeeping {
     /** Claims what the entities of these tables have, before the store is used. */
     void claim(List<NounTable> unclaimed) {
         for (var table : unclaimed) {
-            beside(() -> {
+            inBackground(() -> {
                         claim(table, 0, Long.MAX_VALUE);
-                        written(tables -> UniqueFields.done(tables.db, table));
+                        write(tables -> UniqueFields.markClaimed(tables.db, table));
                         return table;
                     })
                     .toCompletableFuture()
@@ -162,47 +162,47 @@ final class Housekeeping {
         long row = after;
         while (UniqueValues.any(table.noun())) {
             long from = row;
-            var piece = readers.ask(db -> UniqueTable.standing(db, table, from, until, PIECE))
+            var page = readers.read(db -> UniqueTable.existing(db, table, from, until, PAGE))
                     .get();
-            if (piece.isEmpty()) {
+            if (page.isEmpty()) {
                 return;
             }
             var problems = new ArrayList<String>();
-            written(tables -> problems.addAll(UniqueTable.claimExisting(tables.db, table, piece)));
+            write(tables -> problems.addAll(UniqueTable.claimExisting(tables.db, table, page)));
             problems.forEach(LOG::warn);
-            row = piece.getLast().row();
+            row = page.getLast().row();
         }
     }
 
     // --- backup
 
     CompletionStage<Void> backup(Path target) {
-        return beside(() -> Backups.copy(folder, target))
+        return inBackground(() -> Backups.copy(folder, target))
                 .thenAccept(bytes -> LOG.info("backup of {} bytes in {}", bytes, target));
     }
 
     // --- verify
 
     CompletionStage<List<String>> verify(LongConsumer progress) {
-        return beside(() -> {
+        return inBackground(() -> {
             var problems = new ArrayList<String>();
             long done = 0;
             for (var table : nouns.inOrder()) {
                 long row = 0;
                 while (true) {
                     long from = row;
-                    var piece = readers.together(db -> Folding.check(db, table, from, PIECE))
+                    var page = readers.readInTransaction(db -> HistoryFold.check(db, table, from, PAGE))
                             .get();
-                    if (piece.isEmpty() || problems.size() >= JournalStore.MOST_PROBLEMS) {
+                    if (page.isEmpty() || problems.size() >= JournalStore.MOST_PROBLEMS) {
                         break;
                     }
-                    piece.forEach(checked -> {
+                    page.forEach(checked -> {
                         if (checked.problem() != null && problems.size() < JournalStore.MOST_PROBLEMS) {
                             problems.add(checked.problem());
                         }
                     });
-                    done += piece.size();
-                    row = piece.getLast().row();
+                    done += page.size();
+                    row = page.getLast().row();
                     progress.accept(done);
                 }
             }

@@ -13,20 +13,20 @@ import java.util.zip.CRC32C;
  * The log that decides: a write is durable when its entry is in this file. Entries are appended; once the tables have them all, the file is
  * used again from its start. It grows ahead in zeros, because an fsync that changes no size takes half the time.
  *
- * <p>An entry: magic number, CRC-32C of the rest, the log's id, the entry's place, length, {@link Statements}.
+ * <p>An entry: magic number, CRC-32C of the rest, the log's id, the entry's place, length, {@link LoggedStatements}.
  */
 final class LogFile implements AutoCloseable {
     private static final int MAGIC = 0xFF4B4C31;
     private static final int CHECKSUM = 4;
     private static final int ID = 8;
-    private static final int PLACE = 16;
+    private static final int SEQUENCE = 16;
     private static final int LENGTH = 24;
     private static final int HEADER = 28;
 
     private static final int GROWTH = 256 * 1024;
 
     /** Past this offset the file is used again from its start. */
-    private static final int LAP = 4 * 1024 * 1024;
+    private static final int WRAP_OFFSET = 4 * 1024 * 1024;
 
     private final Path path;
     private final FileChannel channel;
@@ -35,13 +35,13 @@ final class LogFile implements AutoCloseable {
     private long size;
 
     /** An entry whose checksum is right, and the offset behind it. */
-    record Entry(long log, long place, int end, ByteBuffer statements) {}
+    record Entry(long log, long sequence, int end, ByteBuffer statements) {}
 
     /** An entry could not be written. Unlike a failed fsync, this leaves the log as it was. */
-    static final class NoRoomException extends IOException {
+    static final class DiskFullException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        NoRoomException(IOException cause) {
+        DiskFullException(IOException cause) {
             super(cause.getMessage(), cause);
         }
     }
@@ -59,13 +59,13 @@ final class LogFile implements AutoCloseable {
     }
 
     /** Returns when the entry is on the disk. */
-    void append(long place, ByteBuffer statements) throws IOException {
+    void append(long sequence, ByteBuffer statements) throws IOException {
         int length = HEADER + statements.remaining();
         var entry = ByteBuffer.allocate(length)
                 .putInt(MAGIC)
                 .putInt(0)
                 .putLong(id)
-                .putLong(place)
+                .putLong(sequence)
                 .putInt(statements.remaining())
                 .put(statements.duplicate());
         entry.putInt(CHECKSUM, checksum(entry, 0, length));
@@ -75,7 +75,7 @@ final class LogFile implements AutoCloseable {
             }
             write(entry.flip(), offset);
         } catch (IOException e) {
-            throw new NoRoomException(e);
+            throw new DiskFullException(e);
         }
         channel.force(false);
         offset += length;
@@ -83,8 +83,8 @@ final class LogFile implements AutoCloseable {
 
     // Page by page: Linux caches a larger write as one piece, and a later fsync of one entry would handle all of it.
     private void grow(long to) throws IOException {
-        var zeros = ByteBuffer.allocate(Sqlite.PAGE);
-        for (; size < to; size += Sqlite.PAGE) {
+        var zeros = ByteBuffer.allocate(Sqlite.PAGE_BYTES);
+        for (; size < to; size += Sqlite.PAGE_BYTES) {
             write(zeros.clear(), size);
         }
     }
@@ -103,7 +103,7 @@ final class LogFile implements AutoCloseable {
 
     /** The tables have all entries, durably. */
     void applied() {
-        if (offset > LAP) {
+        if (offset > WRAP_OFFSET) {
             offset = 0;
         }
     }
@@ -120,7 +120,7 @@ final class LogFile implements AutoCloseable {
                     && bytes.getInt(at + CHECKSUM) == checksum(bytes, at, HEADER + length)) {
                 entries.add(new Entry(
                         bytes.getLong(at + ID),
-                        bytes.getLong(at + PLACE),
+                        bytes.getLong(at + SEQUENCE),
                         at + HEADER + length,
                         bytes.slice(at + HEADER, length)));
                 at += HEADER + length;

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 final class LogReplay {
     private static final Logger LOG = LoggerFactory.getLogger(LogReplay.class);
     private static final String ID = "log";
-    private static final String PLACE = "log place";
+    private static final String SEQUENCE = "log place";
 
     private final Path path;
     private final byte[] content;
@@ -44,25 +44,25 @@ final class LogReplay {
     }
 
     /** Within a transaction: the tables have the entries up to this place. */
-    static void reached(Db db, long place) throws SQLException {
-        Schema.put(db, PLACE, Long.toString(place));
+    static void putSequence(SqlConnection db, long sequence) throws SQLException {
+        SqliteSchema.putMeta(db, SEQUENCE, Long.toString(sequence));
     }
 
     /** The tables are complete without a log. */
-    static void detach(Db db) throws SQLException {
-        Schema.put(db, ID, "");
+    static void detach(SqlConnection db) throws SQLException {
+        SqliteSchema.putMeta(db, ID, "");
     }
 
     /** At a start, within a transaction. Refused with KON-3004 where acknowledged entries are lost. */
-    void recover(Db db, Settings settings) throws SQLException, IOException {
-        var id = Schema.get(db, ID);
+    void recover(SqlConnection db, Settings settings) throws SQLException, IOException {
+        var id = SqliteSchema.getMeta(db, ID);
         var entries = LogFile.entries(content);
         if (!id.isEmpty() && !Files.exists(path)) {
             LOG.warn(
                     "{} is missing, and the store was not closed in order: the writes of its last moments may be lost. Copy a store with ./kontor backup",
                     path);
         } else if (!entries.isEmpty() && entries.stream().noneMatch(entry -> isOf(id, entry))) {
-            LogMark.setAside(path);
+            WalMarker.setAside(path);
         }
         var damage = replay(db, entries);
         if (damage != null) {
@@ -74,7 +74,7 @@ final class LogReplay {
     }
 
     /** In a copy of the tables that was made after the log was read, within a transaction. */
-    void complete(Db copy) throws SQLException, IOException {
+    void replayInto(SqlConnection copy) throws SQLException, IOException {
         var damage = replay(copy, LogFile.entries(content));
         // In the log of a node at work, a gap is an entry that was being written.
         if (damage != null && Arrays.equals(content, read(path))) {
@@ -88,34 +88,34 @@ final class LogReplay {
     }
 
     // Each entry follows the fsync of the one before: a crash can tear the last, but leaves no gap.
-    private @Nullable KontorException replay(Db db, List<LogFile.Entry> entries) throws SQLException {
-        var id = Schema.get(db, ID);
+    private @Nullable KontorException replay(SqlConnection db, List<LogFile.Entry> entries) throws SQLException {
+        var id = SqliteSchema.getMeta(db, ID);
         if (id.isEmpty()) {
             return null;
         }
-        long from = Long.parseLong(Schema.get(db, PLACE));
-        var byPlace = new TreeMap<Long, LogFile.Entry>();
-        entries.stream().filter(entry -> isOf(id, entry)).forEach(entry -> byPlace.put(entry.place(), entry));
-        long place = from;
-        while (byPlace.containsKey(place + 1)) {
-            Statements.repeat(Objects.requireNonNull(byPlace.get(place + 1)).statements(), db);
-            place++;
+        long from = Long.parseLong(SqliteSchema.getMeta(db, SEQUENCE));
+        var bySequence = new TreeMap<Long, LogFile.Entry>();
+        entries.stream().filter(entry -> isOf(id, entry)).forEach(entry -> bySequence.put(entry.sequence(), entry));
+        long sequence = from;
+        while (bySequence.containsKey(sequence + 1)) {
+            LoggedStatements.replay(Objects.requireNonNull(bySequence.get(sequence + 1)).statements(), db);
+            sequence++;
         }
-        reached(db, place);
-        LOG.debug("{} entries of {} were applied to the tables", place - from, path);
-        var last = byPlace.get(place);
-        int lost = byPlace.tailMap(place, false).size();
+        putSequence(db, sequence);
+        LOG.debug("{} entries of {} were applied to the tables", sequence - from, path);
+        var last = bySequence.get(sequence);
+        int lost = bySequence.tailMap(sequence, false).size();
         return lost == 0
                 ? null
                 : Corruption.at(
                         path,
                         last == null ? 0 : last.end(),
-                        "entry " + (place + 1) + " was acknowledged and cannot be read, and " + lost
+                        "entry " + (sequence + 1) + " was acknowledged and cannot be read, and " + lost
                                 + " later ones depend on it");
     }
 
     /** Begins an empty log, once the tables have committed all of the one before. */
-    static LogFile begin(Db db, Path database, UnaryOperator<FileChannel> disk) throws SQLException, IOException {
+    static LogFile begin(SqlConnection db, Path database, UnaryOperator<FileChannel> disk) throws SQLException, IOException {
         var path = LogFile.of(database);
         // Not to be guessed: stored bytes must not pass for an entry.
         long id = new SecureRandom().nextLong();
@@ -124,8 +124,8 @@ final class LogReplay {
             channel.force(true);
             DataFolder.syncName(path);
             db.exec("BEGIN IMMEDIATE");
-            Schema.put(db, ID, Long.toString(id));
-            reached(db, 0);
+            SqliteSchema.putMeta(db, ID, Long.toString(id));
+            putSequence(db, 0);
             db.exec("COMMIT");
             return new LogFile(path, channel, id);
         } catch (SQLException | IOException e) {

@@ -8,13 +8,13 @@ import kontor.kernel.model.Json;
 /** Writes the message log. */
 final class MessageTable {
 
-    private final Db db;
+    private final SqlConnection db;
     private final int shards;
 
     private long last;
     private long latest = Long.MIN_VALUE;
 
-    MessageTable(Db db, int shards) throws SQLException {
+    MessageTable(SqlConnection db, int shards) throws SQLException {
         this.db = db;
         this.shards = shards;
         load();
@@ -27,12 +27,12 @@ final class MessageTable {
         latest = db.first(
                         "SELECT max(accepted) FROM k_message WHERE position >= ? AND typeof(accepted) = 'integer'",
                         row -> row.getObject(1) == null ? Long.MIN_VALUE : row.getLong(1),
-                        last / Schema.BLOCK * Schema.BLOCK)
+                        last / SqliteSchema.BLOCK_SIZE * SqliteSchema.BLOCK_SIZE)
                 .orElse(Long.MIN_VALUE);
     }
 
     /** Appends what an entity's write caused: it belongs to its subject's shard, whoever wrote it. */
-    void caused(Message message, boolean pending) throws SQLException {
+    void appendCaused(Message message, boolean pending) throws SQLException {
         append(message, Ids.shard(message.subject(), shards), pending, 0, 0);
     }
 
@@ -48,25 +48,25 @@ final class MessageTable {
                 message.type(),
                 message.subject(),
                 shard,
-                Times.of(message.time()),
-                Times.of(message.accepted()),
+                TimeColumns.of(message.time()),
+                TimeColumns.of(message.accepted()),
                 Json.text(message.data()),
                 message.hash(),
-                Codec.cause(message.cause()),
+                JsonColumns.cause(message.cause()),
                 message.depth(),
-                Codec.reply(message.replyTo()),
+                JsonColumns.reply(message.replyTo()),
                 pending ? 1 : null,
                 runs == 0 ? null : firstRun,
                 runs == 0 ? null : runs);
         last = position;
-        tide(position, Times.nearest(message.accepted()));
+        updateBlock(position, TimeColumns.clampedNanos(message.accepted()));
         return position;
     }
 
-    private void tide(long position, long accepted) throws SQLException {
-        if (position % Schema.BLOCK == 0) {
+    private void updateBlock(long position, long accepted) throws SQLException {
+        if (position % SqliteSchema.BLOCK_SIZE == 0) {
             db.update(
-                    "INSERT OR REPLACE INTO k_block(block, latest) VALUES(?, ?)", position / Schema.BLOCK - 1, latest);
+                    "INSERT OR REPLACE INTO k_block(block, latest) VALUES(?, ?)", position / SqliteSchema.BLOCK_SIZE - 1, latest);
             latest = Long.MIN_VALUE;
         }
         latest = Math.max(latest, accepted);
@@ -78,7 +78,7 @@ final class MessageTable {
     }
 
     /** The message has got its runs. */
-    void dispatched(long position, long firstRun, int runs) throws SQLException {
+    void markDispatched(long position, long firstRun, int runs) throws SQLException {
         db.update(
                 "UPDATE k_message SET pending = NULL, first_run = ?, runs = ? WHERE position = ?",
                 runs == 0 ? null : firstRun,

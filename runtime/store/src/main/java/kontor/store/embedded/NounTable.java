@@ -15,39 +15,39 @@ import org.jspecify.annotations.Nullable;
 /** A noun's table: the columns that every entity has, and one (or two) for each field. */
 final class NounTable {
     /** The columns that every table has. */
-    static final String KEPT = "_row, id, _version, _head, _created, _updated, _deleted, _hash";
+    static final String SYSTEM_COLUMNS = "_row, id, _version, _head, _created, _updated, _deleted, _hash";
     /** Where the fields begin in {@link #select()}. */
-    private static final int FIRST = 9;
+    private static final int FIRST_FIELD = 9;
 
     private final int number;
     private final NounModel noun;
     private final String relation;
-    private final List<Column> columns;
+    private final List<FieldColumn> columns;
     private final String select;
     private final String insert;
     private @Nullable Update lastUpdate;
 
-    private record Update(List<Column> columns, String sql) {}
+    private record Update(List<FieldColumn> columns, String sql) {}
 
-    NounTable(int number, NounModel noun, String relation, List<Column> columns) {
+    NounTable(int number, NounModel noun, String relation, List<FieldColumn> columns) {
         this.number = number;
         this.noun = noun;
-        this.relation = Column.quoted(relation);
+        this.relation = FieldColumn.quoted(relation);
         this.columns = List.copyOf(columns);
-        this.select = "SELECT " + KEPT
+        this.select = "SELECT " + SYSTEM_COLUMNS
                 + columns.stream().map(column -> ", " + column.quoted()).collect(Collectors.joining())
                 + " FROM " + this.relation;
         var names = names(columns);
-        this.insert = "INSERT INTO " + this.relation + "(" + KEPT
+        this.insert = "INSERT INTO " + this.relation + "(" + SYSTEM_COLUMNS
                 + names.stream().map(name -> ", " + name).collect(Collectors.joining())
                 + ") VALUES(?, ?, ?, ?, ?, ?, ?, ?" + ", ?".repeat(names.size()) + ")";
     }
 
-    private static List<String> names(List<Column> columns) {
+    private static List<String> names(List<FieldColumn> columns) {
         var names = new ArrayList<String>();
         for (var column : columns) {
             names.add(column.quoted());
-            if (column.kind() == Column.Kind.KEYED) {
+            if (column.kind() == FieldColumn.Kind.KEYED) {
                 names.add(column.comparable());
             }
         }
@@ -67,12 +67,12 @@ final class NounTable {
         return relation;
     }
 
-    List<Column> columns() {
+    List<FieldColumn> columns() {
         return columns;
     }
 
     @Nullable
-    Column column(String field) {
+    FieldColumn column(String field) {
         for (var column : columns) {
             if (column.field().equals(field)) {
                 return column;
@@ -92,7 +92,7 @@ final class NounTable {
     }
 
     /** Updates version, head, time, deleted and hash of a row, and these columns. */
-    String update(List<Column> changed) {
+    String update(List<FieldColumn> changed) {
         // Consecutive updates mostly change the same columns.
         var last = lastUpdate;
         if (last == null || !isSame(last.columns(), changed)) {
@@ -103,7 +103,7 @@ final class NounTable {
     }
 
     @SuppressWarnings("ReferenceEquality") // A table has one object for each column.
-    private static boolean isSame(List<Column> some, List<Column> others) {
+    private static boolean isSame(List<FieldColumn> some, List<FieldColumn> others) {
         var same = some.size() == others.size();
         for (int i = 0; same && i < some.size(); i++) {
             same = some.get(i) == others.get(i);
@@ -111,7 +111,7 @@ final class NounTable {
         return same;
     }
 
-    private String updateOf(List<Column> changed) {
+    private String updateOf(List<FieldColumn> changed) {
         var sql = new StringBuilder("UPDATE ")
                 .append(relation)
                 .append(" SET _version = ?, _head = ?, _updated = ?, _deleted = ?, _hash = ?");
@@ -135,18 +135,18 @@ final class NounTable {
     }
 
     /** The columns of the fields that a change names. */
-    List<Column> changed(ObjectNode change) {
+    List<FieldColumn> changed(ObjectNode change) {
         var changed = new ArrayList<>(columns);
         changed.removeIf(column -> !change.has(column.field()));
         return changed;
     }
 
     /** The values of columns, with their keys. */
-    static void values(List<Column> columns, @Nullable ObjectNode state, List<@Nullable Object> into) {
+    static void values(List<FieldColumn> columns, @Nullable ObjectNode state, List<@Nullable Object> into) {
         for (var column : columns) {
             var node = state == null ? null : state.get(column.field());
             into.add(column.value(node));
-            if (column.kind() == Column.Kind.KEYED) {
+            if (column.kind() == FieldColumn.Kind.KEYED) {
                 into.add(column.key(node));
             }
         }
@@ -158,10 +158,10 @@ final class NounTable {
         state.put("id", row.getString(2));
         for (int i = 0; i < columns.size(); i++) {
             var column = columns.get(i);
-            state.set(column.field(), column.json(row.getObject(FIRST + i)));
+            state.set(column.field(), column.json(row.getObject(FIRST_FIELD + i)));
         }
         return new EntityState(
-                row.getLong(3), Times.read(row, 5), Times.read(row, 6), row.getInt(7) != 0, state, row.getString(8));
+                row.getLong(3), TimeColumns.read(row, 5), TimeColumns.read(row, 6), row.getInt(7) != 0, state, row.getString(8));
     }
 
     EntityRow row(ResultSet row) throws SQLException {

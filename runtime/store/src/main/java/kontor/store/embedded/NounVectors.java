@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import kontor.kernel.port.Vectors;
 import kontor.sdk.KontorException;
-import kontor.store.embedded.VectorTable.Changed;
+import kontor.store.embedded.VectorTable.VectorChange;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,30 +17,30 @@ import org.jspecify.annotations.Nullable;
  */
 final class NounVectors {
     /** Past this many the writer takes changes in itself, if nobody searches. */
-    private static final int MOST_WAITING = 1_000;
+    private static final int MAX_WAITING = 1_000;
 
     private final String noun;
-    private final ConcurrentLinkedQueue<Changed> waiting = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<VectorChange> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger count = new AtomicInteger();
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
     // By length: vectors of another length were made by another model.
-    private final Map<Integer, Matrix> matrices = new HashMap<>();
-    private final Map<Long, Known> known = new HashMap<>();
+    private final Map<Integer, VectorMatrix> matrices = new HashMap<>();
+    private final Map<Long, Location> locations = new HashMap<>();
     private volatile boolean loaded;
 
     /** A row's version, and where its vector is; nowhere when it says nothing. */
-    private record Known(long version, @Nullable Matrix matrix) {}
+    private record Location(long version, @Nullable VectorMatrix matrix) {}
 
     NounVectors(String noun) {
         this.noun = noun;
     }
 
     /** Takes note of a change that is durable. */
-    void changed(Changed change) {
+    void changed(VectorChange change) {
         waiting.add(change);
-        if (count.incrementAndGet() > MOST_WAITING && loaded && lock.writeLock().tryLock()) {
+        if (count.incrementAndGet() > MAX_WAITING && loaded && lock.writeLock().tryLock()) {
             try {
-                takeIn();
+                applyWaiting();
             } finally {
                 lock.writeLock().unlock();
             }
@@ -48,7 +48,7 @@ final class NounVectors {
     }
 
     /** Adds what was read from the store, where a change may wait already that is as new. */
-    void load(List<Changed> read) {
+    void load(List<VectorChange> read) {
         read.forEach(this::apply);
     }
 
@@ -57,7 +57,7 @@ final class NounVectors {
         loaded = true;
     }
 
-    private void takeIn() {
+    private void applyWaiting() {
         for (var change = waiting.poll(); change != null; change = waiting.poll()) {
             count.decrementAndGet();
             apply(change);
@@ -66,8 +66,8 @@ final class NounVectors {
 
     // Reading may have seen later changes than the first that waits: a version never goes back, and in the end all have
     // been taken in, in their order.
-    private void apply(Changed change) {
-        var before = known.get(change.row());
+    private void apply(VectorChange change) {
+        var before = locations.get(change.row());
         if (before != null && before.version > change.version()) {
             return;
         }
@@ -77,48 +77,48 @@ final class NounVectors {
             before.matrix.remove(change.row());
         }
         if (vector == null) {
-            known.remove(change.row());
+            locations.remove(change.row());
             return;
         }
-        known.put(change.row(), new Known(change.version(), matrix));
+        locations.put(change.row(), new Location(change.version(), matrix));
         if (matrix != null) {
             matrix.put(change.row(), Vectors.unit(vector));
         }
     }
 
-    private Matrix matrix(int length) {
-        return matrices.computeIfAbsent(length, Matrix::new);
+    private VectorMatrix matrix(int length) {
+        return matrices.computeIfAbsent(length, VectorMatrix::new);
     }
 
     /** How many vectors there are, and how many of them have another length. */
     record Size(int all, int others) {}
 
     /** The scores of all rows that have a vector of this length, and how many have another; refused when all have. */
-    Found scores(float[] vector) {
-        Matrix matrix;
+    Result scores(float[] vector) {
+        VectorMatrix matrix;
         lock.writeLock().lock();
         try {
-            takeIn();
+            applyWaiting();
             matrix = matrix(vector.length);
             lock.readLock().lock();
         } finally {
             lock.writeLock().unlock();
         }
         try {
-            int all = matrices.values().stream().mapToInt(Matrix::size).sum();
+            int all = matrices.values().stream().mapToInt(VectorMatrix::size).sum();
             if (matrix.size() == 0 && all > 0) {
-                throw another(all, vector.length);
+                throw wrongModel(all, vector.length);
             }
-            return new Found(matrix.scores(Vectors.unit(vector)), new Size(all, all - matrix.size()));
+            return new Result(matrix.scores(Vectors.unit(vector)), new Size(all, all - matrix.size()));
         } finally {
             lock.readLock().unlock();
         }
     }
 
     /** What was found, and among how many. */
-    record Found(Scores scores, Size size) {}
+    record Result(ScoreHeap scores, Size size) {}
 
-    private KontorException another(int all, int length) {
+    private KontorException wrongModel(int all, int length) {
         return new KontorException(
                 "KON-3012",
                 "all " + all + " vectors of " + noun + " have another length than the " + length

@@ -10,19 +10,19 @@ final class Pruning {
     private Pruning() {}
 
     /** An old message and where its runs are. */
-    record Old(long position, long firstRun, long runs) {}
+    record Candidate(long position, long firstRun, long runs) {}
 
     /** Messages after a position that may go, as far as can be seen beside the writer. */
-    static List<Old> candidates(Db db, long after, Instant before, int limit) throws SQLException {
+    static List<Candidate> candidates(SqlConnection db, long after, Instant before, int limit) throws SQLException {
         // The newest message stays: positions go on after it.
         return db.list(
                 "SELECT position, first_run, runs FROM k_message m WHERE position > ?1 AND accepted < ?2 AND pending IS NULL"
                         + " AND position < (SELECT max(position) FROM k_message) AND " + OVER
                         + " ORDER BY position LIMIT ?4",
-                row -> new Old(row.getLong(1), row.getLong(2), row.getLong(3)),
+                row -> new Candidate(row.getLong(1), row.getLong(2), row.getLong(3)),
                 after,
-                Times.of(before),
-                Times.of(Retention.ofFailed(before)),
+                TimeColumns.of(before),
+                TimeColumns.of(Retention.ofFailed(before)),
                 limit);
     }
 
@@ -33,14 +33,14 @@ final class Pruning {
             + " OR coalesce(r.ended, r.started) >= CASE r.state WHEN 'failed' THEN ?3 ELSE ?2 END))";
 
     /** Deletes them, looking again whether their runs are over: one may have been tried again. */
-    static long delete(Tables tables, List<Old> old, Instant before) throws SQLException {
+    static long delete(WriterTables tables, List<Candidate> old, Instant before) throws SQLException {
         long gone = 0;
         for (var one : old) {
             long deleted = tables.db.update(
                     "DELETE FROM k_message AS m WHERE position = ?1 AND pending IS NULL AND " + OVER,
                     one.position(),
-                    Times.of(before),
-                    Times.of(Retention.ofFailed(before)));
+                    TimeColumns.of(before),
+                    TimeColumns.of(Retention.ofFailed(before)));
             if (deleted > 0 && one.runs() > 0) {
                 long last = one.firstRun() + one.runs() - 1;
                 tables.db.update("DELETE FROM k_step WHERE run BETWEEN ? AND ?", one.firstRun(), last);
@@ -49,7 +49,7 @@ final class Pruning {
             gone += deleted;
         }
         if (gone > 0) {
-            tables.runs.forget();
+            tables.runs.clearCache();
         }
         return gone;
     }

@@ -21,9 +21,9 @@ final class RowQuery {
     private final List<@Nullable Object> ordered = new ArrayList<>();
     private final StringBuilder where = new StringBuilder();
 
-    RowQuery(NounTable table, Matches matches, Filter filter, List<Sort<?>> sorts, @Nullable String cursor) {
+    RowQuery(NounTable table, KernelCallbacks callbacks, Filter filter, List<Sort<?>> sorts, @Nullable String cursor) {
         this.table = table;
-        var sql = new WhereSql(table, matches);
+        var sql = new WhereSql(table, callbacks);
         where.append(" WHERE _deleted = 0 AND ").append(sql.of(filter));
         condition.addAll(sql.values());
         for (var sort : sorts) {
@@ -34,7 +34,7 @@ final class RowQuery {
             descending.add(sort.descending());
         }
         if (cursor != null) {
-            after(Cursor.keys(cursor, sorts.size() + 1), sql, sorts);
+            after(PageCursor.keys(cursor, sorts.size() + 1), sql, sorts);
         }
     }
 

@@ -17,33 +17,33 @@ import org.jspecify.annotations.Nullable;
 /** Writes runs and their steps. */
 final class RunTable {
     /** The runs of a second or two: more would only outlive the young generation. */
-    private static final int REMEMBERED = 8_192;
+    private static final int MAX_CACHED = 8_192;
 
-    private final Db db;
-    private final Map<String, Kept> recent = new LinkedHashMap<>(1024, 0.75f, true) {
+    private final SqlConnection db;
+    private final Map<String, CachedRun> recent = new LinkedHashMap<>(1024, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Kept> eldest) {
-            if (size() > REMEMBERED && eldest.getKey().compareTo(allKnownAfter) > 0) {
+        protected boolean removeEldestEntry(Map.Entry<String, CachedRun> eldest) {
+            if (size() > MAX_CACHED && eldest.getKey().compareTo(allKnownAfter) > 0) {
                 allKnownAfter = eldest.getKey();
             }
-            return size() > REMEMBERED;
+            return size() > MAX_CACHED;
         }
     };
-    private final Map<String, Integer> opened = new HashMap<>();
+    private final Map<String, Integer> openRunDeltas = new HashMap<>();
     private long last;
 
     /** Every run with a greater id is in {@code recent}. Ids begin with their time, so a new run needs no look-up. */
     private String allKnownAfter = "";
 
-    RunTable(Db db) throws SQLException {
+    RunTable(SqlConnection db) throws SQLException {
         this.db = db;
         load();
     }
 
     /** What the writer remembers of a run. */
-    private record Kept(long row, String rule, RunState state) {}
+    private record CachedRun(long row, String rule, RunState state) {}
 
     /** What a run says of its message; null where the message says the same. */
     private static @Nullable String origin(RunRecord run, @Nullable Message message) {
@@ -62,20 +62,20 @@ final class RunTable {
     }
 
     void load() throws SQLException {
-        forget();
-        opened.clear();
+        clearCache();
+        openRunDeltas.clear();
         last = db.number("SELECT coalesce(max(run), 0) FROM k_run");
     }
 
     /** Forgets where runs are, after some were deleted. */
-    void forget() throws SQLException {
+    void clearCache() throws SQLException {
         recent.clear();
         allKnownAfter = db.first("SELECT coalesce(max(id), '') FROM k_run", row -> row.getString(1))
                 .orElseThrow();
     }
 
     /** The row that the next run will have. */
-    long next() {
+    long nextRow() {
         return last + 1;
     }
 
@@ -94,60 +94,60 @@ final class RunTable {
                 run.state().word(),
                 run.attempts(),
                 run.fingerprint(),
-                Times.of(run.startedAt()),
-                Times.of(run.endedAt()),
-                Times.of(run.wakeAt()),
-                Codec.outcome(run.error()),
-                Codec.text(run.result()),
-                Codec.operations(run.operations()),
-                Codec.release(run.release()));
+                TimeColumns.of(run.startedAt()),
+                TimeColumns.of(run.endedAt()),
+                TimeColumns.of(run.wakeAt()),
+                JsonColumns.outcome(run.error()),
+                JsonColumns.text(run.result()),
+                JsonColumns.operations(run.operations()),
+                JsonColumns.release(run.release()));
         last = row;
-        recent.put(run.id(), new Kept(row, run.rule(), run.state()));
+        recent.put(run.id(), new CachedRun(row, run.rule(), run.state()));
         count(run.rule(), null, run.state());
     }
 
-    void move(RunRecord run) throws SQLException {
-        var kept = kept(run.id());
+    void update(RunRecord run) throws SQLException {
+        var cached = require(run.id());
         db.update(
                 "UPDATE k_run SET state = ?, attempts = ?, fingerprint = ?, ended = ?, wake = ?, error = ?, result = ?,"
                         + " operations = ?, follows = ? WHERE run = ?",
                 run.state().word(),
                 run.attempts(),
                 run.fingerprint(),
-                Times.of(run.endedAt()),
-                Times.of(run.wakeAt()),
-                Codec.outcome(run.error()),
-                Codec.text(run.result()),
-                Codec.operations(run.operations()),
-                Codec.release(run.release()),
-                kept.row());
-        recent.put(run.id(), new Kept(kept.row(), kept.rule(), run.state()));
-        count(kept.rule(), kept.state(), run.state());
+                TimeColumns.of(run.endedAt()),
+                TimeColumns.of(run.wakeAt()),
+                JsonColumns.outcome(run.error()),
+                JsonColumns.text(run.result()),
+                JsonColumns.operations(run.operations()),
+                JsonColumns.release(run.release()),
+                cached.row());
+        recent.put(run.id(), new CachedRun(cached.row(), cached.rule(), run.state()));
+        count(cached.rule(), cached.state(), run.state());
     }
 
     /** A run's row. */
     long row(String run) throws SQLException {
-        return kept(run).row();
+        return require(run).row();
     }
 
     boolean has(String run) throws SQLException {
         return find(run).isPresent();
     }
 
-    private Kept kept(String run) throws SQLException {
+    private CachedRun require(String run) throws SQLException {
         return find(run).orElseThrow(() -> Conflicts.unknown("run", run));
     }
 
-    private Optional<Kept> find(String run) throws SQLException {
+    private Optional<CachedRun> find(String run) throws SQLException {
         var known = recent.get(run);
         if (known != null || run.compareTo(allKnownAfter) > 0) {
             return Optional.ofNullable(known);
         }
         var found = db.first(
                 "SELECT run, rule, state FROM k_run WHERE id = ?",
-                row -> new Kept(row.getLong(1), row.getString(2), Rows.state(row.getString(3))),
+                row -> new CachedRun(row.getLong(1), row.getString(2), RowMappers.state(row.getString(3))),
                 run);
-        found.ifPresent(kept -> recent.put(run, kept));
+        found.ifPresent(cached -> recent.put(run, cached));
         return found;
     }
 
@@ -163,9 +163,9 @@ final class RunTable {
                     step.target(),
                     step.hash(),
                     Json.text(step.request()),
-                    Codec.outcome(step.outcome()),
-                    Times.of(step.startedAt()),
-                    Times.of(step.endedAt()),
+                    JsonColumns.outcome(step.outcome()),
+                    TimeColumns.of(step.startedAt()),
+                    TimeColumns.of(step.endedAt()),
                     step.attempts());
         }
     }
@@ -173,13 +173,13 @@ final class RunTable {
     private void count(String rule, @Nullable RunState before, RunState after) {
         int change = (after.ended() ? 0 : 1) - (before == null || before.ended() ? 0 : 1);
         if (change != 0) {
-            opened.merge(rule, change, Integer::sum);
+            openRunDeltas.merge(rule, change, Integer::sum);
         }
     }
 
     /** Writes how the numbers of open runs have changed: once a batch. */
     void flush() throws SQLException {
-        for (var entry : opened.entrySet()) {
+        for (var entry : openRunDeltas.entrySet()) {
             if (entry.getValue() != 0) {
                 db.update(
                         "INSERT INTO k_open(rule, runs) VALUES(?1, ?2) ON CONFLICT(rule) DO UPDATE SET runs = runs + ?2",
@@ -187,6 +187,6 @@ final class RunTable {
                         entry.getValue());
             }
         }
-        opened.clear();
+        openRunDeltas.clear();
     }
 }

@@ -7,43 +7,43 @@ import kontor.kernel.rows.StoredSchedule;
 final class ScheduleTable {
     private ScheduleTable() {}
 
-    static StoredSchedule read(Db db, String rule) throws SQLException {
+    static StoredSchedule read(SqlConnection db, String rule) throws SQLException {
         var ticks = db.list(
                 "SELECT tick, run FROM k_tick WHERE rule = ? ORDER BY tick DESC",
-                row -> new StoredSchedule.TickRun(Times.there(row, 1), row.getString(2)),
+                row -> new StoredSchedule.TickRun(TimeColumns.readRequired(row, 1), row.getString(2)),
                 rule);
         return db.first(
                         "SELECT last_tick, last_run, paused, times, skipped, operations FROM k_schedule WHERE rule = ?",
                         row -> new StoredSchedule(
-                                Times.read(row, 1),
+                                TimeColumns.read(row, 1),
                                 row.getString(2),
                                 row.getInt(3) != 0,
                                 ticks,
                                 row.getString(4),
                                 row.getLong(5),
-                                Codec.changes(row.getString(6))),
+                                JsonColumns.changes(row.getString(6))),
                         rule)
                 .orElse(StoredSchedule.NONE);
     }
 
-    static void write(Db db, int shard, String rule, StoredSchedule schedule) throws SQLException {
+    static void write(SqlConnection db, int shard, String rule, StoredSchedule schedule) throws SQLException {
         db.update(
                 "INSERT OR REPLACE INTO k_schedule(rule, shard, last_tick, last_run, paused, times, skipped, operations)"
                         + " VALUES(?, ?, ?, ?, ?, ?, ?, ?)",
                 rule,
                 shard,
-                Times.of(schedule.last()),
+                TimeColumns.of(schedule.last()),
                 schedule.run(),
                 schedule.paused() ? 1 : 0,
                 schedule.times(),
                 schedule.skipped(),
-                Codec.changes(schedule.changes()));
+                JsonColumns.changes(schedule.changes()));
         db.update("DELETE FROM k_tick WHERE rule = ?", rule);
         for (var tick : schedule.ticks()) {
             db.update(
                     "INSERT OR REPLACE INTO k_tick(rule, tick, run) VALUES(?, ?, ?)",
                     rule,
-                    Times.of(tick.tick()),
+                    TimeColumns.of(tick.tick()),
                     tick.run());
         }
     }

@@ -22,19 +22,19 @@ import kontor.kernel.shard.ShardSnapshot.ScheduleState;
 
 /** Reads a shard for recovery. */
 final class ShardReads {
-    private static final String ACTIVE = "SELECT r.run, " + Rows.RUN + ", " + Rows.MESSAGE
+    private static final String ACTIVE = "SELECT r.run, " + RowMappers.RUN + ", " + RowMappers.MESSAGE
             + " FROM k_run r JOIN k_message m ON m.position = r.message ";
-    private static final String DUE = "shard = ? AND " + Schema.ASLEEP + " AND wake <= ?";
+    private static final String DUE = "shard = ? AND " + SqliteSchema.ASLEEP + " AND wake <= ?";
 
     /** A sleeper that nobody has operated needs only its timer; one that is being cancelled ends at the recovery. */
-    private static final String UNDISTURBED = "(state = 'sleeping' AND operations IS NULL)";
+    private static final String ONLY_SLEEPING = "(state = 'sleeping' AND operations IS NULL)";
 
     private static final int RUN_AT = 2;
     private static final int MESSAGE_AT = RUN_AT + 19;
 
     private ShardReads() {}
 
-    static ShardSnapshot shard(Db db, int shard, Instant horizon) throws SQLException {
+    static ShardSnapshot shard(SqlConnection db, int shard, Instant horizon) throws SQLException {
         var outbox = outbox(db, shard);
         var posted = new HashMap<Integer, Long>();
         var taken = new HashMap<Integer, Long>();
@@ -56,9 +56,9 @@ final class ShardReads {
                 db.number("SELECT sequence FROM k_shard WHERE shard = ?", shard),
                 active(db, shard, horizon),
                 db.list(
-                        "SELECT " + Rows.MESSAGE + " FROM k_message m WHERE shard = ? AND pending IS NOT NULL"
+                        "SELECT " + RowMappers.MESSAGE + " FROM k_message m WHERE shard = ? AND pending IS NOT NULL"
                                 + " ORDER BY position",
-                        row -> Rows.message(row, 1),
+                        row -> RowMappers.message(row, 1),
                         shard),
                 outbox,
                 posted,
@@ -70,76 +70,76 @@ final class ShardReads {
                 pages(db, shard),
                 FlowTable.read(db, shard),
                 db.list(
-                        "SELECT id, wake FROM k_run WHERE " + DUE + " AND " + UNDISTURBED,
-                        row -> new Due(Times.there(row, 2), row.getString(1), null),
+                        "SELECT id, wake FROM k_run WHERE " + DUE + " AND " + ONLY_SLEEPING,
+                        row -> new Due(TimeColumns.readRequired(row, 2), row.getString(1), null),
                         shard,
-                        Times.of(horizon)));
+                        TimeColumns.of(horizon)));
     }
 
-    private static List<ActiveRun> active(Db db, int shard, Instant horizon) throws SQLException {
-        var found = new ArrayList<Found>();
+    private static List<ActiveRun> active(SqlConnection db, int shard, Instant horizon) throws SQLException {
+        var found = new ArrayList<RunRow>();
         found.addAll(
-                db.list(ACTIVE + "WHERE r.shard = ? AND r.state IN ('running', 'blocked')", ShardReads::found, shard));
+                db.list(ACTIVE + "WHERE r.shard = ? AND r.state IN ('running', 'blocked')", ShardReads::runRow, shard));
         found.addAll(db.list(
-                ACTIVE + "WHERE r." + DUE + " AND NOT " + UNDISTURBED, ShardReads::found, shard, Times.of(horizon)));
-        found.sort(Comparator.comparingLong(Found::row));
+                ACTIVE + "WHERE r." + DUE + " AND NOT " + ONLY_SLEEPING, ShardReads::runRow, shard, TimeColumns.of(horizon)));
+        found.sort(Comparator.comparingLong(RunRow::row));
         var result = new ArrayList<ActiveRun>(found.size());
         for (var one : found) {
-            result.add(with(db, one));
+            result.add(withSteps(db, one));
         }
         return result;
     }
 
     /** A run without its steps, and its row. */
-    private record Found(long row, ActiveRun run) {}
+    private record RunRow(long row, ActiveRun run) {}
 
-    private static Found found(ResultSet row) throws SQLException {
-        return new Found(
-                row.getLong(1), new ActiveRun(Rows.run(row, RUN_AT), Rows.message(row, MESSAGE_AT), List.of()));
+    private static RunRow runRow(ResultSet row) throws SQLException {
+        return new RunRow(
+                row.getLong(1), new ActiveRun(RowMappers.run(row, RUN_AT), RowMappers.message(row, MESSAGE_AT), List.of()));
     }
 
-    private static ActiveRun with(Db db, Found found) throws SQLException {
+    private static ActiveRun withSteps(SqlConnection db, RunRow found) throws SQLException {
         return new ActiveRun(found.run().run(), found.run().message(), steps(db, found.row()));
     }
 
-    static List<StepRecord> steps(Db db, long run) throws SQLException {
-        return db.list("SELECT " + Rows.STEP + " FROM k_step WHERE run = ? ORDER BY step", Rows::step, run);
+    static List<StepRecord> steps(SqlConnection db, long run) throws SQLException {
+        return db.list("SELECT " + RowMappers.STEP + " FROM k_step WHERE run = ? ORDER BY step", RowMappers::step, run);
     }
 
-    static Optional<ActiveRun> run(Db db, String id) throws SQLException {
-        var found = db.first(ACTIVE + "WHERE r.id = ?", ShardReads::found, id);
-        return found.isEmpty() ? Optional.empty() : Optional.of(with(db, found.get()));
+    static Optional<ActiveRun> run(SqlConnection db, String id) throws SQLException {
+        var found = db.first(ACTIVE + "WHERE r.id = ?", ShardReads::runRow, id);
+        return found.isEmpty() ? Optional.empty() : Optional.of(withSteps(db, found.get()));
     }
 
-    private static List<Outgoing> outbox(Db db, int shard) throws SQLException {
+    private static List<Outgoing> outbox(SqlConnection db, int shard) throws SQLException {
         return db.list(
                 "SELECT peer, sequence, envelope FROM k_outbox WHERE shard = ? ORDER BY peer, sequence",
-                row -> new Outgoing(row.getInt(1), row.getLong(2), Codec.envelope(row.getString(3))),
+                row -> new Outgoing(row.getInt(1), row.getLong(2), JsonColumns.envelope(row.getString(3))),
                 shard);
     }
 
-    private static List<DelayedMessage> delayed(Db db, int shard, Instant horizon) throws SQLException {
+    private static List<DelayedMessage> delayed(SqlConnection db, int shard, Instant horizon) throws SQLException {
         return db.list(
                 "SELECT message, due FROM k_delayed WHERE shard = ? AND due <= ? ORDER BY due, row",
-                row -> new DelayedMessage(Codec.message(row.getString(1)), Times.there(row, 2)),
+                row -> new DelayedMessage(JsonColumns.message(row.getString(1)), TimeColumns.readRequired(row, 2)),
                 shard,
-                Times.of(horizon));
+                TimeColumns.of(horizon));
     }
 
-    private static List<OpenEach> each(Db db, int shard) throws SQLException {
+    private static List<OpenEach> each(SqlConnection db, int shard) throws SQLException {
         return db.list(
                 "SELECT r.id, e.step, e.state FROM k_each e JOIN k_run r ON r.run = e.run WHERE e.shard = ?"
                         + " ORDER BY e.run, e.step",
-                row -> new OpenEach(row.getString(1), row.getInt(2), Codec.each(row.getString(3))),
+                row -> new OpenEach(row.getString(1), row.getInt(2), JsonColumns.each(row.getString(3))),
                 shard);
     }
 
-    private static List<ScheduleState> schedules(Db db, int shard) throws SQLException {
+    private static List<ScheduleState> schedules(SqlConnection db, int shard) throws SQLException {
         return db.list(
                 "SELECT s.rule, s.last_tick, s.paused, r.id, s.times FROM k_schedule s LEFT JOIN k_run r ON r.id = s.last_run"
                         + " AND r.ended IS NULL WHERE s.shard = ? ORDER BY s.rule",
                 row -> {
-                    var last = Times.read(row, 2);
+                    var last = TimeColumns.read(row, 2);
                     return new ScheduleState(
                             row.getString(1),
                             last == null ? Instant.MIN : last,
@@ -151,15 +151,15 @@ final class ShardReads {
     }
 
     // Pages of an each: their runs are one message's, so their numbers are found by the message.
-    private static List<OpenPage> pages(Db db, int shard) throws SQLException {
+    private static List<OpenPage> pages(SqlConnection db, int shard) throws SQLException {
         return db.list(
-                "SELECT " + Rows.MESSAGE + ", sum(r.ended IS NULL), sum(r.state = 'completed'),"
+                "SELECT " + RowMappers.MESSAGE + ", sum(r.ended IS NULL), sum(r.state = 'completed'),"
                         + " sum(r.state IN ('failed', 'refused', 'cancelled'))"
                         + " FROM (SELECT DISTINCT message FROM k_run WHERE shard = ? AND row IS NOT NULL AND ended IS NULL) p"
                         + " JOIN k_message m ON m.position = p.message"
                         + " JOIN k_run r ON r.run BETWEEN m.first_run AND m.first_run + m.runs - 1"
                         + " GROUP BY m.position ORDER BY m.position",
-                row -> new OpenPage(Rows.message(row, 1), row.getInt(12), row.getInt(13), row.getInt(14)),
+                row -> new OpenPage(RowMappers.message(row, 1), row.getInt(12), row.getInt(13), row.getInt(14)),
                 shard);
     }
 
@@ -171,34 +171,34 @@ final class ShardReads {
                 row.getString(1),
                 row.getInt(2),
                 row.getInt(3),
-                Codec.equalities(row.getString(4)),
-                Times.there(row, 5),
+                JsonColumns.equalities(row.getString(4)),
+                TimeColumns.readRequired(row, 5),
                 row.getString(6));
     }
 
-    static List<Waiting> waiting(Db db, String type) throws SQLException {
+    static List<Waiting> waiting(SqlConnection db, String type) throws SQLException {
         return db.list(WAITING + "WHERE w.type = ? ORDER BY w.run, w.step", ShardReads::waiting, type);
     }
 
-    static List<Due> due(Db db, int shard, Instant after, Instant until) throws SQLException {
+    static List<Due> due(SqlConnection db, int shard, Instant after, Instant until) throws SQLException {
         var result = new ArrayList<Due>();
         result.addAll(db.list(
-                "SELECT id, wake FROM k_run WHERE shard = ? AND " + Schema.ASLEEP + " AND wake > ? AND wake <= ?",
-                row -> new Due(Times.there(row, 2), row.getString(1), null),
+                "SELECT id, wake FROM k_run WHERE shard = ? AND " + SqliteSchema.ASLEEP + " AND wake > ? AND wake <= ?",
+                row -> new Due(TimeColumns.readRequired(row, 2), row.getString(1), null),
                 shard,
-                Times.of(after),
-                Times.of(until)));
+                TimeColumns.of(after),
+                TimeColumns.of(until)));
         result.addAll(db.list(
                 "SELECT message, due FROM k_delayed WHERE shard = ? AND due > ? AND due <= ?",
-                row -> new Due(Times.there(row, 2), null, Codec.message(row.getString(1))),
+                row -> new Due(TimeColumns.readRequired(row, 2), null, JsonColumns.message(row.getString(1))),
                 shard,
-                Times.of(after),
-                Times.of(until)));
+                TimeColumns.of(after),
+                TimeColumns.of(until)));
         result.sort(Comparator.comparing(Due::at));
         return result;
     }
 
-    static Map<String, Long> openRuns(Db db) throws SQLException {
+    static Map<String, Long> openRuns(SqlConnection db) throws SQLException {
         var result = new HashMap<String, Long>();
         db.list("SELECT rule, runs FROM k_open WHERE runs > 0", row -> result.put(row.getString(1), row.getLong(2)));
         return result;

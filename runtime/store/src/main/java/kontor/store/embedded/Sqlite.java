@@ -10,29 +10,29 @@ import org.sqlite.SQLiteOpenMode;
 /** Opens connections. */
 final class Sqlite {
     /** Bytes of a page: measured, larger ones cost more in the log for rows of some hundred bytes. */
-    static final int PAGE = 4096;
+    static final int PAGE_BYTES = 4096;
 
     /** Milliseconds that a reader waits for a lock before it gives up with SQLITE_BUSY; the writer then asks again. */
-    private static final int PATIENCE = 10_000;
+    private static final int BUSY_TIMEOUT_MILLIS = 10_000;
 
-    static final int WRITER_PATIENCE = 2_000;
+    static final int WRITER_BUSY_TIMEOUT_MILLIS = 2_000;
 
-    /** Has the database give back space, see {@link Space}; for a file without tables, or the next VACUUM. */
+    /** Has the database give back space, see {@link Vacuum}; for a file without tables, or the next VACUUM. */
     static final String AUTO_VACUUM = "PRAGMA auto_vacuum = INCREMENTAL";
 
     private Sqlite() {}
 
-    static Db writer(Path file, Settings settings) throws SQLException {
+    static SqlConnection writer(Path file, Settings settings) throws SQLException {
         var db = open(file);
-        db.patience(WRITER_PATIENCE);
-        db.exec("PRAGMA page_size = " + PAGE);
+        db.setBusyTimeout(WRITER_BUSY_TIMEOUT_MILLIS);
+        db.exec("PRAGMA page_size = " + PAGE_BYTES);
         db.exec(AUTO_VACUUM);
         db.exec("PRAGMA journal_mode = WAL");
         db.exec("PRAGMA synchronous = FULL");
         // The writer begins the log anew between batches itself; SQLite's own way lets it grow.
         db.exec("PRAGMA wal_autocheckpoint = 0");
         // What a long read has made of the log is given back once that has ended.
-        db.exec("PRAGMA journal_size_limit = " + 2L * settings.checkpointPages() * PAGE);
+        db.exec("PRAGMA journal_size_limit = " + 2L * settings.checkpointPages() * PAGE_BYTES);
         db.exec("PRAGMA temp_store = MEMORY");
         db.exec("PRAGMA foreign_keys = OFF");
         db.exec("PRAGMA cache_size = -" + settings.cacheBytes() / 1024);
@@ -40,27 +40,27 @@ final class Sqlite {
         return db;
     }
 
-    static Db reader(Path file, Settings settings) throws SQLException {
+    static SqlConnection reader(Path file, Settings settings) throws SQLException {
         var db = open(file);
         db.exec("PRAGMA query_only = ON");
         db.exec("PRAGMA temp_store = MEMORY");
         db.exec("PRAGMA cache_size = -" + settings.cacheBytes() / 8 / 1024);
         db.exec("PRAGMA mmap_size = " + settings.mappedBytes());
-        db.watch();
+        db.enforceDeadline();
         return db;
     }
 
     /** For checkpoints beside the writer. */
-    static Db checkpointer(Path file) throws SQLException {
+    static SqlConnection checkpointer(Path file) throws SQLException {
         var db = open(file);
         db.exec("PRAGMA synchronous = FULL");
         return db;
     }
 
-    private static Db open(Path file) throws SQLException {
+    private static SqlConnection open(Path file) throws SQLException {
         var properties = new Properties();
         // A reader may not be opened read-only: it takes part in the shared memory of the log.
-        properties.setProperty("busy_timeout", Integer.toString(PATIENCE));
+        properties.setProperty("busy_timeout", Integer.toString(BUSY_TIMEOUT_MILLIS));
         // Else the driver follows each INSERT with a query for its row's number.
         properties.setProperty("jdbc.get_generated_keys", "false");
         var config = new SQLiteConfig(properties);
@@ -69,6 +69,6 @@ final class Sqlite {
         var connection = (SQLiteConnection) config.createConnection("jdbc:sqlite:" + file.toAbsolutePath());
         // SQLite commits by itself outside a transaction. The driver would try a BEGIN after each statement.
         connection.getConnectionConfig().setAutoCommit(false);
-        return new Db(connection);
+        return new SqlConnection(connection);
     }
 }

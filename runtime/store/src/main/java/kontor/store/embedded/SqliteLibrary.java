@@ -26,11 +26,11 @@ final class SqliteLibrary {
     /** Loads the library, from where an operator has put it or from this data folder. Refused with KON-3021. */
     static synchronized void load(Path data) {
         if (!loaded) {
-            loaded = System.getProperty(PATH) == null && isLoadedFrom(data.resolve("native")) || isLoadedByDriver(data);
+            loaded = System.getProperty(PATH) == null && loadFrom(data.resolve("native")) || loadByDriver(data);
         }
     }
 
-    private static boolean isLoadedByDriver(Path data) {
+    private static boolean loadByDriver(Path data) {
         try {
             return SQLiteJDBCLoader.initialize();
         } catch (Exception e) {
@@ -46,10 +46,10 @@ final class SqliteLibrary {
         }
     }
 
-    private static boolean isLoadedFrom(Path folder) {
+    private static boolean loadFrom(Path folder) {
         var temporary = System.getProperty(UNPACKED);
         try {
-            System.setProperty(PATH, unpacked(folder).toString());
+            System.setProperty(PATH, unpack(folder).toString());
             System.setProperty(UNPACKED, folder.toString());
             return SQLiteJDBCLoader.initialize();
         } catch (Exception e) {
@@ -64,7 +64,7 @@ final class SqliteLibrary {
         }
     }
 
-    private static Path unpacked(Path folder) throws IOException {
+    private static Path unpack(Path folder) throws IOException {
         var name = System.mapLibraryName("sqlitejdbc");
         var resource = "/org/sqlite/native/" + OSInfo.getNativeLibFolderPathForCurrentOS() + "/" + name;
         try (var library = SQLiteJDBCLoader.class.getResourceAsStream(resource)) {

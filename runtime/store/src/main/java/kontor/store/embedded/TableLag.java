@@ -24,18 +24,18 @@ final class TableLag {
     private final Map<Key, Stored> unlogged = new HashMap<>();
 
     private final Runnable wakeWriter;
-    private List<Read> reads = new ArrayList<>();
+    private List<WaitingRead> reads = new ArrayList<>();
     private boolean behind;
 
     private record Key(int noun, String id) {}
 
     /** A read that waits for the tables. */
-    interface Read {
+    interface WaitingRead {
         /** The tables have caught up. */
         void start();
 
         /** They cannot catch up now, and the writer lends its own transaction. */
-        void runOn(Db writer);
+        void runOn(SqlConnection writer);
 
         void fail(Throwable cause);
     }
@@ -58,7 +58,7 @@ final class TableLag {
     }
 
     /** Starts a read when the tables show every write that is acknowledged now. */
-    void await(Read read) {
+    void await(WaitingRead read) {
         if (hold(read)) {
             wakeWriter.run();
         } else {
@@ -66,7 +66,7 @@ final class TableLag {
         }
     }
 
-    private synchronized boolean hold(Read read) {
+    private synchronized boolean hold(WaitingRead read) {
         return behind && reads.add(read);
     }
 
@@ -80,7 +80,7 @@ final class TableLag {
         unlogged.put(new Key(table.number(), stored.id()), stored);
     }
 
-    void takeBack() {
+    void discardUnlogged() {
         unlogged.clear();
     }
 
@@ -95,7 +95,7 @@ final class TableLag {
         return !reads.isEmpty();
     }
 
-    synchronized List<Read> takeReads() {
+    synchronized List<WaitingRead> takeReads() {
         var taken = reads;
         reads = new ArrayList<>();
         return taken;
@@ -109,6 +109,6 @@ final class TableLag {
         touched.clear();
         entities.clear();
         unlogged.clear();
-        takeReads().forEach(Read::start);
+        takeReads().forEach(WaitingRead::start);
     }
 }

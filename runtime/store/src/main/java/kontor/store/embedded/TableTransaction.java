@@ -19,38 +19,38 @@ import org.sqlite.SQLiteException;
  */
 final class TableTransaction {
     private static final Logger LOG = LoggerFactory.getLogger(TableTransaction.class);
-    private static final long LONGEST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final int MOST_BYTES = 2 * 1024 * 1024;
+    private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int MAX_BYTES = 2 * 1024 * 1024;
 
-    private final Db db;
-    private final Tables tables;
+    private final SqlConnection db;
+    private final WriterTables tables;
     private final LogFile log;
-    private final Checkpoints checkpoints;
+    private final WalCheckpointer checkpointer;
     private final BooleanSupplier closing;
     private final List<ByteBuffer> entries = new ArrayList<>();
     private long bytes;
-    private long place;
+    private long sequence;
     private long deadline;
 
     /** How far the tables' memory goes with the last entry. */
-    private int mark;
+    private int savepoint;
 
     private boolean open;
     private boolean rolledBack;
-    private volatile @Nullable String heldUp;
+    private volatile @Nullable String blockedReason;
 
-    TableTransaction(Tables tables, LogFile log, Checkpoints checkpoints, BooleanSupplier closing) {
+    TableTransaction(WriterTables tables, LogFile log, WalCheckpointer checkpointer, BooleanSupplier closing) {
         this.db = tables.db;
         this.tables = tables;
         this.log = log;
-        this.checkpoints = checkpoints;
+        this.checkpointer = checkpointer;
         this.closing = closing;
     }
 
     /** Why it cannot begin; null where it can. */
     @Nullable
-    String heldUp() {
-        return heldUp;
+    String blockedReason() {
+        return blockedReason;
     }
 
     /** Nanoseconds until it is to be committed. */
@@ -59,7 +59,7 @@ final class TableTransaction {
     }
 
     boolean isLarge() {
-        return bytes > MOST_BYTES;
+        return bytes > MAX_BYTES;
     }
 
     /** Makes sure that it is open, with all entries of the log. */
@@ -67,14 +67,14 @@ final class TableTransaction {
         if (open) {
             return;
         }
-        deadline = System.nanoTime() + LONGEST_NANOS;
+        deadline = System.nanoTime() + MAX_NANOS;
         lock();
-        checkpoints.mark();
+        checkpointer.writeMarkerIfNeeded();
         if (rolledBack) {
             for (var entry : entries) {
-                Statements.repeat(entry, db);
+                LoggedStatements.replay(entry, db);
             }
-            tables.takeBack(mark);
+            tables.rollBackTo(savepoint);
             rolledBack = false;
         }
         open = true;
@@ -87,49 +87,49 @@ final class TableTransaction {
     private void lock() throws SQLException {
         while (true) {
             try {
-                db.run("BEGIN IMMEDIATE");
-                heldUp = null;
+                db.execPrepared("BEGIN IMMEDIATE");
+                blockedReason = null;
                 return;
             } catch (SQLiteException e) {
                 // The low byte: which kind of busy it is says the rest.
                 if ((e.getResultCode().code & 0xff) != SQLiteErrorCode.SQLITE_BUSY.code || closing.getAsBoolean()) {
                     throw e;
                 }
-                heldUp = "another connection holds the write lock of kontor.db; what waits is written once it lets go";
-                LOG.warn("nothing can be written for {} ms: {}", Sqlite.WRITER_PATIENCE, heldUp);
+                blockedReason = "another connection holds the write lock of kontor.db; what waits is written once it lets go";
+                LOG.warn("nothing can be written for {} ms: {}", Sqlite.WRITER_BUSY_TIMEOUT_MILLIS, blockedReason);
             }
         }
     }
 
     /** Makes the statements since the last entry durable, as the next entry. */
-    void log(Statements statements) throws IOException {
-        log.append(place + 1, statements.bytes());
-        place++;
+    void log(LoggedStatements statements) throws IOException {
+        log.append(sequence + 1, statements.bytes());
+        sequence++;
         entries.add(statements.bytes());
         bytes += statements.size();
-        mark = tables.mark();
+        savepoint = tables.savepoint();
         tables.lag.logged();
     }
 
     /** Commits the entries. */
     void commit() throws SQLException {
-        commit(place);
+        commit(sequence);
     }
 
     /** Also commits changes that the log lacks. They take a place, so that no later entry is ever replayed without them. */
     void commitUnlogged() throws SQLException {
-        commit(place + 1);
+        commit(sequence + 1);
     }
 
     private void commit(long reached) throws SQLException {
         open();
-        LogReplay.reached(db, reached);
-        db.run("COMMIT");
+        LogReplay.putSequence(db, reached);
+        db.execPrepared("COMMIT");
         open = false;
-        place = reached;
+        sequence = reached;
         entries.clear();
         bytes = 0;
-        mark = 0;
+        savepoint = 0;
         log.applied();
         tables.vectors.committed();
         tables.lag.caughtUp();
@@ -139,10 +139,10 @@ final class TableTransaction {
     void rollBack() {
         open = false;
         rolledBack = true;
-        deadline = System.nanoTime() + LONGEST_NANOS;
+        deadline = System.nanoTime() + MAX_NANOS;
         try {
-            db.forgetStatements();
-            db.patience(Sqlite.WRITER_PATIENCE);
+            db.closeStatements();
+            db.setBusyTimeout(Sqlite.WRITER_BUSY_TIMEOUT_MILLIS);
             db.exec("ROLLBACK");
         } catch (SQLException e) {
             // SQLite has taken back the transaction by itself after most errors.

@@ -16,7 +16,7 @@ final class UniqueFields {
     private UniqueFields() {}
 
     /** Drops the claims of fields that are unique no more; answers whether there are new ones, to be claimed. */
-    static boolean prepare(Db db, NounTable table) throws SQLException {
+    static boolean prepare(SqlConnection db, NounTable table) throws SQLException {
         var prefix = prefix(table);
         var marked = db.list(
                 "SELECT substr(name, ?), value FROM k_meta WHERE name >= ? AND name < ?",
@@ -45,9 +45,9 @@ final class UniqueFields {
     }
 
     /** Notes that all values are claimed. */
-    static void done(Db db, NounTable table) throws SQLException {
+    static void markClaimed(SqlConnection db, NounTable table) throws SQLException {
         for (var field : unique(table)) {
-            Schema.put(db, prefix(table) + field.name(), CLAIMED);
+            SqliteSchema.putMeta(db, prefix(table) + field.name(), CLAIMED);
         }
     }
 }

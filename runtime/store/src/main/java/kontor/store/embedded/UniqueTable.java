@@ -18,16 +18,16 @@ final class UniqueTable {
     /** What is done about a claim, where nobody else writes. */
     @FunctionalInterface
     interface ClaimChange {
-        void apply(Db db, NounTable table) throws SQLException;
+        void apply(SqlConnection db, NounTable table) throws SQLException;
     }
 
     /** Whose a value is. */
-    static Optional<String> owner(Db db, NounTable table, String field, String value) throws SQLException {
+    static Optional<String> owner(SqlConnection db, NounTable table, String field, String value) throws SQLException {
         return db.first(OWNER, row -> row.getString(1), table.number(), field, value);
     }
 
     /** Claims a value; answers whose it is when it is another's. */
-    static @Nullable String claim(Db db, NounTable table, Claim claim) throws SQLException {
+    static @Nullable String claim(SqlConnection db, NounTable table, Claim claim) throws SQLException {
         var owner = owner(db, table, claim.field(), claim.value());
         if (owner.isEmpty()) {
             db.update(
@@ -51,7 +51,7 @@ final class UniqueTable {
         return null;
     }
 
-    static void release(Db db, NounTable table, Claim claim) throws SQLException {
+    static void release(SqlConnection db, NounTable table, Claim claim) throws SQLException {
         db.update(
                 "DELETE FROM k_unique WHERE noun = ? AND field = ? AND value = ? AND id = ? AND version <= ?",
                 table.number(),
@@ -62,20 +62,20 @@ final class UniqueTable {
     }
 
     /** An entity as it stands, and the number of its row. */
-    record Standing(long row, String id, EntityState entity) {}
+    record ExistingEntity(long row, String id, EntityState entity) {}
 
     /** Entities after a row up to another, in the order of rows: of several that share a value, the first one keeps it. */
-    static List<Standing> standing(Db db, NounTable table, long after, long until, int limit) throws SQLException {
+    static List<ExistingEntity> existing(SqlConnection db, NounTable table, long after, long until, int limit) throws SQLException {
         return db.list(
                 table.select() + " WHERE _row > ? AND _row <= ? AND _deleted = 0 ORDER BY _row LIMIT ?",
-                row -> new Standing(row.getLong(1), row.getString(2), table.entity(row)),
+                row -> new ExistingEntity(row.getLong(1), row.getString(2), table.entity(row)),
                 after,
                 until,
                 limit);
     }
 
     /** Claims what they have; answers what several have at once, a sentence each. */
-    static List<String> claimExisting(Db db, NounTable table, List<Standing> entities) throws SQLException {
+    static List<String> claimExisting(SqlConnection db, NounTable table, List<ExistingEntity> entities) throws SQLException {
         var problems = new ArrayList<String>();
         for (var one : entities) {
             var problem = claimAll(db, table, one.id(), one.entity());
@@ -87,17 +87,17 @@ final class UniqueTable {
     }
 
     /** Claims what an entity has; answers a sentence when another has something of it, too. */
-    private static @Nullable String claimAll(Db db, NounTable table, String id, EntityState entity) throws SQLException {
+    private static @Nullable String claimAll(SqlConnection db, NounTable table, String id, EntityState entity) throws SQLException {
         String problem = null;
         for (var value : UniqueValues.held(table.noun(), entity)) {
             var owner = claim(db, table, UniqueValues.claim(table.noun(), id, value, entity.version()));
-            problem = owner == null ? problem : shared(table, id, value, owner);
+            problem = owner == null ? problem : duplicateProblem(table, id, value, owner);
         }
         return problem;
     }
 
     /** What is wrong with the claims of an entity, null when nothing is. */
-    static @Nullable String check(Db db, NounTable table, String id, EntityState entity) throws SQLException {
+    static @Nullable String check(SqlConnection db, NounTable table, String id, EntityState entity) throws SQLException {
         for (var value : UniqueValues.held(table.noun(), entity)) {
             var owner = owner(db, table, value.field(), value.text());
             if (owner.isEmpty()) {
@@ -105,13 +105,13 @@ final class UniqueTable {
                         + "'; `kontor rebuild " + table.noun().name() + "` claims it";
             }
             if (!owner.get().equals(id)) {
-                return shared(table, id, value, owner.get());
+                return duplicateProblem(table, id, value, owner.get());
             }
         }
         return null;
     }
 
-    private static String shared(NounTable table, String id, UniqueValues.Value value, String owner) {
+    private static String duplicateProblem(NounTable table, String id, UniqueValues.Value value, String owner) {
         return name(table, id) + ": its " + value.field() + " '" + value.text() + "' is claimed by '" + owner
                 + "', and only one may have it; change one of the two";
     }

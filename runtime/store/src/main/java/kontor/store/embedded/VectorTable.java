@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  * writes.
  */
 final class VectorTable {
-    private final Db db;
-    private final Consumer<List<Changed>> memory;
-    private final List<Changed> changed = new ArrayList<>();
+    private final SqlConnection db;
+    private final Consumer<List<VectorChange>> listener;
+    private final List<VectorChange> uncommitted = new ArrayList<>();
 
-    VectorTable(Db db, Consumer<List<Changed>> memory) {
+    VectorTable(SqlConnection db, Consumer<List<VectorChange>> listener) {
         this.db = db;
-        this.memory = memory;
+        this.listener = listener;
     }
 
     /**
@@ -31,7 +31,7 @@ final class VectorTable {
      * @param version as of which version
      * @param vector the vector, empty when the entity says nothing; null when it was dropped
      */
-    record Changed(int noun, long row, long version, float @Nullable [] vector) {}
+    record VectorChange(int noun, long row, long version, float @Nullable [] vector) {}
 
     static byte[] bytes(float[] vector) {
         var bytes = ByteBuffer.allocate(vector.length * Float.BYTES).order(ByteOrder.LITTLE_ENDIAN);
@@ -46,12 +46,12 @@ final class VectorTable {
     }
 
     /** A vector made ready, as the database takes it and as memory does. */
-    record Encoded(NounTable table, String id, long version, float[] vector, byte[] blob) {
+    record EncodedVector(NounTable table, String id, long version, float[] vector, byte[] blob) {
         /** Refused with KON-3013 when it is no vector. */
-        static Encoded of(NounTable table, String id, long version, float[] vector) {
+        static EncodedVector of(NounTable table, String id, long version, float[] vector) {
             Vectors.check(vector);
-            var kept = Vectors.says(vector) ? vector.clone() : new float[0];
-            return new Encoded(table, id, version, kept, VectorTable.bytes(kept));
+            var stored = Vectors.says(vector) ? vector.clone() : new float[0];
+            return new EncodedVector(table, id, version, stored, VectorTable.bytes(stored));
         }
 
         int bytes() {
@@ -59,7 +59,7 @@ final class VectorTable {
         }
     }
 
-    void embed(Encoded encoded) throws SQLException {
+    void embed(EncodedVector encoded) throws SQLException {
         var table = encoded.table();
         long row = db.number("SELECT _row FROM " + table.relation() + " WHERE id = ? AND _deleted = 0", encoded.id());
         if (row == 0) {
@@ -74,12 +74,12 @@ final class VectorTable {
                 encoded.version(),
                 encoded.blob());
         if (written > 0) {
-            changed.add(new Changed(table.number(), row, encoded.version(), encoded.vector()));
+            uncommitted.add(new VectorChange(table.number(), row, encoded.version(), encoded.vector()));
         }
     }
 
     /** Ids in order of entities without a vector, or with one of another length. */
-    static List<String> without(Db db, NounTable table, int length, @Nullable String after, int limit)
+    static List<String> notEmbedded(SqlConnection db, NounTable table, int length, @Nullable String after, int limit)
             throws SQLException {
         return db.list(
                 "SELECT n.id FROM " + table.relation()
@@ -95,25 +95,25 @@ final class VectorTable {
 
     void drop(NounTable table, long row, long version) throws SQLException {
         if (db.update("DELETE FROM k_vector WHERE noun = ? AND entity = ?", table.number(), row) > 0) {
-            changed.add(new Changed(table.number(), row, version, null));
+            uncommitted.add(new VectorChange(table.number(), row, version, null));
         }
     }
 
     /** How much the transaction has changed so far. */
-    int mark() {
-        return changed.size();
+    int savepoint() {
+        return uncommitted.size();
     }
 
     /** Forgets what was taken back since a mark. */
-    void takeBack(int mark) {
-        changed.subList(mark, changed.size()).clear();
+    void rollBackTo(int savepoint) {
+        uncommitted.subList(savepoint, uncommitted.size()).clear();
     }
 
     /** What the transaction has changed is durable. */
     void committed() {
-        if (!changed.isEmpty()) {
-            memory.accept(List.copyOf(changed));
-            changed.clear();
+        if (!uncommitted.isEmpty()) {
+            listener.accept(List.copyOf(uncommitted));
+            uncommitted.clear();
         }
     }
 }

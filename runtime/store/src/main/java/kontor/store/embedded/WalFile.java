@@ -31,8 +31,8 @@ final class WalFile {
     private int salt2;
     private int sum1;
     private int sum2;
-    private final boolean headerFits;
-    private final Set<Integer> marks = new HashSet<>();
+    private final boolean headerIsValid;
+    private final Set<Integer> markers = new HashSet<>();
 
     /**
      * What was found.
@@ -41,10 +41,10 @@ final class WalFile {
      * @param dropped frames of this log behind it
      * @param lostCommits commits among them
      * @param offset where in the file the first frame is that does not fit; -1 when all do
-     * @param marks which states of a database file it fits, see {@link LogMark}
+     * @param markers which states of a database file it fits, see {@link WalMarker}
      */
-    record Found(long frames, long dropped, long lostCommits, long offset, Set<Integer> marks) {
-        static final Found NOTHING = new Found(0, 0, 0, -1, Set.of());
+    record Summary(long frames, long dropped, long lostCommits, long offset, Set<Integer> markers) {
+        static final Summary NOTHING = new Summary(0, 0, 0, -1, Set.of());
 
         /** Whether something is gone that had been acknowledged. */
         boolean lost() {
@@ -60,14 +60,14 @@ final class WalFile {
         this.frame = ByteBuffer.allocate(FRAME_HEADER + pageSize);
         this.salt1 = header.getInt(16);
         this.salt2 = header.getInt(20);
-        add(header, 0, 24);
-        this.headerFits = (header.getInt(0) & ~1) == MAGIC && sum1 == header.getInt(24) && sum2 == header.getInt(28);
+        addToChecksum(header, 0, 24);
+        this.headerIsValid = (header.getInt(0) & ~1) == MAGIC && sum1 == header.getInt(24) && sum2 == header.getInt(28);
     }
 
     /** Reads the log of a database; nothing when there is none. */
-    static Found read(Path file) throws IOException {
+    static Summary read(Path file) throws IOException {
         if (!Files.exists(file) || Files.size(file) < HEADER) {
-            return Found.NOTHING;
+            return Summary.NOTHING;
         }
         try (var channel = FileChannel.open(file, StandardOpenOption.READ)) {
             var header = ByteBuffer.allocate(HEADER);
@@ -75,49 +75,49 @@ final class WalFile {
             int page = header.getInt(8);
             // A damaged page size would make nonsense of all frames: look at them with the size that we always use.
             boolean possible = page >= 512 && page <= 65536 && Integer.bitCount(page) == 1;
-            return new WalFile(channel, header, possible ? page : Sqlite.PAGE).scan();
+            return new WalFile(channel, header, possible ? page : Sqlite.PAGE_BYTES).scan();
         }
     }
 
-    private Found scan() throws IOException {
+    private Summary scan() throws IOException {
         long count = (channel.size() - HEADER) / (FRAME_HEADER + pageSize);
         long next = 0;
         long committed = 0;
-        if (headerFits) {
-            while (next < count && load(next) && salted() && follows()) {
+        if (headerIsValid) {
+            while (next < count && load(next) && hasSameSalts() && continuesChecksum()) {
                 next++;
                 if (frame.getInt(0) == 1) {
-                    LogMark.collect(frame, FRAME_HEADER, marks);
+                    WalMarker.collect(frame, FRAME_HEADER, markers);
                 }
                 if (frame.getInt(4) != 0) {
                     committed = next;
                 }
             }
         }
-        var behind = behind(next, count);
-        long dropped = next - committed + behind.frames();
+        var tail = tail(next, count);
+        long dropped = next - committed + tail.frames();
         long offset = next < count ? HEADER + next * (FRAME_HEADER + pageSize) : -1;
-        return new Found(committed, dropped, behind.commits(), offset, marks);
+        return new Summary(committed, dropped, tail.commits(), offset, markers);
     }
 
-    private record Behind(long frames, long commits) {}
+    private record Tail(long frames, long commits) {}
 
     /** Frames from one that does not fit on that carry this log's salts: older ones were left by a log before it. */
-    private Behind behind(long from, long count) throws IOException {
+    private Tail tail(long from, long count) throws IOException {
         long frames = 0;
         long commits = 0;
         for (long i = from; i < count && load(i); i++) {
-            if (!headerFits && i == from) {
+            if (!headerIsValid && i == from) {
                 // Without the header, the first frame says which log this is.
                 salt1 = frame.getInt(8);
                 salt2 = frame.getInt(12);
             }
-            if (salted()) {
+            if (hasSameSalts()) {
                 frames++;
                 commits += frame.getInt(4) != 0 ? 1 : 0;
             }
         }
-        return new Behind(frames, commits);
+        return new Tail(frames, commits);
     }
 
     private boolean load(long index) throws IOException {
@@ -135,18 +135,18 @@ final class WalFile {
         return true;
     }
 
-    private boolean salted() {
+    private boolean hasSameSalts() {
         return frame.getInt(8) == salt1 && frame.getInt(12) == salt2;
     }
 
     // The checksum of a frame goes on from that of the frame before it.
-    private boolean follows() {
-        add(frame, 0, 8);
-        add(frame, FRAME_HEADER, pageSize);
+    private boolean continuesChecksum() {
+        addToChecksum(frame, 0, 8);
+        addToChecksum(frame, FRAME_HEADER, pageSize);
         return sum1 == frame.getInt(16) && sum2 == frame.getInt(20);
     }
 
-    private void add(ByteBuffer bytes, int from, int length) {
+    private void addToChecksum(ByteBuffer bytes, int from, int length) {
         var words = bytes.duplicate().order(order);
         for (int i = from; i < from + length; i += 8) {
             sum1 += words.getInt(i) + sum2;

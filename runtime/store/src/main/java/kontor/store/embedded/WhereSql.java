@@ -17,24 +17,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A filter as a condition of SQL that is 0 or 1, never NULL, so that NOT means what it says. Plain fields become plain
- * comparisons, which indexes answer; the rest asks the kernel for each row ({@link Matches}).
+ * comparisons, which indexes answer; the rest asks the kernel for each row ({@link KernelCallbacks}).
  */
 final class WhereSql {
-    private static final int MOST_BOUND = 100;
-    private static final int MOST_VALUES = 10_000;
+    private static final int MAX_BOUND_VALUES = 100;
+    private static final int MAX_VALUES = 10_000;
     // With the rest of a statement, within SQLite's 1,000,000 bytes and 250,000 values (each takes three bytes or
     // more).
-    private static final int MOST_BYTES = 600_000;
-    private static final BigDecimal LEAST = BigDecimal.valueOf(Long.MIN_VALUE);
-    private static final BigDecimal MOST = BigDecimal.valueOf(Long.MAX_VALUE);
+    private static final int MAX_BYTES = 600_000;
+    private static final BigDecimal MIN_LONG = BigDecimal.valueOf(Long.MIN_VALUE);
+    private static final BigDecimal MAX_LONG = BigDecimal.valueOf(Long.MAX_VALUE);
 
     private final NounTable table;
-    private final Matches matches;
+    private final KernelCallbacks callbacks;
     private final List<@Nullable Object> values = new ArrayList<>();
 
-    WhereSql(NounTable table, Matches matches) {
+    WhereSql(NounTable table, KernelCallbacks callbacks) {
         this.table = table;
-        this.matches = matches;
+        this.callbacks = callbacks;
     }
 
     /** An expression and the values it needs. */
@@ -49,10 +49,10 @@ final class WhereSql {
     String of(Filter filter) {
         var sql = sql(filter);
         int bytes = sql.getBytes(StandardCharsets.UTF_8).length;
-        if (bytes > MOST_BYTES) {
+        if (bytes > MAX_BYTES) {
             throw new KontorException(
                     "KON-3413",
-                    "the condition comes to " + bytes + " bytes of SQL; at most " + MOST_BYTES
+                    "the condition comes to " + bytes + " bytes of SQL; at most " + MAX_BYTES
                             + " are possible. Compare a field with a list of values ($in), or split it over several requests");
         }
         return sql;
@@ -79,9 +79,9 @@ final class WhereSql {
 
     private String compare(Filter.Compare compare) {
         var column = column(table, compare.field());
-        var plain = column.field().equals(compare.field()) && column.kind() != Column.Kind.JSON;
-        if (!plain || onText(compare.operator()) && column.kind() != Column.Kind.TEXT) {
-            return asked(column, compare);
+        var plain = column.field().equals(compare.field()) && column.kind() != FieldColumn.Kind.JSON;
+        if (!plain || onText(compare.operator()) && column.kind() != FieldColumn.Kind.TEXT) {
+            return byCallback(column, compare);
         }
         return plain(column, compare.operator(), compare.value());
     }
@@ -91,25 +91,25 @@ final class WhereSql {
     }
 
     // The columns that every entity has, as if they were fields.
-    private static @Nullable Column kept(String field) {
+    private static @Nullable FieldColumn systemColumn(String field) {
         return switch (field) {
-            case "id" -> new Column("id", new Shape.Text(), Column.Kind.TEXT, "id", true);
-            case "version" -> new Column("version", new Shape.Whole(64), Column.Kind.WHOLE, "_version", false);
+            case "id" -> new FieldColumn("id", new Shape.Text(), FieldColumn.Kind.TEXT, "id", true);
+            case "version" -> new FieldColumn("version", new Shape.Whole(64), FieldColumn.Kind.WHOLE, "_version", false);
             case "createdAt" -> time("createdAt", "_created");
             case "updatedAt" -> time("updatedAt", "_updated");
             default -> null;
         };
     }
 
-    private static Column time(String field, String name) {
-        return new Column(field, new Shape.Time(java.time.Instant.class), Column.Kind.INSTANT, name, false);
+    private static FieldColumn time(String field, String name) {
+        return new FieldColumn(field, new Shape.Time(java.time.Instant.class), FieldColumn.Kind.INSTANT, name, false);
     }
 
     /** The column of a field, or the one that a field inside of a record is in. */
-    static Column column(NounTable table, String path) {
-        var kept = kept(path);
-        if (kept != null) {
-            return kept;
+    static FieldColumn column(NounTable table, String path) {
+        var system = systemColumn(path);
+        if (system != null) {
+            return system;
         }
         int dot = path.indexOf('.');
         var column = table.column(dot < 0 ? path : path.substring(0, dot));
@@ -119,28 +119,28 @@ final class WhereSql {
         return column;
     }
 
-    private String asked(Column column, Filter.Compare compare) {
-        values.add(matches.test(table, column, compare));
-        return Matches.call(column);
+    private String byCallback(FieldColumn column, Filter.Compare compare) {
+        values.add(callbacks.test(table, column, compare));
+        return KernelCallbacks.call(column);
     }
 
     /** What rows are ordered by for a field. */
     Key key(String field) {
         var column = column(table, field);
-        if (column.field().equals(field) && column.kind() != Column.Kind.JSON) {
+        if (column.field().equals(field) && column.kind() != FieldColumn.Kind.JSON) {
             return new Key(column.comparable(), List.of());
         }
-        return new Key(Matches.call(column), List.of(matches.key(table, column, field)));
+        return new Key(KernelCallbacks.call(column), List.of(callbacks.key(table, column, field)));
     }
 
-    private String plain(Column column, Operator operator, JsonNode value) {
+    private String plain(FieldColumn column, Operator operator, JsonNode value) {
         var sql = column.comparable();
         return switch (operator) {
             case EQ -> equal(column, value, true);
             case NE -> equal(column, value, false);
             case GT, GTE, LT, LTE -> ordered(column, operator, value);
-            case IN -> among(column, value);
-            case NIN -> "NOT (" + among(column, value) + ")";
+            case IN -> in(column, value);
+            case NIN -> "NOT (" + in(column, value) + ")";
             case EXISTS -> value.booleanValue() ? "(" + sql + " IS NOT NULL)" : "(" + sql + " IS NULL)";
             case STARTS_WITH -> startsWith(sql, value.textValue());
             case CONTAINS -> {
@@ -150,7 +150,7 @@ final class WhereSql {
         };
     }
 
-    private String equal(Column column, JsonNode value, boolean same) {
+    private String equal(FieldColumn column, JsonNode value, boolean same) {
         if (value.isNull()) {
             return "(" + column.comparable() + (same ? " IS NULL)" : " IS NOT NULL)");
         }
@@ -171,15 +171,15 @@ final class WhereSql {
             return null;
         }
         var number = value.decimalValue();
-        return number.stripTrailingZeros().scale() <= 0 && number.compareTo(LEAST) >= 0 && number.compareTo(MOST) <= 0
+        return number.stripTrailingZeros().scale() <= 0 && number.compareTo(MIN_LONG) >= 0 && number.compareTo(MAX_LONG) <= 0
                 ? (Long) number.longValue()
                 : null;
     }
 
-    private String ordered(Column column, Operator operator, JsonNode value) {
+    private String ordered(FieldColumn column, Operator operator, JsonNode value) {
         var sql = column.comparable();
-        if (column.kind() == Column.Kind.WHOLE && value.isNumber()) {
-            return wholes(sql, operator, value.decimalValue());
+        if (column.kind() == FieldColumn.Kind.WHOLE && value.isNumber()) {
+            return orderedWhole(sql, operator, value.decimalValue());
         }
         var key = column.key(value);
         if (key == null) {
@@ -200,9 +200,9 @@ final class WhereSql {
     }
 
     // Whole numbers against any number: 1.5 lies between 1 and 2.
-    private String wholes(String sql, Operator operator, BigDecimal value) {
+    private String orderedWhole(String sql, Operator operator, BigDecimal value) {
         boolean upwards = operator == Operator.GT || operator == Operator.GTE;
-        if (value.compareTo(MOST) > 0 || value.compareTo(LEAST) < 0) {
+        if (value.compareTo(MAX_LONG) > 0 || value.compareTo(MIN_LONG) < 0) {
             return (value.signum() < 0) == upwards ? "(" + sql + " IS NOT NULL)" : "0";
         }
         boolean down = operator == Operator.GT || operator == Operator.LTE;
@@ -211,16 +211,16 @@ final class WhereSql {
         return "(" + sql + " IS NOT NULL AND " + sql + sign(operator) + "?)";
     }
 
-    private String among(Column column, JsonNode members) {
-        if (members.size() > MOST_VALUES) {
+    private String in(FieldColumn column, JsonNode members) {
+        if (members.size() > MAX_VALUES) {
             throw new KontorException(
-                    "KON-3413", "a list of " + members.size() + " values; at most " + MOST_VALUES + " are compared");
+                    "KON-3413", "a list of " + members.size() + " values; at most " + MAX_VALUES + " are compared");
         }
         var keys = new ArrayList<Object>();
         boolean withNull = false;
         for (var member : members) {
             withNull |= member.isNull();
-            var key = column.kind() == Column.Kind.WHOLE ? whole(member) : column.key(member);
+            var key = column.kind() == FieldColumn.Kind.WHOLE ? whole(member) : column.key(member);
             if (key != null) {
                 keys.add(key);
             }
@@ -234,7 +234,7 @@ final class WhereSql {
     }
 
     private String list(List<Object> keys) {
-        if (keys.size() > MOST_BOUND) {
+        if (keys.size() > MAX_BOUND_VALUES) {
             values.add(Json.text(Json.of(keys)));
             return "(SELECT value FROM json_each(?))";
         }

@@ -10,33 +10,33 @@ import kontor.sdk.KontorException;
 /** Writes that wait, bounded by their bytes. */
 final class WriteQueue {
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition filled = lock.newCondition();
-    private final ArrayDeque<Job> jobs = new ArrayDeque<>();
-    private final long most;
+    private final Condition notEmpty = lock.newCondition();
+    private final ArrayDeque<PendingWrite> writes = new ArrayDeque<>();
+    private final long maxBytes;
     private long bytes;
     private boolean closed;
     private boolean woken;
 
-    WriteQueue(long most) {
-        this.most = most;
+    WriteQueue(long maxBytes) {
+        this.maxBytes = maxBytes;
     }
 
     /** Adds a job; refused with KON-3503 when too much is waiting, KON-3010 when the store is closed. */
-    void add(Job job) {
+    void add(PendingWrite write) {
         lock.lock();
         try {
             if (closed) {
                 throw new KontorException("KON-3010", "the store is closed");
             }
-            if (!jobs.isEmpty() && bytes + job.bytes() > most) {
+            if (!writes.isEmpty() && bytes + write.bytes() > maxBytes) {
                 throw new KontorException(
                         "KON-3503",
-                        "the store has " + bytes + " bytes of writes waiting; at most " + most
+                        "the store has " + bytes + " bytes of writes waiting; at most " + maxBytes
                                 + " may. Try again later");
             }
-            jobs.add(job);
-            bytes += job.bytes();
-            filled.signal();
+            writes.add(write);
+            bytes += write.bytes();
+            notEmpty.signal();
         } finally {
             lock.unlock();
         }
@@ -47,27 +47,27 @@ final class WriteQueue {
         lock.lock();
         try {
             woken = true;
-            filled.signal();
+            notEmpty.signal();
         } finally {
             lock.unlock();
         }
     }
 
     /** Waits for jobs, no longer than so many nanoseconds, and takes them up to a number of bytes. */
-    List<Job> take(long upTo, long nanos) throws InterruptedException {
+    List<PendingWrite> take(long upTo, long nanos) throws InterruptedException {
         lock.lock();
         try {
             long left = nanos;
-            while (jobs.isEmpty() && !closed && !woken && left > 0) {
-                left = filled.awaitNanos(left);
+            while (writes.isEmpty() && !closed && !woken && left > 0) {
+                left = notEmpty.awaitNanos(left);
             }
             woken = false;
-            var taken = new ArrayList<Job>();
+            var taken = new ArrayList<PendingWrite>();
             long sum = 0;
-            while (!jobs.isEmpty() && (taken.isEmpty() || sum + jobs.peek().bytes() <= upTo)) {
-                var job = jobs.remove();
-                sum += job.bytes();
-                taken.add(job);
+            while (!writes.isEmpty() && (taken.isEmpty() || sum + writes.peek().bytes() <= upTo)) {
+                var write = writes.remove();
+                sum += write.bytes();
+                taken.add(write);
             }
             bytes -= sum;
             return taken;
@@ -80,7 +80,7 @@ final class WriteQueue {
         lock.lock();
         try {
             closed = true;
-            filled.signal();
+            notEmpty.signal();
         } finally {
             lock.unlock();
         }
@@ -98,7 +98,7 @@ final class WriteQueue {
     int depth() {
         lock.lock();
         try {
-            return jobs.size();
+            return writes.size();
         } finally {
             lock.unlock();
         }

@@ -18,7 +18,7 @@ final class DurableFiles {
 
     /** Makes a file unless it is there. Of several processes that try, one wins; a hard link is also atomic over NFS. */
     static void create(Path file, byte[] content) throws IOException {
-        var part = written(file, content);
+        var part = writeTemporary(file, content);
         try {
             Files.createLink(file, part);
         } catch (FileAlreadyExistsException e) {
@@ -30,11 +30,11 @@ final class DurableFiles {
     }
 
     static void replace(Path file, byte[] content) throws IOException {
-        Files.move(written(file, content), file, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(writeTemporary(file, content), file, StandardCopyOption.ATOMIC_MOVE);
         syncName(file);
     }
 
-    private static Path written(Path file, byte[] content) throws IOException {
+    private static Path writeTemporary(Path file, byte[] content) throws IOException {
         DataFolder.make(parent(file));
         var part = Files.createTempFile(parent(file), file.getFileName() + ".", ".part");
         overwrite(part, content);

@@ -146,7 +146,7 @@ final class EntitySealer {
             }
         }
         if (areErased(seals.namesIn(change))) {
-            seals.keys().erased();
+            seals.keys().countErasure();
         }
         return change;
     }

@@ -62,7 +62,7 @@ final class Forgetting {
 
     private List<Store.Claim> claims(NounModel noun, Layout layout, String id, EntityState stored) {
         try {
-            return UniqueValues.held(noun, new Opener(seals).entity(noun, stored)).stream()
+            return UniqueValues.held(noun, new Unsealer(seals).entity(noun, stored)).stream()
                     .filter(value -> layout.covers(value.field())
                             && stored.state() != null
                             && Persons.of(noun, id).equals(layout.personOf(value.field(), stored.state())))

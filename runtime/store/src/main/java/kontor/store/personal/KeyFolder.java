@@ -35,10 +35,10 @@ final class KeyFolder {
         T run() throws IOException, GeneralSecurityException;
     }
 
-    private KeyFolder(Path folder, FolderKeys keys) throws GeneralSecurityException {
+    private KeyFolder(Path folder, RootKeys keys) throws GeneralSecurityException {
         this.folder = folder;
         this.id = keys.id();
-        this.wrapping = FolderKeys.aead(keys.wrapping());
+        this.wrapping = RootKeys.aead(keys.wrapping());
         this.index = keys.indexMac();
     }
 
@@ -57,21 +57,21 @@ final class KeyFolder {
         }
         var folder = settings.keys().toAbsolutePath();
         return access(folder, () -> {
-            if (!Files.exists(folder.resolve(FolderKeys.FILE))) {
+            if (!Files.exists(folder.resolve(RootKeys.FILE))) {
                 if (expected != null) {
-                    throw notTheStores(folder, "has no keys");
+                    throw wrongFolder(folder, "has no keys");
                 }
-                FolderKeys.create(folder, settings.masterKeys());
+                RootKeys.create(folder, settings.masterKeys());
             }
-            var keys = FolderKeys.read(folder, settings.masterKeys(), updates);
+            var keys = RootKeys.read(folder, settings.masterKeys(), updates);
             if (expected != null && !expected.equals(keys.id())) {
-                throw notTheStores(folder, "has the keys of another store");
+                throw wrongFolder(folder, "has the keys of another store");
             }
             return new KeyFolder(folder, keys);
         });
     }
 
-    private static KontorException notTheStores(Path folder, String problem) {
+    private static KontorException wrongFolder(Path folder, String problem) {
         return new KontorException(
                 "KON-3603",
                 "the store has encrypted personal data, but " + folder + " " + problem
@@ -130,7 +130,7 @@ final class KeyFolder {
                 ? null
                 : access(
                         folder,
-                        () -> FolderKeys.aead(
+                        () -> RootKeys.aead(
                                 TinkProtoKeysetFormat.parseEncryptedKeyset(stored, wrapping, bytes(name))));
     }
 
@@ -191,14 +191,14 @@ final class KeyFolder {
     }
 
     @FunctionalInterface
-    private interface Change {
+    private interface FileChange {
         void run() throws IOException, GeneralSecurityException;
     }
 
     // An unmounted folder looks empty, and must not be filled with new keys.
-    private void change(Change change) {
-        if (!Files.exists(folder.resolve(FolderKeys.FILE))) {
-            throw notTheStores(folder, "has no keys any more");
+    private void change(FileChange change) {
+        if (!Files.exists(folder.resolve(RootKeys.FILE))) {
+            throw wrongFolder(folder, "has no keys any more");
         }
         access(folder, () -> {
             change.run();

@@ -33,7 +33,7 @@ final class PersonalFields {
         this.store = store;
         this.model = model;
         this.seals = seals;
-        this.before = seals.keys().register().fields();
+        this.before = seals.keys().registry().fields();
     }
 
     private static String name(NounModel noun, FieldShape field) {
@@ -99,7 +99,7 @@ final class PersonalFields {
             }
             claim(noun, newlyUnique, encrypting);
         }
-        seals.keys().register().noteFields(next);
+        seals.keys().registry().recordFields(next);
     }
 
     private void warn(NounModel noun, FieldShape field) {

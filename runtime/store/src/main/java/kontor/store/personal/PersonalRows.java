@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * are decrypted and tested here. All calls block.
  */
 final class PersonalRows {
-    private static final int PIECE = 500;
+    private static final int PAGE = 500;
 
     private final Queries store;
     private final NounModel noun;
@@ -73,11 +73,11 @@ final class PersonalRows {
                 : Stream.of(filter);
     }
 
-    private Page<EntityRow> opened(Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
+    private Page<EntityRow> unsealed(Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
         var page = await(store.rows(noun.name(), where, sort, limit, cursor));
-        var opener = new Opener(seals);
+        var unsealer = new Unsealer(seals);
         return new Page<>(
-                page.items().stream().map(row -> opener.row(noun, row)).toList(), page.cursor());
+                page.items().stream().map(row -> unsealer.row(noun, row)).toList(), page.cursor());
     }
 
     private boolean matches(Filter where, EntityRow row) {
@@ -88,10 +88,10 @@ final class PersonalRows {
     void scan(Filter where, Predicate<List<EntityRow>> visitor) {
         String cursor = null;
         do {
-            var page = opened(plainPart(where), List.of(), PIECE, cursor);
-            var goesOn = visitor.test(
+            var page = unsealed(plainPart(where), List.of(), PAGE, cursor);
+            var continues = visitor.test(
                     page.items().stream().filter(row -> matches(where, row)).toList());
-            cursor = goesOn ? page.cursor() : null;
+            cursor = continues ? page.cursor() : null;
         } while (cursor != null);
     }
 
@@ -99,7 +99,7 @@ final class PersonalRows {
         if (sort.stream().anyMatch(one -> layout.covers(one.field()))) {
             return sorted(where, sort, limit, cursor);
         }
-        return isPersonal(where) ? filtered(where, sort, limit, cursor) : opened(where, sort, limit, cursor);
+        return isPersonal(where) ? filtered(where, sort, limit, cursor) : unsealed(where, sort, limit, cursor);
     }
 
     // The cursor is the store's, so a page must end where one of the store's does: a piece with too many matches is
@@ -107,9 +107,9 @@ final class PersonalRows {
     private Page<EntityRow> filtered(Filter where, List<Sort<?>> sort, int limit, @Nullable String first) {
         var found = new ArrayList<EntityRow>();
         var cursor = first;
-        int size = PIECE;
+        int size = PAGE;
         while (true) {
-            var piece = opened(plainPart(where), sort, size, cursor);
+            var piece = unsealed(plainPart(where), sort, size, cursor);
             var page = PageItems.ofRows(limit);
             found.forEach(page::add);
             int fitting = 0;
@@ -121,7 +121,7 @@ final class PersonalRows {
             if (fitting == 0 && page.isFull()) {
                 return new Page<>(found, cursor);
             }
-            size = page.isFull() ? fitting : PIECE;
+            size = page.isFull() ? fitting : PAGE;
             if (!page.isFull()) {
                 found = new ArrayList<>(page.items());
                 cursor = piece.cursor();
@@ -161,7 +161,7 @@ final class PersonalRows {
                     "KON-3422",
                     "the cursor does not belong to this list, or the row at which the last page ended has changed; begin without one");
         }
-        return new Opener(seals).row(noun, new EntityRow(parts[1], stored));
+        return new Unsealer(seals).row(noun, new EntityRow(parts[1], stored));
     }
 
     private Comparator<EntityRow> order(List<Sort<?>> sorts) {
@@ -217,16 +217,16 @@ final class PersonalRows {
         return count[0];
     }
 
-    boolean isPersonal(Aggregation what) {
-        return (what.field() != null && layout.covers(what.field())) || (what.by() != null && layout.covers(what.by()));
+    boolean isPersonal(Aggregation aggregation) {
+        return (aggregation.field() != null && layout.covers(aggregation.field())) || (aggregation.by() != null && layout.covers(aggregation.by()));
     }
 
-    List<Figure> aggregate(Filter where, Aggregation what, int limit) {
-        var tally = new Tally(noun, what);
+    List<Figure> aggregate(Filter where, Aggregation aggregation, int limit) {
+        var tally = new Tally(noun, aggregation);
         scan(where, rows -> {
             rows.forEach(row -> tally.add(
-                    what.by() == null ? null : tally.group(value(row, what.by())),
-                    what.field() == null ? null : value(row, what.field())));
+                    aggregation.by() == null ? null : tally.group(value(row, aggregation.by())),
+                    aggregation.field() == null ? null : value(row, aggregation.field())));
             return true;
         });
         return tally.figures(limit);

@@ -44,26 +44,26 @@ import org.jspecify.annotations.Nullable;
  * Until a model with {@code @Personal} is adopted, every call goes straight through.
  */
 public final class PersonalStore extends ForwardingStore {
-    private final Encryption encryption;
+    private final EncryptionState encryption;
 
-    private PersonalStore(JournalStore inner, Encryption encryption) {
+    private PersonalStore(JournalStore inner, EncryptionState encryption) {
         super(inner);
         this.encryption = encryption;
     }
 
     /** The store of a node. Refused with KON-3603 or KON-3608 where it has personal data and its keys cannot be had; then it is closed. */
     public static PersonalStore ofNode(JournalStore store, PersonalSettings settings) {
-        return around(store, settings, true);
+        return wrap(store, settings, true);
     }
 
     /** The store of a command. It notes nothing, and opens the key folder only when it needs a key. */
     public static PersonalStore ofCommand(JournalStore store, PersonalSettings settings) {
-        return around(store, settings, false);
+        return wrap(store, settings, false);
     }
 
-    private static PersonalStore around(JournalStore store, PersonalSettings settings, boolean ofNode) {
+    private static PersonalStore wrap(JournalStore store, PersonalSettings settings, boolean ofNode) {
         try {
-            return new PersonalStore(store, new Encryption(store, settings, ofNode));
+            return new PersonalStore(store, new EncryptionState(store, settings, ofNode));
         } catch (RuntimeException e) {
             store.close();
             throw e;
@@ -122,31 +122,31 @@ public final class PersonalStore extends ForwardingStore {
                 Blocking.THREADS);
     }
 
-    private <T> CompletionStage<T> opened(CompletionStage<T> read, BiFunction<Opener, T, T> open) {
+    private <T> CompletionStage<T> unsealed(CompletionStage<T> read, BiFunction<Unsealer, T, T> open) {
         var seals = encryption.seals();
         return seals == null
                 ? read
                 : blocking(() -> {
                     var stored = await(read);
                     encryption.keys().requireLease();
-                    return open.apply(new Opener(seals), stored);
+                    return open.apply(new Unsealer(seals), stored);
                 });
     }
 
-    private <T> CompletionStage<Optional<T>> one(CompletionStage<Optional<T>> read, BiFunction<Opener, T, T> open) {
-        return opened(read, (opener, found) -> found.map(stored -> open.apply(opener, stored)));
+    private <T> CompletionStage<Optional<T>> one(CompletionStage<Optional<T>> read, BiFunction<Unsealer, T, T> open) {
+        return unsealed(read, (unsealer, found) -> found.map(stored -> open.apply(unsealer, stored)));
     }
 
-    private <T> CompletionStage<List<T>> list(CompletionStage<List<T>> read, BiFunction<Opener, T, T> open) {
-        return opened(read, (opener, found) -> all(found, opener, open));
+    private <T> CompletionStage<List<T>> list(CompletionStage<List<T>> read, BiFunction<Unsealer, T, T> open) {
+        return unsealed(read, (unsealer, found) -> all(found, unsealer, open));
     }
 
-    private <T> CompletionStage<Page<T>> page(CompletionStage<Page<T>> read, BiFunction<Opener, T, T> open) {
-        return opened(read, (opener, found) -> new Page<>(all(found.items(), opener, open), found.cursor()));
+    private <T> CompletionStage<Page<T>> page(CompletionStage<Page<T>> read, BiFunction<Unsealer, T, T> open) {
+        return unsealed(read, (unsealer, found) -> new Page<>(all(found.items(), unsealer, open), found.cursor()));
     }
 
-    private static <T> List<T> all(List<T> stored, Opener opener, BiFunction<Opener, T, T> open) {
-        return stored.stream().map(one -> open.apply(opener, one)).toList();
+    private static <T> List<T> all(List<T> stored, Unsealer unsealer, BiFunction<Unsealer, T, T> open) {
+        return stored.stream().map(one -> open.apply(unsealer, one)).toList();
     }
 
     /** The queries of a noun with personal fields; null for any other. */
@@ -202,22 +202,22 @@ public final class PersonalStore extends ForwardingStore {
 
     @Override
     public CompletionStage<ShardSnapshot> shard(int shard, Instant horizon) {
-        return opened(inner.shard(shard, horizon), Opener::shard);
+        return unsealed(inner.shard(shard, horizon), Unsealer::shard);
     }
 
     @Override
     public CompletionStage<Optional<ActiveRun>> parked(String run) {
-        return one(inner.parked(run), Opener::active);
+        return one(inner.parked(run), Unsealer::active);
     }
 
     @Override
     public CompletionStage<List<Due>> due(int shard, Instant after, Instant until) {
-        return list(inner.due(shard, after, until), Opener::due);
+        return list(inner.due(shard, after, until), Unsealer::due);
     }
 
     @Override
     public CompletionStage<List<Waiting>> waiting(String type) {
-        return list(inner.waiting(type), Opener::waiting);
+        return list(inner.waiting(type), Unsealer::waiting);
     }
 
     /** Any member but the subject may be encrypted, so only that is compared here. {@link kontor.kernel.where.WaitQueries} tests the rest. */
@@ -229,7 +229,7 @@ public final class PersonalStore extends ForwardingStore {
         var subject = model().personal().subjectOf(type);
         var value = subject == null ? null : equals.get(subject);
         var plain = subject == null || value == null ? Map.<String, String>of() : Map.of(subject, value);
-        return list(inner.arrived(type, plain, since, limit), Opener::message);
+        return list(inner.arrived(type, plain, since, limit), Unsealer::message);
     }
 
     // --- entities
@@ -238,18 +238,18 @@ public final class PersonalStore extends ForwardingStore {
     public CompletionStage<Optional<EntityState>> entity(String noun, String id) {
         var personal = personalNoun(noun);
         var read = inner.entity(noun, id);
-        return personal == null ? read : one(read, (opener, stored) -> opener.entity(personal, stored));
+        return personal == null ? read : one(read, (unsealer, stored) -> unsealer.entity(personal, stored));
     }
 
     @Override
     public CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit) {
         return list(
-                inner.history(noun, id, after, limit), (opener, stored) -> opener.event(personalNoun(noun), stored));
+                inner.history(noun, id, after, limit), (unsealer, stored) -> unsealer.event(personalNoun(noun), stored));
     }
 
     @Override
     public CompletionStage<Optional<EntityEvent>> applied(String noun, String id, StepKey key, Instant since) {
-        return one(inner.applied(noun, id, key, since), (opener, stored) -> opener.event(personalNoun(noun), stored));
+        return one(inner.applied(noun, id, key, since), (unsealer, stored) -> unsealer.event(personalNoun(noun), stored));
     }
 
     @Override
@@ -276,16 +276,16 @@ public final class PersonalStore extends ForwardingStore {
     }
 
     @Override
-    public CompletionStage<List<Figure>> aggregate(String noun, Filter where, Aggregation what, int limit) {
+    public CompletionStage<List<Figure>> aggregate(String noun, Filter where, Aggregation aggregation, int limit) {
         var rows = rowsOf(noun);
-        return rows == null || !(rows.isPersonal(where) || rows.isPersonal(what))
-                ? inner.aggregate(noun, where, what, limit)
-                : blocking(() -> rows.aggregate(where, what, limit));
+        return rows == null || !(rows.isPersonal(where) || rows.isPersonal(aggregation))
+                ? inner.aggregate(noun, where, aggregation, limit)
+                : blocking(() -> rows.aggregate(where, aggregation, limit));
     }
 
     @Override
     public CompletionStage<Page<JsonNode>> storedRows(String noun, @Nullable String cursor) {
-        return page(inner.storedRows(noun, cursor), Opener::json);
+        return page(inner.storedRows(noun, cursor), Unsealer::json);
     }
 
     // --- unique values
@@ -335,7 +335,7 @@ public final class PersonalStore extends ForwardingStore {
                 : blocking(() -> Json.of(rows.ids(where, null, Integer.MAX_VALUE)))
                         .thenCompose(
                                 ids -> inner.nearest(noun, vector, new Filter.Compare("id", Operator.IN, ids), limit));
-        return list(read, (opener, one) -> new Scored(opener.row(rows.noun(), one.row()), one.score()));
+        return list(read, (unsealer, one) -> new Scored(unsealer.row(rows.noun(), one.row()), one.score()));
     }
 
     @Override
@@ -350,45 +350,45 @@ public final class PersonalStore extends ForwardingStore {
 
     @Override
     public CompletionStage<Optional<LoggedMessage>> message(String source, String id) {
-        return one(inner.message(source, id), Opener::logged);
+        return one(inner.message(source, id), Unsealer::logged);
     }
 
     @Override
     public CompletionStage<Optional<LoggedMessage>> message(String id) {
-        return one(inner.message(id), Opener::logged);
+        return one(inner.message(id), Unsealer::logged);
     }
 
     @Override
     public CompletionStage<Page<LoggedMessage>> messages(
             @Nullable String type, @Nullable Instant since, int limit, @Nullable String cursor) {
-        return page(inner.messages(type, since, limit, cursor), Opener::logged);
+        return page(inner.messages(type, since, limit, cursor), Unsealer::logged);
     }
 
     @Override
     public CompletionStage<List<LoggedMessage>> messagesAfter(long position, int limit) {
-        return list(inner.messagesAfter(position, limit), Opener::logged);
+        return list(inner.messagesAfter(position, limit), Unsealer::logged);
     }
 
     @Override
     public CompletionStage<Page<RunRecord>> runs(
             @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {
-        return page(inner.runs(state, rule, limit, cursor), Opener::run);
+        return page(inner.runs(state, rule, limit, cursor), Unsealer::run);
     }
 
     @Override
     public CompletionStage<Page<RunRecord>> runsOf(
             String release, @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {
-        return page(inner.runsOf(release, state, rule, limit, cursor), Opener::run);
+        return page(inner.runsOf(release, state, rule, limit, cursor), Unsealer::run);
     }
 
     @Override
     public CompletionStage<Optional<RunWithSteps>> run(String id) {
-        return one(inner.run(id), Opener::withSteps);
+        return one(inner.run(id), Unsealer::withSteps);
     }
 
     @Override
     public CompletionStage<Optional<EachState>> openEach(String run) {
-        return one(inner.openEach(run), Opener::each);
+        return one(inner.openEach(run), Unsealer::each);
     }
 
     // --- forgetting and verifying

@@ -31,7 +31,7 @@ final class RunSealer {
     private static final Set<String> OWN_OUTCOMES = Set.of("send", "each", BatchSteps.MEMBERS);
 
     /** The members of a write's answer that a repeated request needs. */
-    private static final Set<String> OF_WRITES = Set.of("status", "id", "version", "code");
+    private static final Set<String> PLAIN_WRITE_MEMBERS = Set.of("status", "id", "version", "code");
 
     private final Seals seals;
     private final RunPersons persons;
@@ -180,7 +180,7 @@ final class RunSealer {
         result.properties()
                 .forEach(member -> sealed.set(
                         member.getKey(),
-                        OF_WRITES.contains(member.getKey()) ? member.getValue() : copy(member.getValue(), entities)));
+                        PLAIN_WRITE_MEMBERS.contains(member.getKey()) ? member.getValue() : copy(member.getValue(), entities)));
         return sealed;
     }
 

@@ -34,15 +34,15 @@ final class Seals {
     /** The first byte of zlib's format. No JSON begins with it. */
     private static final byte ZLIB = 0x78;
 
-    private final Keys keys;
+    private final KeyCache keys;
     private final String prefix;
 
-    Seals(Keys keys, String folder) {
+    Seals(KeyCache keys, String folder) {
         this.keys = keys;
         this.prefix = "$personal:" + folder + ":";
     }
 
-    Keys keys() {
+    KeyCache keys() {
         return keys;
     }
 

@@ -86,12 +86,12 @@ final class WriteSealer {
             case ShardEvent.Answered answered -> answer(answered);
             case ShardEvent.Moved(var run) -> new ShardEvent.Moved(move(run));
             case ShardEvent.Awaiting(var run, var step, var type, var equals, var since) ->
-                new ShardEvent.Awaiting(run, step, type, of(run).equalities(equals, entities), since);
+                new ShardEvent.Awaiting(run, step, type, sealerOf(run).equalities(equals, entities), since);
             case ShardEvent.EachMoved(var run, var step, var state) ->
                 state == null || state.where().isEmpty()
                         ? event
                         : new ShardEvent.EachMoved(
-                                run, step, EachPages.with(state, of(run).condition(state.where(), entities)));
+                                run, step, EachPages.with(state, sealerOf(run).condition(state.where(), entities)));
             case ShardEvent.Taken _,
                     ShardEvent.FlowMoved _,
                     ShardEvent.Delivered _,
@@ -182,10 +182,10 @@ final class WriteSealer {
         if (message != null) {
             begin(event.runs(), message, Set.of());
         } else if (!event.runs().isEmpty()) {
-            var opener = new Opener(seals);
+            var unsealer = new Unsealer(seals);
             await(store.message(event.source(), event.message()))
-                    .map(found -> opener.message(found.message()))
-                    .ifPresent(stored -> begin(event.runs(), stored, opener.destroyed()));
+                    .map(found -> unsealer.message(found.message()))
+                    .ifPresent(stored -> begin(event.runs(), stored, unsealer.destroyed()));
         }
         return event;
     }
@@ -208,20 +208,20 @@ final class WriteSealer {
         if (stored == null) {
             return;
         }
-        var opener = new Opener(seals);
-        var opened = opener.active(stored);
-        sealer.seeDestroyed(opener.destroyed());
+        var unsealer = new Unsealer(seals);
+        var opened = unsealer.active(stored);
+        sealer.seeDestroyed(unsealer.destroyed());
         show(sealer, opened.message());
         for (int i = 0; i < opened.steps().size(); i++) {
             var step = opened.steps().get(i);
             sealer.see(step);
-            if (step.outcome() != null && isFromElsewhere(step)) {
+            if (step.outcome() != null && hasForeignOutcome(step)) {
                 sealer.see(keysIn(stored.steps().get(i).outcome()), step.outcome());
             }
         }
     }
 
-    private RunSealer of(String run) {
+    private RunSealer sealerOf(String run) {
         var sealer = runs.get(run);
         if (sealer == null) {
             sealer = new RunSealer(seals, data);
@@ -231,16 +231,16 @@ final class WriteSealer {
         return sealer;
     }
 
-    private static boolean isFromElsewhere(StepRecord step) {
+    private static boolean hasForeignOutcome(StepRecord step) {
         return step.kind().equals("ask")
                 || step.kind().equals("next")
                 || step.kind().equals("arrived");
     }
 
     private StepRecord step(String run, StepRecord step) {
-        var sealer = of(run);
+        var sealer = sealerOf(run);
         sealer.see(step);
-        if (step.outcome() != null && isFromElsewhere(step)) {
+        if (step.outcome() != null && hasForeignOutcome(step)) {
             sealer.see(step.kind().equals("ask") ? keysOfAnswer(run, step.index()) : keysOfMatch(step), step.outcome());
         }
         sealer.takeLinks().forEach((person, messages) -> {
@@ -252,10 +252,10 @@ final class WriteSealer {
     }
 
     private ShardEvent answer(ShardEvent.Answered event) {
-        var open = of(event.run()).open(event.step());
+        var open = sealerOf(event.run()).open(event.step());
         // The store ignores a second answer.
         var outcome = open == null
-                ? of(event.run()).outcome(event.outcome(), entities)
+                ? sealerOf(event.run()).outcome(event.outcome(), entities)
                 : Objects.requireNonNull(step(event.run(), open.ended(event.outcome(), event.at()))
                         .outcome());
         return new ShardEvent.Answered(event.run(), event.step(), outcome, event.at());
@@ -265,7 +265,7 @@ final class WriteSealer {
         if (run.error() == null && (run.result() == null || run.result().isNull())) {
             return run;
         }
-        var sealed = of(run.id()).run(run, entities);
+        var sealed = sealerOf(run.id()).run(run, entities);
         if (run.source().equals(Message.RUNS)) {
             answers.computeIfAbsent(run.message(), _ -> new TreeSet<>())
                     .addAll(keysIn(sealed.result(), sealed.error()));

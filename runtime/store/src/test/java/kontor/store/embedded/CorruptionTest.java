@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Files that a crash or a bad disk left behind: what a crash may do is mended, what it cannot have done is refused. */
 final class CorruptionTest {
-    private static final int FRAME = 24 + Sqlite.PAGE;
+    private static final int FRAME = 24 + Sqlite.PAGE_BYTES;
 
     @TempDir
     Path folder = Path.of("");
@@ -93,7 +93,7 @@ final class CorruptionTest {
     }
 
     @Test
-    void aByteFlippedInTheMiddleOfTheLogIsRefusedWithItsPlace() throws IOException {
+    void aByteFlippedInTheMiddleOfTheWalIsRefusedWithItsOffset() throws IOException {
         var of = crashed(50);
         long frames = (Files.size(wal(of)) - 32) / FRAME;
         long frame = frames / 2;
@@ -108,14 +108,14 @@ final class CorruptionTest {
     }
 
     @Test
-    void aSaltFlippedInTheMiddleOfTheLogIsRefused() throws IOException {
+    void aSaltFlippedInTheMiddleOfTheWalIsRefused() throws IOException {
         var of = crashed(50);
         flip(wal(of), 32 + 20 * FRAME + 8);
         refused(of, "KON-3004", "byte " + (32 + 20 * FRAME));
     }
 
     @Test
-    void aDamagedHeaderOfTheLogIsRefused() throws IOException {
+    void aDamagedWalHeaderIsRefused() throws IOException {
         for (int at : new int[] {0, 9, 17, 25}) {
             var of = crashed(20);
             flip(wal(of), at);
@@ -134,7 +134,7 @@ final class CorruptionTest {
     }
 
     @Test
-    void aTornLastWriteIsDroppedAndTheNodeGoesOn() throws IOException {
+    void aTornLastWriteIsDroppedAndTheNodeContinues() throws IOException {
         var of = crashed(50);
         flip(wal(of), Files.size(wal(of)) - 10);
         try (var store = open(of)) {
@@ -161,7 +161,7 @@ final class CorruptionTest {
     }
 
     @Test
-    void framesOfAnOlderLogBehindTheNewOneAreNoLoss() throws IOException {
+    void framesOfAnOlderWalAfterTheNewOneAreNoLoss() throws IOException {
         var live = folder.resolve("live");
         var small = new Settings(1, 1 << 20, 1 << 20, 1 << 20, 0, 40, java.time.Duration.ofSeconds(5), 1 << 26, false);
         try (var store = EmbeddedStore.open(live, List.of(THING), SHARDS, small)) {
@@ -174,7 +174,7 @@ final class CorruptionTest {
     }
 
     @Test
-    void aDatabaseThatIsNoneIsRefused() throws IOException {
+    void aFileThatIsNotADatabaseIsRefused() throws IOException {
         var of = crashed(20);
         flip(of.resolve("kontor.db"), 3);
         refused(of, "KON-3004", "kontor.db", "byte 0");
@@ -189,20 +189,20 @@ final class CorruptionTest {
         var of = crashed(live, "damaged");
         // The kind of the first page behind the header's, and what its cells point to.
         for (int at = 0; at < 64; at++) {
-            flip(of.resolve("kontor.db"), 40L * Sqlite.PAGE + at);
+            flip(of.resolve("kontor.db"), 40L * Sqlite.PAGE_BYTES + at);
         }
         refused(of, "KON-3004", "kontor.db", "backup");
     }
 
     @Test
-    void aFileThatWasCutIsRefused() throws IOException {
+    void aTruncatedFileIsRefused() throws IOException {
         var live = folder.resolve("live");
         try (var store = open(live)) {
             write(store, 0, 500);
         }
         var of = crashed(live, "cut");
         try (var bytes = new RandomAccessFile(of.resolve("kontor.db").toFile(), "rw")) {
-            bytes.setLength(20L * Sqlite.PAGE);
+            bytes.setLength(20L * Sqlite.PAGE_BYTES);
         }
         refused(of, "KON-3004", "kontor.db");
     }

@@ -133,7 +133,7 @@ final class EmbeddedStoreTest {
     // --- limits and trouble
 
     @Test
-    void pastItsBytesTheQueueRefusesAndTheRestIsWritten() {
+    void aFullQueueRefusesWritesAndTheRestIsWritten() {
         var small = Settings.standard().withQueueBytes(20_000);
         try (var store = EmbeddedStore.open(folder, List.of(THING), SHARDS, small)) {
             var stages = new ArrayList<CompletionStage<Void>>();
@@ -174,7 +174,7 @@ final class EmbeddedStoreTest {
     }
 
     @Test
-    void whileSomebodyElseHoldsTheWriteLockWritesWaitAndNoneIsLost() throws SQLException {
+    void whileAnotherConnectionHoldsTheWriteLockWritesWaitAndNoneIsLost() throws SQLException {
         try (var store = open(THING)) {
             CompletionStage<Void> waiting;
             try (var other = DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("kontor.db"));
@@ -195,7 +195,7 @@ final class EmbeddedStoreTest {
     }
 
     @Test
-    void aStoreIsClosedThoughSomebodyElseHoldsTheWriteLock() throws SQLException {
+    void aStoreClosesAlthoughAnotherConnectionHoldsTheWriteLock() throws SQLException {
         var store = open(THING);
         try (var other = DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("kontor.db"));
                 var statement = other.createStatement()) {
@@ -208,7 +208,7 @@ final class EmbeddedStoreTest {
     }
 
     @Test
-    void aReadThatTakesTooLongIsGivenUpAndTheNextOneWorks() {
+    void aSlowReadTimesOutAndTheNextOneWorks() {
         var hasty = new Settings(1, 1 << 26, 1 << 23, 1 << 24, 0, 16_384, Duration.ofNanos(1), 1 << 26, false);
         try (var store = EmbeddedStore.open(folder, List.of(THING), SHARDS, hasty)) {
             var writes = new ArrayList<CompletionStage<Void>>();
@@ -224,7 +224,7 @@ final class EmbeddedStoreTest {
     }
 
     @Test
-    void aReaderThatStaysInTheLogDoesNotStopTheWriter() throws SQLException {
+    void aReaderThatHoldsTheWalDoesNotStopTheWriter() throws SQLException {
         var small = new Settings(1, 1 << 20, 1 << 20, 1 << 20, 0, 40, Duration.ofSeconds(5), 1 << 26, false);
         try (var store = EmbeddedStore.open(folder, List.of(THING), SHARDS, small)) {
             got(store.write(created("first", "{'id':'t'}", 0)));
@@ -341,7 +341,7 @@ final class EmbeddedStoreTest {
             @Nullable String rowid) {}
 
     @Test
-    void namesMayBeWhatTheyLike() {
+    void namesMayCollideWithThoseOfSql() {
         var odd = StoreFixtures.noun("k_message", Odd.class);
         var group = StoreFixtures.noun("Group", Odd.class);
         var other = StoreFixtures.noun("group", Odd.class);

@@ -30,7 +30,7 @@ final class KillTest {
     private final Map<Integer, Long> shards = new HashMap<>();
 
     @Test
-    void whatWasAcknowledgedSurvivesSigkill(@TempDir Path folder) throws Exception {
+    void acknowledgedWritesSurviveSigkill(@TempDir Path folder) throws Exception {
         long seed = Long.getLong("kontor.seed", System.nanoTime());
         LOG.info("seed {} (set -Dkontor.seed to repeat)", seed);
         var random = new Random(seed);
@@ -54,7 +54,7 @@ final class KillTest {
                         "-Dlogback.configurationFile=logback-silent.xml",
                         "-cp",
                         System.getProperty("java.class.path"),
-                        Victim.class.getName(),
+                        KilledWriter.class.getName(),
                         folder.toString(),
                         Long.toString(seed))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
@@ -97,7 +97,7 @@ final class KillTest {
 
     private void check(EmbeddedStore store, String about) {
         assertThat(got(store.verify(done -> {}))).as(about).isEmpty();
-        for (int key = 0; key < Victim.KEYS; key++) {
+        for (int key = 0; key < KilledWriter.KEYS; key++) {
             checkEntity(store, "k" + key, about);
         }
         for (int shard = 0; shard < SHARDS; shard++) {

@@ -125,7 +125,7 @@ final class LogTest {
     }
 
     @Test
-    void aStartPlaysTheLogInOnceAndNeedsNoNouns() throws IOException {
+    void aStartReplaysTheLogOnceAndNeedsNoNouns() throws IOException {
         var copy = crashed();
         EmbeddedStore.open(copy, List.of(), SHARDS, Settings.standard()).close();
 
@@ -156,7 +156,7 @@ final class LogTest {
     }
 
     @Test
-    void aBackupAndACopyForReadingHaveWhatOnlyTheLogHas() throws IOException {
+    void aBackupAndACopyForReadingIncludeWritesThatAreOnlyInTheLog() throws IOException {
         var copy = crashed();
         var restored = Files.createDirectory(folder.resolve("restored"));
         var read = Files.createDirectory(folder.resolve("read"));
@@ -204,7 +204,7 @@ final class LogTest {
 
     @Test
     void whileTheTablesCannotBeCommittedReadsStillSeeTheLog() throws SQLException {
-        try (var other = new Db(DriverManager.getConnection("jdbc:sqlite:" + live.resolve("kontor.db")))) {
+        try (var other = new SqlConnection(DriverManager.getConnection("jdbc:sqlite:" + live.resolve("kontor.db")))) {
             other.exec("CREATE TRIGGER broken BEFORE INSERT ON k_meta BEGIN SELECT raise(ABORT, 'bad sector'); END");
         }
         write(1, 1);

@@ -51,7 +51,7 @@ final class LongConditionsTest {
     }
 
     @Test
-    void thousandsOfConditionsBesideAlternativesAreAnswered() {
+    void thousandsOfConditionsCombinedWithAlternativesAreAnswered() {
         var all = new ArrayList<>(views(Operator.GT, 3_000));
         all.add(new Filter.Any(List.of(
                 new Filter.Compare("name", Operator.EQ, Json.of("x")),

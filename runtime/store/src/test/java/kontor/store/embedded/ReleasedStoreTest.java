@@ -54,7 +54,7 @@ final class ReleasedStoreTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 4, 5})
-    void itOpensWholeAgainAndAgain(int format) throws IOException {
+    void itOpensRepeatedlyWithAllItsData(int format) throws IOException {
         unpack(format);
         for (int start = 0; start < 2; start++) {
             try (var store = EmbeddedStore.open(folder, List.of(THING), SHARDS, Settings.standard())) {

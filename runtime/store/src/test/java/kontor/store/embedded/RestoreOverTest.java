@@ -131,7 +131,7 @@ final class RestoreOverTest {
     }
 
     @Test
-    void aCopyWithItsLogKeepsWhatIsInTheLog() throws IOException {
+    void aCopyWithItsWalKeepsTheWritesInIt() throws IOException {
         var live = folder.resolve("live");
         try (var store = open(live)) {
             for (int i = 0; i < 25; i++) {

@@ -49,12 +49,12 @@ public final class SearchBench {
         }
         try (var store = EmbeddedStore.open(folder, List.of(ARTICLE), 128, Settings.standard())) {
             search(store, length);
-            addUp(store);
+            aggregate(store);
         }
     }
 
     private static void fill(EmbeddedStore store, int count, int length) throws InterruptedException {
-        var chance = new Random(1);
+        var random = new Random(1);
         var room = new Semaphore(IN_FLIGHT);
         long begun = System.nanoTime();
         for (int i = 0; i < count; i++) {
@@ -66,31 +66,31 @@ public final class SearchBench {
             var stored = StoreFixtures.stored(ARTICLE, "a" + i, EntityState.NONE, new EntityCommand.Create(state), i);
             room.acquire(2);
             store.write(stored).whenComplete((done, failure) -> room.release());
-            store.embed("Article", "a" + i, 1, vector(chance, length)).whenComplete((done, failure) -> room.release());
+            store.embed("Article", "a" + i, 1, vector(random, length)).whenComplete((done, failure) -> room.release());
         }
         room.acquire(IN_FLIGHT);
         LOG.info("{} entities with vectors: {} us each", count, (System.nanoTime() - begun) / 1_000 / count);
     }
 
-    private static float[] vector(Random chance, int length) {
+    private static float[] vector(Random random, int length) {
         var vector = new float[length];
         for (int i = 0; i < length; i++) {
-            vector[i] = chance.nextFloat() - 0.5f;
+            vector[i] = random.nextFloat() - 0.5f;
         }
         return vector;
     }
 
     private static void search(EmbeddedStore store, int length) {
-        var chance = new Random(2);
-        measure("the first search", 1, () -> store.nearest("Article", vector(chance, length), Filter.EVERY, 20));
+        var random = new Random(2);
+        measure("the first search", 1, () -> store.nearest("Article", vector(random, length), Filter.EVERY, 20));
         for (var where : List.of(
                 "{}", "{\"price\":{\"$lt\":50}}", "{\"author\":\"author-7\"}", "{\"id\":\"a77\"}", "{\"views\":-1}")) {
             var filter = Filters.parse(Json.parse(where), ARTICLE);
-            measure("search " + where, ROUNDS, () -> store.nearest("Article", vector(chance, length), filter, 20));
+            measure("search " + where, ROUNDS, () -> store.nearest("Article", vector(random, length), filter, 20));
         }
     }
 
-    private static void addUp(EmbeddedStore store) {
+    private static void aggregate(EmbeddedStore store) {
         for (var what : List.of(
                 new Aggregation(Function.COUNT, null, null),
                 new Aggregation(Function.COUNT, null, "author"),

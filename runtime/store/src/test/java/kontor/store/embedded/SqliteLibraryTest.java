@@ -50,7 +50,7 @@ class SqliteLibraryTest {
     }
 
     @Test
-    void itIsUnpackedOnceBesideTheDataAndNeedsNoTemporaryFolder() throws Exception {
+    void itIsUnpackedOnceIntoTheDataFolderAndNeedsNoTemporaryFolder() throws Exception {
         var missing = folder.resolve("missing");
         assertThat(load(folder, missing)).contains("loaded from " + folder.resolve("native"));
         var library = unpacked();
@@ -61,7 +61,7 @@ class SqliteLibraryTest {
     }
 
     @Test
-    void aLibraryThatAFullDiskHasCutIsUnpackedAgain() throws Exception {
+    void aLibraryThatAFullDiskHasTruncatedIsUnpackedAgain() throws Exception {
         load(folder, folder.resolve("missing"));
         var library = unpacked();
         Files.write(library, new byte[1000]);
@@ -70,7 +70,7 @@ class SqliteLibraryTest {
     }
 
     @Test
-    void aMachineThatLetsNoFolderHaveItIsToldSoAndNotThatTheStoreIsDamaged() throws Exception {
+    void aLibraryThatCannotBeUnpackedIsNotReportedAsADamagedStore() throws Exception {
         var file = Files.createFile(folder.resolve("no-folder"));
         assertThat(load(file, folder.resolve("missing")))
                 .contains("KON-3021", "cannot be loaded", "The store is not touched", "org.sqlite.lib.path=FOLDER")

@@ -70,7 +70,7 @@ final class UniqueFieldsTest {
     }
 
     @Test
-    void whatWasThereBeforeAFieldBecameUniqueIsClaimed() {
+    void existingValuesAreClaimedWhenAFieldBecomesUnique() {
         try (var store = open(OLD)) {
             var writes = new ArrayList<CompletionStage<Void>>();
             for (int i = 0; i < 1_200; i++) {
@@ -93,7 +93,7 @@ final class UniqueFieldsTest {
     }
 
     @Test
-    void ofSeveralThatHaveAValueAlreadyTheFirstKeepsItAndTheOthersAreTold() {
+    void theFirstOfSeveralEntitiesWithAValueKeepsItAndTheOthersAreReported() {
         try (var store = open(OLD)) {
             got(store.write(member(OLD, "b", "same@example.com", 1)));
             got(store.write(member(OLD, "a", "same@example.com", 2)));
@@ -108,7 +108,7 @@ final class UniqueFieldsTest {
     }
 
     @Test
-    void aFieldThatIsUniqueNoMoreSetsItsValuesFree() {
+    void aFieldThatIsNoLongerUniqueReleasesItsValues() {
         open(NEW).close();
         try (var store = open(NEW)) {
             got(store.write(member(NEW, "a", "a@example.com", 1)));
@@ -141,7 +141,7 @@ final class UniqueFieldsTest {
     }
 
     @Test
-    void rebuildClaimsWhatIsMissing() throws SQLException {
+    void rebuildRestoresMissingClaims() throws SQLException {
         try (var store = open(NEW)) {
             got(store.write(member(NEW, "a", "a@example.com", 1)));
             got(store.write(member(NEW, "b", null, 2)));
@@ -160,7 +160,7 @@ final class UniqueFieldsTest {
     }
 
     @Test
-    void aStoreInTheFormatBeforeIsBroughtToTodays() throws SQLException {
+    void aStoreInFormat1IsMigrated() throws SQLException {
         try (var store = open(OLD)) {
             got(store.write(member(OLD, "a", "a@example.com", 1)));
             got(store.write(created("t", "{'id':'t'}", 1)));

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Persistent actors over the store: their events go to the shard's log, and they recover from rows or histories. */
 final class PluginTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Stored FIRST = created("a|b", "{'id':'x','views':1}", 1);
     private static final Stored SECOND = updated("a|b", FIRST.after(), "{'views':2}", 2);
 
@@ -53,10 +53,10 @@ final class PluginTest {
     }
 
     /** Persists what it is told, and reports what happens. */
-    private final class Keeper extends AbstractPersistentActor {
+    private final class PersistingActor extends AbstractPersistentActor {
         private final Recovery recovery;
 
-        Keeper(Recovery recovery) {
+        PersistingActor(Recovery recovery) {
             this.recovery = recovery;
         }
 
@@ -96,21 +96,21 @@ final class PluginTest {
         }
     }
 
-    private ActorRef keeper(Recovery recovery) {
-        return system.actorOf(Props.create(Keeper.class, () -> new Keeper(recovery)));
+    private ActorRef persistingActor(Recovery recovery) {
+        return system.actorOf(Props.create(PersistingActor.class, () -> new PersistingActor(recovery)));
     }
 
     private void expect(Object... reports) {
-        assertThat(probe.receiveN(reports.length, PATIENCE)).containsExactly(reports);
+        assertThat(probe.receiveN(reports.length, TIMEOUT)).containsExactly(reports);
     }
 
     @Test
-    void anEventIsConfirmedWhenItHasItsPlaceAndNothingElseIsTaken() {
+    void anEventIsConfirmedOnceAppendedAndAnythingElseIsRejected() {
         var incarnation = new Incarnation(
                 FIRST.shard(), SHARDS, store, command -> probe.getRef().tell(command, ActorRef.noSender()));
-        var keeper = keeper(Recovery.create());
-        keeper.tell(new Incarnation.Entry(incarnation, FIRST), ActorRef.noSender());
-        keeper.tell("a text", ActorRef.noSender());
+        var actor = persistingActor(Recovery.create());
+        actor.tell(new Incarnation.Entry(incarnation, FIRST), ActorRef.noSender());
+        actor.tell("a text", ActorRef.noSender());
 
         expect("recovered 0", new ShardCommand.Append(FIRST), "kept 1", "rejected");
         assertThat(store.entity("Thing", "a|b").toCompletableFuture().join()).isEmpty();
@@ -121,9 +121,9 @@ final class PluginTest {
         store.write(FIRST);
         store.write(SECOND).toCompletableFuture().join();
 
-        keeper(Recovery.create());
+        persistingActor(Recovery.create());
         expect(SECOND.after(), "recovered 2");
-        keeper(Recovery.create(SnapshotSelectionCriteria.none()));
+        persistingActor(Recovery.create(SnapshotSelectionCriteria.none()));
         expect(FIRST.event(), SECOND.event(), "recovered 2");
     }
 

@@ -76,7 +76,7 @@ final class EmbeddedPersonalTest extends PersonalContract {
 
     /** A crash after the store's note leaves the same files as a key folder from before does. */
     @Test
-    void aStartFinishesAForgettingThatWasCutOff() throws IOException {
+    void aStartFinishesAnInterruptedErasure() throws IOException {
         adaArrives();
         var key = Files.readAllBytes(file("a", ".key"));
         try (var store = node(open())) {
@@ -96,7 +96,7 @@ final class EmbeddedPersonalTest extends PersonalContract {
     void aWriteThatArrivesAfterForgettingMakesNoNewKey() {
         try (var store = node(open())) {
             arrive(store, "a", "Ada", "attic");
-            var keys = new Keys(settings(), store.plain(), false, true);
+            var keys = new KeyCache(settings(), store.plain(), false, true);
             keys.forget(Ids.hash("person", "Guest", "late"));
 
             arrive(store, "late", "Latecomer", "cellar");
@@ -130,7 +130,7 @@ final class EmbeddedPersonalTest extends PersonalContract {
         long seed = System.nanoTime();
         var random = new Random(seed);
         try (var store = node(open())) {
-            var keys = new Keys(settings(), store.plain(), false, true);
+            var keys = new KeyCache(settings(), store.plain(), false, true);
             var seals = new Seals(keys, keys.folder().id());
             for (int i = 0; i < 100; i++) {
                 var names = IntStream.rangeClosed(0, random.nextInt(3))

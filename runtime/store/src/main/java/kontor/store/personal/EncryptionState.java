@@ -1,0 +1,104 @@
+package kontor.store.personal;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import kontor.kernel.entity.Stored;
+import kontor.kernel.model.Model;
+import kontor.kernel.port.Store;
+import kontor.kernel.port.Write;
+import kontor.kernel.shard.ShardRecord;
+import kontor.store.journal.JournalStore;
+import org.jspecify.annotations.Nullable;
+
+/** The state behind a {@link PersonalStore} and its twin for people: the keys, the model, and the writes under way. */
+final class EncryptionState {
+    private final JournalStore store;
+    private final KeyCache keys;
+    private final boolean ofNode;
+    private final Map<Integer, ShardWriteQueue> shards = new ConcurrentHashMap<>();
+    private final Set<ShardWriteQueue> creates = ConcurrentHashMap.newKeySet();
+    private volatile @Nullable Seals seals;
+    private volatile @Nullable Model model;
+
+    EncryptionState(JournalStore store, PersonalSettings settings, boolean ofNode) {
+        this.store = store;
+        this.ofNode = ofNode;
+        this.keys = new KeyCache(settings, store.plain(), store.kind().equals("cassandra"), ofNode);
+        begin(false);
+    }
+
+    private void begin(boolean isWanted) {
+        if (ofNode && (isWanted || keys.registry().folder() != null)) {
+            keys.start();
+        }
+        var folder = keys.registry().folder();
+        if (seals == null && folder != null) {
+            seals = new Seals(keys, folder);
+        }
+    }
+
+    /** Null while the store has never had personal data: then nothing is encrypted or decrypted. */
+    @Nullable
+    Seals seals() {
+        return seals;
+    }
+
+    /** Null before a model is adopted. */
+    @Nullable
+    Model model() {
+        return model;
+    }
+
+    KeyCache keys() {
+        return keys;
+    }
+
+    void adopt(Model next, Store encrypting) {
+        begin(!next.personal().isEmpty());
+        var current = seals;
+        var fields = current == null ? null : new PersonalFields(store, next, current);
+        if (fields != null) {
+            Blocking.await(settled());
+            fields.refuseUnmarked();
+        }
+        store.adopt(StoredNouns.of(next));
+        model = next;
+        if (fields != null && ofNode) {
+            fields.adopt(encrypting);
+        }
+    }
+
+    CompletionStage<Void> write(Write write) {
+        var current = seals;
+        var newest = model;
+        if (current == null || newest == null) {
+            return store.write(write);
+        }
+        int shard = write instanceof Stored stored ? stored.shard() : ((ShardRecord) write).shard();
+        // A new entity depends on no row, and need not wait for its shard's record.
+        var isAlone = write instanceof Stored stored && stored.event().version() == 1;
+        var writes = isAlone ? new ShardWriteQueue(store) : writesOf(shard);
+        var done = writes.write(write, runs -> {
+            keys.requireLease();
+            return new WriteSealer(current, newest, store, runs);
+        });
+        if (isAlone) {
+            creates.add(writes);
+            var _ = writes.settled().thenRun(() -> creates.remove(writes));
+        }
+        return done;
+    }
+
+    ShardWriteQueue writesOf(int shard) {
+        return shards.computeIfAbsent(shard, _ -> new ShardWriteQueue(store));
+    }
+
+    CompletionStage<Void> settled() {
+        var all = Stream.concat(shards.values().stream(), creates.stream()).map(ShardWriteQueue::settled);
+        return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)).thenCompose(_ -> store.settled());
+    }
+}

@@ -1,0 +1,222 @@
+package kontor.store.personal;
+
+import com.google.crypto.tink.Aead;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import kontor.sdk.KontorException;
+import kontor.store.journal.PlainJournal;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The keys as one node uses them. They are cached; in a cluster the cache is a lease on the {@link PersonalRegistry}, and {@link #forget} waits until
+ * the leases of all nodes have been renewed or have run out. All calls block.
+ */
+final class KeyCache implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(KeyCache.class);
+    private static final Duration LEASE = Duration.ofSeconds(2);
+    private static final Duration RENEWAL = Duration.ofMillis(500);
+    private static final int MAX_CACHED = 20_000;
+
+    private final PersonalSettings settings;
+    private final boolean clustered;
+    private final boolean ofNode;
+    private final PersonalRegistry registry;
+    private final Set<String> forgotten = ConcurrentHashMap.newKeySet();
+
+    /** Keys that are noted as destroyed, and whose files this node has not looked at yet. */
+    private final Queue<String> unfinished = new ConcurrentLinkedQueue<>();
+
+    private final AtomicLong erasures = new AtomicLong();
+    private final Map<String, Aead> cache = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Aead> eldest) {
+            return size() > MAX_CACHED;
+        }
+    });
+    private volatile @Nullable KeyFolder folder;
+    private volatile long renewedAt;
+    private @Nullable ScheduledExecutorService renewal;
+
+    /** Reads the register. Only the keys {@code ofNode} change anything. */
+    KeyCache(PersonalSettings settings, PlainJournal journal, boolean clustered, boolean ofNode) {
+        this.settings = settings;
+        this.clustered = clustered;
+        this.ofNode = ofNode;
+        this.registry = new PersonalRegistry(journal, this::onForgotten);
+        renew();
+    }
+
+    private void onForgotten(String name) {
+        forgotten.add(name);
+        cache.remove(name);
+        unfinished.add(name);
+        erasures.incrementAndGet();
+    }
+
+    PersonalRegistry registry() {
+        return registry;
+    }
+
+    /** Opens the folder, making it for a store that has none, and finishes what a crash or a restored folder has left undone. */
+    synchronized void start() {
+        renew();
+        if (registry.folder() == null) {
+            registry.recordFolder(KeyFolder.open(settings, null, false).id());
+        }
+        folder();
+        finishDestroying();
+        if (clustered && renewal == null) {
+            renewal = Executors.newSingleThreadScheduledExecutor(
+                    Thread.ofPlatform().daemon().name("personal-keys").factory());
+            var _ = renewal.scheduleWithFixedDelay(this::poll, 0, RENEWAL.toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    KeyFolder folder() {
+        var open = folder;
+        if (open == null) {
+            open = KeyFolder.open(settings, registry.folder(), ofNode);
+            folder = open;
+        }
+        return open;
+    }
+
+    private void poll() {
+        try {
+            renew();
+            // The node that began to forget somebody may have died.
+            finishDestroying();
+        } catch (RuntimeException e) {
+            LOG.debug("the list of destroyed keys could not be followed; tried again", e);
+        }
+    }
+
+    private void renew() {
+        long began = System.nanoTime();
+        registry.catchUp();
+        renewedAt = began;
+    }
+
+    /** To be called before keys are used. */
+    void requireLease() {
+        if (clustered && System.nanoTime() - renewedAt >= LEASE.toNanos()) {
+            renew();
+        }
+    }
+
+    /** A key that has encrypted something; null where it is destroyed. Refused with KON-3604 where it is lost. */
+    @Nullable
+    Aead forReading(String name) {
+        return key(name, folder()::find);
+    }
+
+    /** A key that is on disk; null where it is destroyed. */
+    @Nullable
+    Aead forWriting(String name) {
+        return key(name, folder()::findOrCreate);
+    }
+
+    private @Nullable Aead key(String name, Function<String, @Nullable Aead> load) {
+        if (forgotten.contains(name)) {
+            return null;
+        }
+        var key = cache.get(name);
+        if (key != null) {
+            return key;
+        }
+        key = load.apply(name);
+        if (key == null && !folder().isDestroyed(name)) {
+            throw new KontorException(
+                    "KON-3604",
+                    "the key " + folder().file(name)
+                            + " is missing, and its person was not forgotten; restore the file from a copy of the key folder");
+        }
+        if (key != null) {
+            cache.put(name, key);
+        }
+        // It may have been destroyed while it was read.
+        if (forgotten.contains(name)) {
+            cache.remove(name);
+            return null;
+        }
+        return key;
+    }
+
+    boolean isForgotten(String name) {
+        return forgotten.contains(name) || (!cache.containsKey(name) && folder().isDestroyed(name));
+    }
+
+    /** Destroys a key and those of its messages. When this returns, no node uses them. */
+    void forget(String name) {
+        recordForgotten(name);
+        destroy(name);
+        finishDestroying();
+        if (clustered) {
+            Blocking.await(
+                    new CompletableFuture<Boolean>().completeOnTimeout(true, LEASE.toMillis(), TimeUnit.MILLISECONDS));
+        }
+    }
+
+    private void recordForgotten(String name) {
+        registry.recordForgotten(name, () -> !forgotten.contains(name));
+    }
+
+    private void destroy(String name) {
+        folder().destroy(name);
+        for (var message : folder().linked(name)) {
+            if (!forgotten.contains(message)) {
+                recordForgotten(message);
+            }
+            folder().destroy(message);
+        }
+    }
+
+    private void finishDestroying() {
+        for (var name = unfinished.peek(); name != null; name = unfinished.peek()) {
+            destroy(name);
+            unfinished.remove(name);
+        }
+    }
+
+    /** Makes the key of a message one of a person's. */
+    void link(String person, String message) {
+        folder().link(person, message);
+        // Forgetting leaves the tombstone first and reads the links then, so one of the two sees the other.
+        if (folder().isDestroyed(person)) {
+            destroy(person);
+        }
+    }
+
+    long erasures() {
+        return erasures.get();
+    }
+
+    /** A value was stored as erased, and may still be in memory. */
+    void countErasure() {
+        erasures.incrementAndGet();
+    }
+
+    @Override
+    public synchronized void close() {
+        if (renewal != null) {
+            renewal.shutdownNow();
+        }
+        cache.clear();
+    }
+}

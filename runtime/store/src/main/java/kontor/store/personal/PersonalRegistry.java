@@ -1,0 +1,110 @@
+package kontor.store.personal;
+
+import static kontor.store.personal.Blocking.await;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import kontor.kernel.rows.WriteConflicts;
+import kontor.sdk.KontorException;
+import kontor.store.journal.PlainJournal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The store's own notes about its personal data, in its plain journal: which key folder is its own, which fields are encrypted, and which
+ * keys are destroyed. All calls block.
+ */
+final class PersonalRegistry {
+    private static final String ACTOR = "personal";
+    private static final String FOLDER = "folder";
+    private static final String FIELDS = "fields";
+    private static final String FORGOTTEN = "forgotten";
+    private static final int PAGE = 500;
+
+    private final PlainJournal journal;
+    private final Consumer<String> forgotten;
+    private final String writer = UUID.randomUUID().toString();
+    private final ReentrantLock lock = new ReentrantLock();
+    private long sequence;
+    private volatile @Nullable String folder;
+    private volatile Set<String> fields = Set.of();
+
+    /** A register that reports each destroyed key once, whichever node has noted it. */
+    PersonalRegistry(PlainJournal journal, Consumer<String> forgotten) {
+        this.journal = journal;
+        this.forgotten = forgotten;
+    }
+
+    /** The id of the key folder; null before the store has had personal data. */
+    @Nullable
+    String folder() {
+        return folder;
+    }
+
+    Set<String> fields() {
+        return fields;
+    }
+
+    /** Reads the notes that are new. */
+    void catchUp() {
+        lock.lock();
+        try {
+            List<PlainJournal.Entry> page;
+            do {
+                page = await(journal.read(ACTOR, sequence + 1, Long.MAX_VALUE, PAGE));
+                page.forEach(this::apply);
+            } while (page.size() == PAGE);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void apply(PlainJournal.Entry entry) {
+        var text = new String(entry.payload().bytes(), StandardCharsets.UTF_8);
+        switch (entry.payload().manifest()) {
+            case FOLDER -> folder = text;
+            case FIELDS -> fields = Set.copyOf(text.lines().toList());
+            case FORGOTTEN -> forgotten.accept(text);
+            default -> {
+                // A note of a later release.
+            }
+        }
+        sequence = entry.sequence();
+    }
+
+    /** Notes the key folder, unless another node has noted one. */
+    void recordFolder(String id) {
+        append(FOLDER, id, () -> folder == null);
+    }
+
+    void recordFields(Set<String> next) {
+        append(FIELDS, String.join("\n", next), () -> !fields.equals(next));
+    }
+
+    void recordForgotten(String name, BooleanSupplier isNew) {
+        append(FORGOTTEN, name, isNew);
+    }
+
+    private void append(String kind, String text, BooleanSupplier isNeeded) {
+        var payload = new PlainJournal.Packed(0, kind, text.getBytes(StandardCharsets.UTF_8));
+        lock.lock();
+        try {
+            for (catchUp(); isNeeded.getAsBoolean(); catchUp()) {
+                try {
+                    await(journal.append(List.of(new PlainJournal.Entry(
+                            ACTOR, sequence + 1, System.currentTimeMillis(), writer, "", payload, null))));
+                } catch (KontorException e) {
+                    if (!e.code().equals(WriteConflicts.CODE)) {
+                        throw e;
+                    }
+                }
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+}

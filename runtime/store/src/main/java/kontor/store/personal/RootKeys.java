@@ -1,0 +1,157 @@
+package kontor.store.personal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.crypto.tink.AccessesPartialKey;
+import com.google.crypto.tink.Aead;
+import com.google.crypto.tink.InsecureSecretKeyAccess;
+import com.google.crypto.tink.KeysetHandle;
+import com.google.crypto.tink.Mac;
+import com.google.crypto.tink.RegistryConfiguration;
+import com.google.crypto.tink.TinkProtoKeysetFormat;
+import com.google.crypto.tink.aead.AeadConfig;
+import com.google.crypto.tink.aead.AesGcmKey;
+import com.google.crypto.tink.aead.AesGcmParameters;
+import com.google.crypto.tink.aead.PredefinedAeadParameters;
+import com.google.crypto.tink.mac.MacConfig;
+import com.google.crypto.tink.mac.PredefinedMacParameters;
+import com.google.crypto.tink.subtle.Hkdf;
+import com.google.crypto.tink.subtle.Random;
+import com.google.crypto.tink.util.SecretBytes;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.HexFormat;
+import java.util.List;
+import kontor.kernel.model.Json;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The file {@code folder.json} of a key folder. A master key encrypts only this file, so changing the master key rewrites nothing else.
+ *
+ * @param id tells this folder from any other
+ * @param wrapping encrypts the keys of persons
+ * @param index makes the digests under which unique values are claimed
+ */
+record RootKeys(String id, KeysetHandle wrapping, KeysetHandle index) {
+    static final String FILE = "folder.json";
+
+    private static final int ID_BYTES = 6;
+    private static final int KEY_BYTES = 32;
+    private static final byte[] CONTEXT = "kontor key folder".getBytes(StandardCharsets.US_ASCII);
+
+    /** Makes the file, unless another node has just done so. */
+    static void create(Path folder, List<String> masterKeys) throws IOException, GeneralSecurityException {
+        register();
+        var keys = new RootKeys(
+                HexFormat.of().formatHex(Random.randBytes(ID_BYTES)),
+                KeysetHandle.generateNew(PredefinedAeadParameters.AES256_GCM),
+                KeysetHandle.generateNew(PredefinedMacParameters.HMAC_SHA256_128BITTAG));
+        DurableFiles.create(folder.resolve(FILE), keys.bytes(masterKeys));
+    }
+
+    /** Reads the file. With {@code updates} it is encrypted with the first master key, if it is not yet. */
+    static RootKeys read(Path folder, List<String> masterKeys, boolean updates)
+            throws IOException, GeneralSecurityException {
+        register();
+        var file = folder.resolve(FILE);
+        var stored = parse(file);
+        var encrypted = stored.path("encrypted").asBoolean();
+        var secret = encrypted ? matchingMasterKey(stored, masterKeys, file) : null;
+        var keys = of(stored, secret);
+        if (updates && !masterKeys.isEmpty() && !masterKeys.getFirst().equals(secret)) {
+            DurableFiles.replace(file, keys.bytes(masterKeys));
+        }
+        return keys;
+    }
+
+    private static JsonNode parse(Path file) throws IOException {
+        try {
+            return Json.parse(Files.readAllBytes(file));
+        } catch (KontorException e) {
+            // The parser's message would quote the keys.
+            throw new IOException(file + " is not JSON");
+        }
+    }
+
+    private static void register() throws GeneralSecurityException {
+        AeadConfig.register();
+        MacConfig.register();
+    }
+
+    private static String matchingMasterKey(JsonNode stored, List<String> masterKeys, Path file) throws IOException {
+        for (var secret : masterKeys) {
+            try {
+                of(stored, secret);
+                return secret;
+            } catch (GeneralSecurityException e) {
+                // Then one of the others.
+            }
+        }
+        throw new KontorException(
+                "KON-3608",
+                file + " is encrypted with a master key, and "
+                        + (masterKeys.isEmpty() ? "none is configured" : "it is not the configured one")
+                        + "; give it in KONTOR_PERSONAL_MASTER_KEY or personal.master-key-file");
+    }
+
+    private static RootKeys of(JsonNode stored, @Nullable String secret)
+            throws IOException, GeneralSecurityException {
+        return new RootKeys(
+                stored.path("id").asText(),
+                keyset(stored.path("wrapping"), secret),
+                keyset(stored.path("index"), secret));
+    }
+
+    private static KeysetHandle keyset(JsonNode stored, @Nullable String secret)
+            throws IOException, GeneralSecurityException {
+        if (!stored.isTextual()) {
+            throw new IOException(FILE + " lacks one of its keys");
+        }
+        return secret == null
+                ? TinkProtoKeysetFormat.parseKeyset(stored.binaryValue(), InsecureSecretKeyAccess.get())
+                : TinkProtoKeysetFormat.parseEncryptedKeyset(stored.binaryValue(), master(secret), CONTEXT);
+    }
+
+    private byte[] bytes(List<String> masterKeys) throws GeneralSecurityException {
+        var secret = masterKeys.isEmpty() ? null : masterKeys.getFirst();
+        return Json.bytes(Json.object()
+                .put("id", id)
+                .put("encrypted", secret != null)
+                .put("wrapping", bytes(wrapping, secret))
+                .put("index", bytes(index, secret)));
+    }
+
+    private static byte[] bytes(KeysetHandle keyset, @Nullable String secret) throws GeneralSecurityException {
+        return secret == null
+                ? TinkProtoKeysetFormat.serializeKeyset(keyset, InsecureSecretKeyAccess.get())
+                : TinkProtoKeysetFormat.serializeEncryptedKeyset(keyset, master(secret), CONTEXT);
+    }
+
+    @AccessesPartialKey
+    private static Aead master(String secret) throws GeneralSecurityException {
+        var bytes = Hkdf.computeHkdf("HMACSHA256", secret.getBytes(StandardCharsets.UTF_8), null, CONTEXT, KEY_BYTES);
+        var key = AesGcmKey.builder()
+                .setParameters(AesGcmParameters.builder()
+                        .setKeySizeBytes(KEY_BYTES)
+                        .setIvSizeBytes(12)
+                        .setTagSizeBytes(16)
+                        .setVariant(AesGcmParameters.Variant.NO_PREFIX)
+                        .build())
+                .setKeyBytes(SecretBytes.copyFrom(bytes, InsecureSecretKeyAccess.get()))
+                .build();
+        return aead(KeysetHandle.newBuilder()
+                .addEntry(KeysetHandle.importKey(key).withRandomId().makePrimary())
+                .build());
+    }
+
+    static Aead aead(KeysetHandle keyset) throws GeneralSecurityException {
+        return keyset.getPrimitive(RegistryConfiguration.get(), Aead.class);
+    }
+
+    Mac indexMac() throws GeneralSecurityException {
+        return index.getPrimitive(RegistryConfiguration.get(), Mac.class);
+    }
+}

@@ -1,0 +1,61 @@
+package kontor.store.personal;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import kontor.kernel.port.Store;
+import kontor.kernel.port.Write;
+import kontor.kernel.run.RunState;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.ShardRecord;
+
+/** The writes of one shard, one after the other: encrypting a write needs the rows that the one before has left. */
+final class ShardWriteQueue {
+    /** A late answer brings a run here that never moves again. Any run can be read from the store, so all may be dropped. */
+    private static final int MAX_RUNS = 10_000;
+
+    private final Store store;
+    private final Map<String, RunSealer> runs = new HashMap<>();
+    private CompletableFuture<Void> last = CompletableFuture.allOf();
+
+    ShardWriteQueue(Store store) {
+        this.store = store;
+    }
+
+    synchronized CompletionStage<Void> write(Write write, Function<Map<String, RunSealer>, WriteSealer> sealer) {
+        var done = last.thenRunAsync(() -> sealAndWrite(write, sealer.apply(runs)), Blocking.THREADS);
+        // A refused write has shown its runs what the store does not have.
+        last = done.handle((_, failure) -> failure != null).thenAccept(failed -> {
+            if (failed) {
+                runs.clear();
+            }
+        });
+        return done;
+    }
+
+    private void sealAndWrite(Write write, WriteSealer sealer) {
+        Blocking.await(store.write(sealer.seal(write)));
+        if (runs.size() > MAX_RUNS) {
+            runs.clear();
+        }
+        if (write instanceof ShardRecord record) {
+            for (var event : record.events()) {
+                if (event instanceof ShardEvent.Moved(var run) && run.state() != RunState.RUNNING) {
+                    runs.remove(run.id());
+                }
+            }
+        }
+    }
+
+    /** Completes when the writes so far are over, and their runs are dropped: another node may have had the shard. */
+    synchronized CompletionStage<Void> reset() {
+        last = last.thenRun(runs::clear);
+        return last;
+    }
+
+    synchronized CompletableFuture<Void> settled() {
+        return last;
+    }
+}
