@@ -1,5 +1,10 @@
 package kontor.store.embedded;
 
+import kontor.store.embedded.log.LogReplay;
+import kontor.store.embedded.maintenance.StoreStartup;
+import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.embedded.sqlite.Sqlite;
+import kontor.store.embedded.sqlite.SqliteLibrary;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;

@@ -33,7 +33,7 @@ public final class DataFolder {
     }
 
     /** Opens a file empty. A new one gets the permissions of another file with the same data. */
-    static FileChannel openEmpty(Path file, Path like) throws IOException {
+    public static FileChannel openEmpty(Path file, Path like) throws IOException {
         var options = Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
         return isPosix(file)
                 ? FileChannel.open(

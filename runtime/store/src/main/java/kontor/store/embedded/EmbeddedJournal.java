@@ -1,5 +1,9 @@
 package kontor.store.embedded;
 
+import kontor.store.embedded.log.LogWriter;
+import kontor.store.embedded.log.TableChange;
+import kontor.store.embedded.query.ReaderPool;
+import kontor.store.embedded.sqlite.SqlConnection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;

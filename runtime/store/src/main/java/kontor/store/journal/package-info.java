@@ -1,4 +1,7 @@
-/** Pekko Persistence for entities, and what a node needs of a store beside the port. */
+/**
+ * The Pekko Persistence plugins for entities, and the operations that a node needs from a store in addition to the kernel's port.
+ * Begin with {@link JournalStore}.
+ */
 @NullMarked
 package kontor.store.journal;
 

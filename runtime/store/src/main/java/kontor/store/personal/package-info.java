@@ -1,4 +1,6 @@
-/** Encrypts personal data on its way into either store, and keeps the keys. Begin with {@link kontor.store.personal.PersonalStore}. */
+/**
+ * Encrypts personal data on its way into either store, and manages the keys. Begin with {@link PersonalStore}.
+ */
 @NullMarked
 package kontor.store.personal;
 

@@ -1,5 +1,6 @@
 package kontor.store.embedded;
 
+import kontor.store.embedded.sqlite.Sqlite;
 import static kontor.testkit.contract.StoreFixtures.SHARDS;
 import static kontor.testkit.contract.StoreFixtures.THING;
 import static kontor.testkit.contract.StoreFixtures.created;

@@ -1,5 +1,6 @@
 package kontor.store.embedded;
 
+import kontor.store.embedded.maintenance.FolderLock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;

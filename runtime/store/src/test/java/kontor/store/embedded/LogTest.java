@@ -1,5 +1,7 @@
 package kontor.store.embedded;
 
+import kontor.store.embedded.log.LogFile;
+import kontor.store.embedded.sqlite.SqlConnection;
 import static kontor.testkit.contract.StoreFixtures.SHARDS;
 import static kontor.testkit.contract.StoreFixtures.THING;
 import static kontor.testkit.contract.StoreFixtures.created;

@@ -1,0 +1,157 @@
+package kontor.store.embedded.log;
+
+import kontor.store.embedded.sqlite.LoggedStatements;
+import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.embedded.sqlite.Sqlite;
+import kontor.store.embedded.sqlite.WalCheckpointer;
+import kontor.store.embedded.table.WriterTables;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
+
+/**
+ * The transaction in which the tables follow the log. It stays open over many entries, so that a page is written once for all of them. It
+ * keeps these entries until it is committed: after a rollback they are repeated.
+ */
+final class TableTransaction {
+    private static final Logger LOG = LoggerFactory.getLogger(TableTransaction.class);
+    private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int MAX_BYTES = 2 * 1024 * 1024;
+
+    private final SqlConnection db;
+    private final WriterTables tables;
+    private final LogFile log;
+    private final WalCheckpointer checkpointer;
+    private final BooleanSupplier closing;
+    private final List<ByteBuffer> entries = new ArrayList<>();
+    private long bytes;
+    private long sequence;
+    private long deadline;
+
+    /** How far the tables' memory goes with the last entry. */
+    private int savepoint;
+
+    private boolean open;
+    private boolean rolledBack;
+    private volatile @Nullable String blockedReason;
+
+    TableTransaction(WriterTables tables, LogFile log, WalCheckpointer checkpointer, BooleanSupplier closing) {
+        this.db = tables.db;
+        this.tables = tables;
+        this.log = log;
+        this.checkpointer = checkpointer;
+        this.closing = closing;
+    }
+
+    /** Why it cannot begin; null where it can. */
+    @Nullable
+    String blockedReason() {
+        return blockedReason;
+    }
+
+    /** Nanoseconds until it is to be committed. */
+    long nanosLeft() {
+        return open || !entries.isEmpty() ? deadline - System.nanoTime() : Long.MAX_VALUE;
+    }
+
+    boolean isLarge() {
+        return bytes > MAX_BYTES;
+    }
+
+    /** Makes sure that it is open, with all entries of the log. */
+    void open() throws SQLException {
+        if (open) {
+            return;
+        }
+        deadline = System.nanoTime() + MAX_NANOS;
+        lock();
+        checkpointer.writeMarkerIfNeeded();
+        if (rolledBack) {
+            for (var entry : entries) {
+                LoggedStatements.replay(entry, db);
+            }
+            tables.rollBackTo(savepoint);
+            rolledBack = false;
+        }
+        open = true;
+    }
+
+    /**
+     * Takes the write lock. A reader that comes upon the log's index while it is being changed holds that lock for a moment,
+     * longer when its thread has to wait for a core; whoever opened the file by hand may hold it for longer.
+     */
+    private void lock() throws SQLException {
+        while (true) {
+            try {
+                db.execPrepared("BEGIN IMMEDIATE");
+                blockedReason = null;
+                return;
+            } catch (SQLiteException e) {
+                // The low byte: which kind of busy it is says the rest.
+                if ((e.getResultCode().code & 0xff) != SQLiteErrorCode.SQLITE_BUSY.code || closing.getAsBoolean()) {
+                    throw e;
+                }
+                blockedReason = "another connection holds the write lock of kontor.db; what waits is written once it lets go";
+                LOG.warn("nothing can be written for {} ms: {}", Sqlite.WRITER_BUSY_TIMEOUT_MILLIS, blockedReason);
+            }
+        }
+    }
+
+    /** Makes the statements since the last entry durable, as the next entry. */
+    void log(LoggedStatements statements) throws IOException {
+        log.append(sequence + 1, statements.bytes());
+        sequence++;
+        entries.add(statements.bytes());
+        bytes += statements.size();
+        savepoint = tables.savepoint();
+        tables.lag.logged();
+    }
+
+    /** Commits the entries. */
+    void commit() throws SQLException {
+        commit(sequence);
+    }
+
+    /** Also commits changes that the log lacks. They take a place, so that no later entry is ever replayed without them. */
+    void commitUnlogged() throws SQLException {
+        commit(sequence + 1);
+    }
+
+    private void commit(long reached) throws SQLException {
+        open();
+        LogReplay.putSequence(db, reached);
+        db.execPrepared("COMMIT");
+        open = false;
+        sequence = reached;
+        entries.clear();
+        bytes = 0;
+        savepoint = 0;
+        log.applied();
+        tables.vectors.committed();
+        tables.lag.caughtUp();
+    }
+
+    /** Takes back everything since the last entry. */
+    void rollBack() {
+        open = false;
+        rolledBack = true;
+        deadline = System.nanoTime() + MAX_NANOS;
+        try {
+            db.closeStatements();
+            db.setBusyTimeout(Sqlite.WRITER_BUSY_TIMEOUT_MILLIS);
+            db.exec("ROLLBACK");
+        } catch (SQLException e) {
+            // SQLite has taken back the transaction by itself after most errors.
+            LOG.debug("nothing to take back", e);
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package kontor.store.embedded.maintenance;
+
+import kontor.store.embedded.Settings;
+import kontor.store.embedded.log.Corruption;
+import kontor.store.embedded.log.LogFile;
+import kontor.store.embedded.log.LogReplay;
+import kontor.store.embedded.schema.NounCatalog;
+import kontor.store.embedded.schema.SqliteSchema;
+import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.embedded.sqlite.Sqlite;
+import kontor.store.embedded.sqlite.WalFile;
+import kontor.store.embedded.sqlite.WalMarker;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.function.UnaryOperator;
+import kontor.kernel.model.NounModel;
+import kontor.sdk.KontorException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What happens when a store is opened: the files are checked, the tables brought to today's form. */
+public final class StoreStartup {
+    private static final Logger LOG = LoggerFactory.getLogger(StoreStartup.class);
+    private static final byte[] MAGIC = "SQLite format 3\0".getBytes(StandardCharsets.US_ASCII);
+    private static final int HEADER = 100;
+    /** After a crash, files up to so many times the usual size are checked whole. */
+    private static final int CRASH_CHECK_FACTOR = 8;
+
+    /** A node may begin its log anew between a look at the file and one at the log, but not each time. */
+    private static final int ATTEMPTS = 3;
+
+    private StoreStartup() {}
+
+    /** Before SQLite sees the files: it would drop what does not fit without a word. */
+    public static void check(Path file, Settings settings) {
+        try {
+            var header = Files.exists(file) && Files.size(file) > 0 ? header(file) : null;
+            var wal = wal(file);
+            var log = WalFile.read(wal);
+            if (WalMarker.isForeign(header, log)) {
+                if (Files.exists(LogFile.of(file))) {
+                    WalMarker.setAside(LogFile.of(file));
+                }
+                WalMarker.setAside(wal);
+                Files.deleteIfExists(file.resolveSibling(file.getFileName() + "-shm"));
+            } else {
+                checkWal(wal, log, settings);
+            }
+        } catch (IOException e) {
+            throw new KontorException("KON-3005", file + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** Whether SQLite would replay a log that belongs to another file. A node may be at work on the store. */
+    public static boolean hasForeignWal(Path file) throws IOException {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            if (!WalMarker.isForeign(header(file), WalFile.read(wal(file)))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static Path wal(Path file) {
+        return file.resolveSibling(file.getFileName() + "-wal");
+    }
+
+    private static ByteBuffer header(Path file) throws IOException {
+        try (var channel = FileChannel.open(file, StandardOpenOption.READ)) {
+            var header = ByteBuffer.allocate(HEADER);
+            while (header.hasRemaining() && channel.read(header) >= 0) {
+                // Reads on.
+            }
+            var magic = new byte[MAGIC.length];
+            header.get(0, magic);
+            int page = header.getShort(16) & 0xffff;
+            int size = page == 1 ? 65536 : page;
+            if (!java.util.Arrays.equals(magic, MAGIC)) {
+                throw Corruption.at(file, 0, "it does not begin as a SQLite database");
+            }
+            if (size < 512 || Integer.bitCount(size) != 1 || channel.size() < size) {
+                throw Corruption.at(file, 16, "its page size of " + size + " bytes cannot be");
+            }
+            return header;
+        }
+    }
+
+    private static void checkWal(Path wal, WalFile.Summary found, Settings settings) {
+        if (found.lost() && !settings.acceptLoss()) {
+            throw Corruption.at(
+                    wal,
+                    found.offset(),
+                    found.lostCommits() + " commits behind it cannot be read, and all but the last were acknowledged");
+        }
+        if (found.lost()) {
+            LOG.warn("{} commits in {} are given up, as configured", found.lostCommits(), wal);
+        } else if (found.dropped() > 0) {
+            LOG.info("{} frames of an unfinished write in {} were dropped", found.dropped(), wal);
+        }
+    }
+
+    /** Once SQLite has them open. */
+    public static NounCatalog prepare(SqlConnection db, Path file, Collection<NounModel> models, int shards, Settings settings)
+            throws SQLException, IOException {
+        checkIntegrity(db, file, settings);
+        Vacuum.enable(db, file, settings);
+        // What an unfinished write left in the log must not be mistaken for lost commits after the next crash.
+        db.list("PRAGMA wal_checkpoint(TRUNCATE)", row -> row.getLong(1));
+        db.exec("BEGIN IMMEDIATE");
+        WalMarker.writeNext(db);
+        SqliteSchema.prepare(db, shards, file.toString());
+        new LogReplay(file).recover(db, settings);
+        SqliteSchema.putClean(db, false);
+        var nouns = NounCatalog.prepare(db, models);
+        db.exec("COMMIT");
+        return nouns;
+    }
+
+    /** Begins the log of tables that are prepared. */
+    public static LogFile beginLog(SqlConnection db, Path file, UnaryOperator<FileChannel> disk) throws SQLException, IOException {
+        var log = LogReplay.begin(db, file, disk);
+        // The mark reaches the file at once: from now on a copy that was made before is another file.
+        db.list("PRAGMA wal_checkpoint(TRUNCATE)", row -> row.getLong(1));
+        return log;
+    }
+
+    private static void checkIntegrity(SqlConnection db, Path file, Settings settings) throws SQLException {
+        long bytes = db.number("SELECT page_count * page_size FROM pragma_page_count, pragma_page_size");
+        if (db.number("SELECT count(*) FROM sqlite_schema WHERE name = 'k_meta'") == 0 && bytes <= Sqlite.PAGE_BYTES) {
+            return;
+        }
+        var clean = SqliteSchema.isClean(db);
+        if (bytes > settings.checkBytes() * (clean ? 1 : CRASH_CHECK_FACTOR)) {
+            return;
+        }
+        long begun = System.nanoTime();
+        var problem = db.first("PRAGMA quick_check(1)", row -> row.getString(1)).orElse("ok");
+        if (!problem.equals("ok")) {
+            throw new KontorException(
+                    "KON-3004",
+                    file + " is damaged: " + problem + ". Keep a copy of the folder, then restore the last backup");
+        }
+        LOG.debug("{} bytes checked in {} ms", bytes, (System.nanoTime() - begun) / 1_000_000);
+    }
+}

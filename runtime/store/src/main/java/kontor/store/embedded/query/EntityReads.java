@@ -1,0 +1,193 @@
+package kontor.store.embedded.query;
+
+import kontor.store.embedded.schema.NounCatalog;
+import kontor.store.embedded.schema.NounTable;
+import kontor.store.embedded.schema.RowMappers;
+import kontor.store.embedded.schema.SqliteSchema;
+import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.embedded.table.EntityTable;
+import kontor.store.embedded.table.EntityTable.Head;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import kontor.kernel.entity.EntityEvent;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.StepKey;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Sizes;
+import kontor.kernel.port.PageItems;
+import kontor.kernel.port.Store.EntityRow;
+import kontor.kernel.port.Store.Page;
+import kontor.kernel.where.Filter;
+import kontor.sdk.words.Sort;
+import kontor.store.journal.JournalStore.EntityId;
+import org.jspecify.annotations.Nullable;
+
+/** Reads entities: as they stand, their history, their rows. */
+public final class EntityReads {
+    private static final String EVENT = "SELECT " + RowMappers.EVENT + " FROM k_event WHERE event = ?";
+
+    private EntityReads() {}
+
+    public static Optional<EntityState> entity(SqlConnection db, NounTable table, String id) throws SQLException {
+        return db.first(table.select() + " WHERE id = ?", table::entity, id);
+    }
+
+    /** An event and where the one before it is; 0 when it is the first. */
+    public record Link(EntityEvent event, long previous) {}
+
+    public static Optional<Link> link(SqlConnection db, long event) throws SQLException {
+        return db.first(EVENT, row -> new Link(RowMappers.event(row), row.getLong(10)), event);
+    }
+
+    public static Optional<EntityEvent> applied(SqlConnection db, NounTable table, String id, StepKey key, Instant since)
+            throws SQLException {
+        long next = EntityTable.readHead(db, table, id).map(Head::event).orElse(0L);
+        while (next != 0) {
+            var link = link(db, next);
+            if (link.isEmpty() || link.get().event().time().isBefore(since)) {
+                return Optional.empty();
+            }
+            var found = link.get().event();
+            if (found.key().run().equals(key.run()) && found.key().step() == key.step()) {
+                return Optional.of(found);
+            }
+            next = link.get().previous();
+        }
+        return Optional.empty();
+    }
+
+    public static List<EntityEvent> history(SqlConnection db, NounTable table, String id, long after, int limit) throws SQLException {
+        var head = EntityTable.readHead(db, table, id);
+        var page = new PageItems<EntityEvent>(limit, event -> Sizes.of(event.change()));
+        if (head.isEmpty()) {
+            return page.items();
+        }
+        long last = Math.min(head.get().version(), after + limit);
+        // From mark to mark: the way back to the first event would hold all of them.
+        for (long from = after; from < last && !page.isFull(); ) {
+            long until = Math.min(last, (from / SqliteSchema.MARK_INTERVAL + 1) * SqliteSchema.MARK_INTERVAL);
+            var events = walk(db, start(db, table, head.get(), until), from, until);
+            for (int i = 0; i < events.size() && page.add(events.get(i)); i++) {
+                // Goes on.
+            }
+            from = until;
+        }
+        return page.items();
+    }
+
+    // The nearest marked event at or after a version; the last event when none is marked.
+    private static long start(SqlConnection db, NounTable table, Head head, long version) throws SQLException {
+        return db.first(
+                        "SELECT event FROM k_mark WHERE noun = ? AND entity = ? AND version >= ? ORDER BY version LIMIT 1",
+                        row -> row.getLong(1),
+                        table.number(),
+                        head.row(),
+                        version)
+                .orElse(head.event());
+    }
+
+    private static List<EntityEvent> walk(SqlConnection db, long from, long after, long until) throws SQLException {
+        var events = new ArrayList<EntityEvent>();
+        long next = from;
+        while (next != 0) {
+            var link = link(db, next).orElseThrow();
+            if (link.event().version() <= after) {
+                break;
+            }
+            if (link.event().version() <= until) {
+                events.add(link.event());
+            }
+            next = link.previous();
+        }
+        Collections.reverse(events);
+        return events;
+    }
+
+    public static List<EntityId> entities(SqlConnection db, NounCatalog nouns, @Nullable EntityId after, int limit) throws SQLException {
+        var result = new ArrayList<EntityId>();
+        for (var table : nouns.inOrder()) {
+            var noun = table.noun().name();
+            int place = after == null ? 1 : noun.compareTo(after.noun());
+            if (place >= 0 && result.size() < limit) {
+                result.addAll(db.list(
+                        "SELECT id FROM " + table.relation() + " WHERE id > ? ORDER BY id LIMIT ?",
+                        row -> new EntityId(noun, row.getString(1)),
+                        after == null || place > 0 ? "" : after.id(),
+                        limit - result.size()));
+            }
+        }
+        return result;
+    }
+
+    public static Page<EntityRow> rows(
+            SqlConnection db, NounTable table, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor)
+            throws SQLException {
+        var query = new RowQuery(table, new KernelCallbacks(db), where, sort, cursor);
+        var found = db.listDynamic(query.select(limit + 1), row -> SortedRow.of(row, sort.size()), query.values());
+        var page = PageItems.ofRows(limit);
+        for (int from = 0; from < found.size() && !page.isFull(); ) {
+            var some = found.subList(from, Math.min(found.size(), from + page.room()));
+            var rows = rows(db, table, some.stream().map(SortedRow::row).toList());
+            for (var place : some) {
+                // It is there: both reads are of one transaction.
+                if (!page.add(Objects.requireNonNull(rows.get(place.row())))) {
+                    break;
+                }
+            }
+            from += some.size();
+        }
+        int size = page.items().size();
+        return new Page<>(
+                page.items(),
+                page.isFull() && size > 0 ? PageCursor.of(found.get(size - 1).keys()) : null);
+    }
+
+    /** Rows by their numbers; those that are not there are left out. */
+    public static Map<Long, EntityRow> rows(SqlConnection db, NounTable table, List<Long> numbers) throws SQLException {
+        var rows = new HashMap<Long, EntityRow>();
+        db.list(
+                table.select() + " WHERE _deleted = 0 AND _row IN (SELECT value FROM json_each(?))",
+                row -> rows.put(row.getLong(1), table.row(row)),
+                Json.text(Json.of(numbers)));
+        return rows;
+    }
+
+    /** Where a row is in a sorted list: its number, and the keys of the sorts with its id. */
+    private record SortedRow(long row, List<@Nullable Object> keys) {
+        static SortedRow of(ResultSet row, int sorts) throws SQLException {
+            var keys = new ArrayList<@Nullable Object>();
+            for (int i = 0; i < sorts; i++) {
+                keys.add(row.getObject(3 + i));
+            }
+            keys.add(row.getString(2));
+            return new SortedRow(row.getLong(1), keys);
+        }
+    }
+
+    public static List<String> ids(SqlConnection db, NounTable table, Filter where, @Nullable String after, int limit)
+            throws SQLException {
+        var condition = new WhereSql(table, new KernelCallbacks(db));
+        var sql = "SELECT id FROM " + table.relation() + " WHERE _deleted = 0 AND " + condition.of(where);
+        var values = condition.values();
+        if (after != null) {
+            sql += " AND id > ?";
+            values.add(after);
+        }
+        values.add(limit);
+        return db.listDynamic(sql + " ORDER BY id LIMIT ?", row -> row.getString(1), values);
+    }
+
+    public static long count(SqlConnection db, NounTable table, Filter where) throws SQLException {
+        var condition = new WhereSql(table, new KernelCallbacks(db));
+        var sql = "SELECT count(*) FROM " + table.relation() + " WHERE _deleted = 0 AND " + condition.of(where);
+        return db.listDynamic(sql, row -> row.getLong(1), condition.values()).getFirst();
+    }
+}

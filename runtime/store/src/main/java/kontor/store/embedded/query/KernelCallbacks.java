@@ -1,0 +1,77 @@
+package kontor.store.embedded.query;
+
+import kontor.store.embedded.schema.DecimalKey;
+import kontor.store.embedded.schema.FieldColumn;
+import kontor.store.embedded.schema.NounTable;
+import kontor.store.embedded.sqlite.CallbackFunction;
+import kontor.store.embedded.sqlite.SqlConnection;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.model.Json;
+import kontor.kernel.where.Filter;
+import kontor.kernel.where.Filters;
+import kontor.kernel.where.Matching;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What SQL cannot compare as the kernel does (fields of any JSON, lists, decimals inside of records): a function of SQL
+ * that asks the kernel. One for each connection; it holds what the query that is running asks for.
+ */
+public final class KernelCallbacks {
+
+    private final CallbackFunction function;
+
+    /** Begins a query on this connection, and drops the callbacks of the previous one. */
+    public KernelCallbacks(SqlConnection db) throws SQLException {
+        this.function = db.resetCallbacks();
+    }
+
+    /** Returns the SQL that applies a callback to a column. The callback's number is its one parameter. */
+    static String call(FieldColumn column) {
+        return CallbackFunction.NAME + "(?, " + column.quoted() + ")";
+    }
+
+    /** Adds a comparison; answers its number. */
+    int test(NounTable table, FieldColumn column, Filter.Compare compare) {
+        return add(column, field -> {
+            var state = Json.object();
+            state.set(column.field(), field);
+            var entity = new EntityState(1, null, null, false, state, "");
+            return Matching.test(compare, table.noun(), "", entity) ? 1L : 0L;
+        });
+    }
+
+    /** Adds a key to sort by; answers its number. */
+    int key(NounTable table, FieldColumn column, String path) {
+        var shape = Filters.shape(table.noun(), path);
+        var rest =
+                path.equals(column.field()) ? "" : path.substring(column.field().length() + 1);
+        return add(column, field -> {
+            var value = rest.isEmpty() ? field : Matching.at(field, rest);
+            if (shape != null && FieldColumn.kind(shape) != FieldColumn.Kind.JSON) {
+                return new FieldColumn(path, shape, FieldColumn.kind(shape), path, false).key(value);
+            }
+            // Any JSON: numbers before text, nothing else has an order.
+            return value.isNumber()
+                    ? "n" + DecimalKey.of(value.decimalValue())
+                    : value.isTextual() ? "t" + value.textValue() : null;
+        });
+    }
+
+    /** Adds a question for what a field inside of a column holds, as JSON; answers its number. */
+    int inside(FieldColumn column, String path) {
+        var rest = path.substring(column.field().length() + 1);
+        return add(column, field -> {
+            var value = Matching.at(field, rest);
+            return value.isNull() ? null : Json.text(value);
+        });
+    }
+
+    private int add(FieldColumn column, Function<JsonNode, @Nullable Object> callback) {
+        return function.add(value -> callback.apply(column.json(value)));
+    }
+}

@@ -1,0 +1,200 @@
+package kontor.store.embedded.query;
+
+import kontor.store.embedded.Settings;
+import kontor.store.embedded.sqlite.EmbeddedMetrics;
+import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.embedded.table.TableLag;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import kontor.sdk.KontorException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
+
+/** Threads that read, each on its own connection. Platform threads, because SQLite would pin a carrier. */
+public final class ReaderPool {
+    private static final Logger LOG = LoggerFactory.getLogger(ReaderPool.class);
+    private static final int MAX_WAITING = 20_000;
+    /** How long reads may still take when the store is closed. */
+    private static final int CLOSE_TIMEOUT_SECONDS = 2;
+
+    private final List<SqlConnection> connections = new ArrayList<>();
+    private final LinkedBlockingQueue<SqlConnection> idle = new LinkedBlockingQueue<>();
+    private final ThreadPoolExecutor threads;
+    private final TableLag lag;
+    private final EmbeddedMetrics metrics;
+    private final Settings settings;
+
+    public ReaderPool(ConnectionFactory factory, TableLag lag, Settings settings, EmbeddedMetrics metrics) throws SQLException {
+        this.lag = lag;
+        this.metrics = metrics;
+        this.settings = settings;
+        for (int i = 0; i < settings.readers(); i++) {
+            var db = factory.open();
+            connections.add(db);
+            idle.add(db);
+        }
+        this.threads = new ThreadPoolExecutor(
+                settings.readers(),
+                settings.readers(),
+                1,
+                TimeUnit.MINUTES,
+                new LinkedBlockingQueue<>(MAX_WAITING),
+                Thread.ofPlatform().daemon().name("kontor-store-reader-", 0).factory());
+    }
+
+    /** Opens a connection. */
+    @FunctionalInterface
+    public interface ConnectionFactory {
+        SqlConnection open() throws SQLException;
+    }
+
+    /** A question to the database. */
+    @FunctionalInterface
+    public interface Query<T> {
+        T run(SqlConnection db) throws SQLException;
+    }
+
+    public int waiting() {
+        return threads.getQueue().size();
+    }
+
+    /** Asks outside of the caller's thread, once the tables show every write that is acknowledged now. */
+    public <T> CompletableFuture<T> read(Query<T> query) {
+        return submit(query, false, true);
+    }
+
+    /** Asks the tables as they are, for rows that the {@link TableLag} does not touch. */
+    public <T> CompletableFuture<T> readWithoutWaiting(Query<T> query) {
+        return submit(query, false, false);
+    }
+
+    /** Like {@link #readInTransaction}, but waits only where the tables lack a change of the row with this id. */
+    public <T> CompletableFuture<T> readById(String id, Query<T> query) {
+        return submit(query, true, lag.touches(id));
+    }
+
+    /** Like {@link #read}, with one state of the database for all statements. */
+    public <T> CompletableFuture<T> readInTransaction(Query<T> query) {
+        return submit(query, true, true);
+    }
+
+    private <T> CompletableFuture<T> submit(Query<T> query, boolean transactional, boolean waits) {
+        var read = new PooledRead<>(query, transactional);
+        if (waits && !threads.isShutdown()) {
+            lag.await(read);
+        } else {
+            read.start();
+        }
+        return read.result;
+    }
+
+    private final class PooledRead<T> implements TableLag.WaitingRead {
+        final CompletableFuture<T> result = new CompletableFuture<>();
+        private final Query<T> query;
+        private final boolean transactional;
+
+        PooledRead(Query<T> query, boolean transactional) {
+            this.query = query;
+            this.transactional = transactional;
+        }
+
+        @Override
+        public void start() {
+            completeWith(() -> execute(transactional ? this::inTransaction : query));
+        }
+
+        private T inTransaction(SqlConnection db) throws SQLException {
+            db.execPrepared("BEGIN");
+            try {
+                return query.run(db);
+            } finally {
+                db.execPrepared("COMMIT");
+            }
+        }
+
+        @Override
+        public void runOn(SqlConnection writer) {
+            try {
+                var value = query.run(writer);
+                completeWith(() -> value);
+            } catch (SQLException | RuntimeException e) {
+                fail(e);
+            }
+        }
+
+        @Override
+        public void fail(Throwable cause) {
+            result.completeExceptionally(cause instanceof KontorException refused ? refused : failed(cause));
+        }
+
+        private void completeWith(Callable<T> reading) {
+            try {
+                threads.execute(() -> {
+                    long begun = System.nanoTime();
+                    try {
+                        var value = reading.call();
+                        metrics.read(System.nanoTime() - begun);
+                        result.complete(value);
+                    } catch (Throwable e) {
+                        // Errors too: whoever asked must learn of it.
+                        fail(e);
+                    }
+                });
+            } catch (RejectedExecutionException e) {
+                fail(
+                        threads.isShutdown()
+                                ? new KontorException("KON-3010", "the store is closed")
+                                : new KontorException(
+                                        "KON-3503", MAX_WAITING + " reads are waiting; try again later"));
+            }
+        }
+    }
+
+    private KontorException failed(Throwable e) {
+        if (e instanceof SQLiteException given && given.getResultCode() == SQLiteErrorCode.SQLITE_INTERRUPT) {
+            return new KontorException(
+                    "KON-3504",
+                    "a read was given up after " + settings.readLimit()
+                            + ", so that the log can be begun anew; ask for less"
+                            + " at a time, or by a field that has an index");
+        }
+        LOG.warn("a read failed", e);
+        return new KontorException("KON-3501", "the store could not be read: " + e.getMessage(), e);
+    }
+
+    private <T> T execute(Query<T> query) throws SQLException, InterruptedException {
+        var db = idle.take();
+        db.setDeadline(System.nanoTime() + settings.readLimit().toNanos());
+        try {
+            return query.run(db);
+        } finally {
+            idle.add(db);
+        }
+    }
+
+    public void close() throws SQLException {
+        threads.shutdown();
+        try {
+            if (!threads.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                connections.forEach(db -> db.setDeadline(System.nanoTime()));
+                if (!threads.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                    LOG.warn("reads are still running, although they were told to give up");
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        for (var db : connections) {
+            db.close();
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package kontor.store.embedded.schema;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import kontor.kernel.message.Cause;
+import kontor.kernel.message.Envelope;
+import kontor.kernel.message.Message;
+import kontor.kernel.message.Message.ReplyTo;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.message.Wire;
+import kontor.kernel.model.Json;
+import kontor.kernel.run.OperationRecord;
+import kontor.kernel.run.RunRelease;
+import kontor.kernel.schedule.ScheduleChange;
+import kontor.kernel.shard.EachState;
+import org.jspecify.annotations.Nullable;
+
+/** JSON text of what is kept whole in a column: readable with any SQLite tool. */
+public final class JsonColumns {
+    private JsonColumns() {}
+
+    private static String write(Object value, Class<?> type) {
+        return new String(Wire.write(value, type), StandardCharsets.UTF_8);
+    }
+
+    private static <T> T read(String text, Class<T> type) {
+        return Wire.read(text.getBytes(StandardCharsets.UTF_8), type);
+    }
+
+    public static @Nullable String text(@Nullable JsonNode node) {
+        return node == null ? null : Json.text(node);
+    }
+
+    public static @Nullable JsonNode node(@Nullable String text) {
+        return text == null ? null : Json.parse(text);
+    }
+
+    public static @Nullable String cause(@Nullable Cause cause) {
+        return cause == null ? null : write(cause, Cause.class);
+    }
+
+    public static @Nullable Cause cause(@Nullable String text) {
+        return text == null ? null : read(text, Cause.class);
+    }
+
+    public static @Nullable String reply(@Nullable ReplyTo reply) {
+        return reply == null ? null : write(reply, ReplyTo.class);
+    }
+
+    static @Nullable ReplyTo reply(@Nullable String text) {
+        return text == null ? null : read(text, ReplyTo.class);
+    }
+
+    public static String message(Message message) {
+        return write(message, Message.class);
+    }
+
+    public static Message message(String text) {
+        return read(text, Message.class);
+    }
+
+    public static @Nullable String outcome(@Nullable Outcome outcome) {
+        if (outcome instanceof Outcome.Done(var value)) {
+            // Nearly every step ends so.
+            return "{\"kind\":\"done\",\"value\":" + Json.text(value) + "}";
+        }
+        return outcome == null ? null : write(outcome, Outcome.class);
+    }
+
+    static @Nullable Outcome outcome(@Nullable String text) {
+        return text == null ? null : read(text, Outcome.class);
+    }
+
+    public static Outcome.@Nullable Refused refused(@Nullable String text) {
+        return outcome(text) instanceof Outcome.Refused refused ? refused : null;
+    }
+
+    public static @Nullable String operations(List<OperationRecord> operations) {
+        return operations.isEmpty() ? null : write(operations.toArray(OperationRecord[]::new), OperationRecord[].class);
+    }
+
+    static List<OperationRecord> operations(@Nullable String text) {
+        return text == null ? List.of() : List.of(read(text, OperationRecord[].class));
+    }
+
+    /** The id alone, as long as there is no more to say. */
+    public static String release(RunRelease release) {
+        var plain = release.moves().isEmpty() && release.stays() == null && release.forced() == 0;
+        return plain ? release.id() : write(release, RunRelease.class);
+    }
+
+    static RunRelease release(@Nullable String text) {
+        if (text == null) {
+            return RunRelease.UNKNOWN;
+        }
+        return text.startsWith("{") ? read(text, RunRelease.class) : RunRelease.of(text);
+    }
+
+    public static String changes(List<ScheduleChange> changes) {
+        return write(changes.toArray(ScheduleChange[]::new), ScheduleChange[].class);
+    }
+
+    public static List<ScheduleChange> changes(@Nullable String text) {
+        return text == null ? List.of() : List.of(read(text, ScheduleChange[].class));
+    }
+
+    public static String envelope(Envelope envelope) {
+        return write(envelope, Envelope.class);
+    }
+
+    public static Envelope envelope(String text) {
+        return read(text, Envelope.class);
+    }
+
+    public static String each(EachState state) {
+        return write(state, EachState.class);
+    }
+
+    public static EachState each(String text) {
+        return read(text, EachState.class);
+    }
+
+    public static String equalities(Map<String, String> equals) {
+        var node = Json.object();
+        equals.forEach(node::put);
+        return Json.text(node);
+    }
+
+    public static Map<String, String> equalities(String text) {
+        var result = new LinkedHashMap<String, String>();
+        Json.parse(text)
+                .properties()
+                .forEach(member -> result.put(member.getKey(), member.getValue().asText()));
+        return result;
+    }
+}

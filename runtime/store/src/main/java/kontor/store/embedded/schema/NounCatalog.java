@@ -1,0 +1,212 @@
+package kontor.store.embedded.schema;
+
+import kontor.store.embedded.sqlite.SqlConnection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Shape.FieldShape;
+import kontor.sdk.KontorException;
+import kontor.store.StoredNames;
+
+/** The nouns' tables, brought to today's records when the store is opened. */
+public final class NounCatalog {
+    private final Map<String, NounTable> byName = new ConcurrentHashMap<>();
+    private volatile List<NounTable> tables = List.of();
+    private final List<NounTable> stale = new ArrayList<>();
+    private final List<NounTable> unclaimed = new ArrayList<>();
+
+    private NounCatalog() {}
+
+    /** Finds or makes the tables; adds what is new, keeps what is gone. */
+    public static NounCatalog prepare(SqlConnection db, Collection<NounModel> models) throws SQLException {
+        var nouns = new NounCatalog();
+        var tables = new ArrayList<NounTable>();
+        for (var model : models) {
+            tables.add(nouns.table(db, model));
+        }
+        nouns.use(tables);
+        return nouns;
+    }
+
+    /** Goes on with these tables. Those before stay within reach of the writes that are under way. */
+    public void use(List<NounTable> next) {
+        next.forEach(table -> table.noun().names().forEach(name -> byName.put(name, table)));
+        tables = List.copyOf(next);
+    }
+
+    /** Tables in which a field has another type than before: their rows must be made anew from the events. */
+    public List<NounTable> stale() {
+        return stale;
+    }
+
+    /** Tables with a field that has become unique: what their rows have must be claimed. */
+    public List<NounTable> unclaimed() {
+        return unclaimed;
+    }
+
+    /** By name. */
+    public List<NounTable> inOrder() {
+        return tables.stream()
+                .sorted(Comparator.comparing(table -> table.noun().name()))
+                .toList();
+    }
+
+    public NounTable get(String noun) {
+        var table = byName.get(noun);
+        if (table == null) {
+            throw new KontorException(
+                    "KON-3404", "the store has no noun '" + noun + "'; it was opened with " + byName.keySet());
+        }
+        return table;
+    }
+
+    /** Returns the names under which nouns have tables, whichever nouns the store was opened with. */
+    public static List<String> storedNames(SqlConnection db) throws SQLException {
+        return db.list("SELECT name FROM k_noun ORDER BY name", row -> row.getString(1));
+    }
+
+    private NounTable table(SqlConnection db, NounModel model) throws SQLException {
+        var key = StoredNames.key(model.names(), model.name(), storedNames(db));
+        var found = db.first(
+                "SELECT noun, relation FROM k_noun WHERE name = ?",
+                row -> Map.entry(row.getInt(1), row.getString(2)),
+                key);
+        int number = found.isPresent()
+                ? found.get().getKey()
+                : (int) db.number("SELECT coalesce(max(noun), 0) + 1 FROM k_noun");
+        var relation = found.isPresent() ? found.get().getValue() : relation(db, model.name());
+        if (found.isEmpty()) {
+            db.update("INSERT INTO k_noun(noun, name, relation) VALUES(?, ?, ?)", number, model.name(), relation);
+        }
+        var added = new ArrayList<String>();
+        var columns = columns(db, number, model, takenNames(db, relation), added);
+        if (found.isEmpty()) {
+            create(db, relation, added);
+        } else {
+            for (var definition : added) {
+                db.exec("ALTER TABLE " + FieldColumn.quoted(relation) + " ADD COLUMN " + definition);
+            }
+        }
+        for (var column : columns) {
+            index(db, relation, column);
+        }
+        var table = new NounTable(number, model, relation, columns);
+        if (SqliteSchema.getMeta(db, "stale " + number).equals("yes")) {
+            stale.add(table);
+        }
+        if (UniqueFields.prepare(db, table)) {
+            unclaimed.add(table);
+        }
+        return table;
+    }
+
+    // SQLite's names do not distinguish cases; ours do, and some are SQLite's own.
+    private static String relation(SqlConnection db, String name) throws SQLException {
+        var lower = name.toLowerCase(Locale.ROOT);
+        var base = lower.startsWith("k_") || lower.startsWith("sqlite") ? "n_" + name : name;
+        var candidate = base;
+        for (int i = 2;
+                db.number("SELECT count(*) FROM sqlite_schema WHERE lower(name) = lower(?)", candidate) > 0;
+                i++) {
+            candidate = base + "_" + i;
+        }
+        return candidate;
+    }
+
+    // With all columns at once: SQLite parses the whole schema again after each ALTER TABLE.
+    private static void create(SqlConnection db, String relation, List<String> definitions) throws SQLException {
+        var table = FieldColumn.quoted(relation);
+        db.exec("CREATE TABLE " + table + "(_row INTEGER PRIMARY KEY, id TEXT NOT NULL, _version INTEGER NOT NULL,"
+                + " _head INTEGER NOT NULL, _created INTEGER, _updated INTEGER NOT NULL, _deleted INTEGER NOT NULL,"
+                + " _hash TEXT NOT NULL"
+                + definitions.stream().map(definition -> ", " + definition).collect(Collectors.joining()) + ")");
+        db.exec("CREATE UNIQUE INDEX " + FieldColumn.quoted("k_id " + relation) + " ON " + table + "(id)");
+        db.exec("CREATE INDEX " + FieldColumn.quoted("k_created " + relation) + " ON " + table
+                + "(_created) WHERE _deleted = 0");
+    }
+
+    /** The columns of a noun's fields; the definitions of those that its table lacks go to {@code added}. */
+    private List<FieldColumn> columns(SqlConnection db, int number, NounModel model, Set<String> taken, List<String> added)
+            throws SQLException {
+        var stored = new HashMap<String, String[]>();
+        db.list(
+                "SELECT field, kind, name FROM k_column WHERE noun = ?",
+                row -> {
+                    stored.put(row.getString(1), new String[] {row.getString(2), row.getString(3)});
+                    return row;
+                },
+                number);
+        var result = new ArrayList<FieldColumn>();
+        for (var field : model.fields()) {
+            var kind = FieldColumn.kind(field.shape());
+            var key = StoredNames.key(field.names(), field.name(), stored.keySet());
+            var suffix = StoredNames.suffix(field, stored.keySet());
+            var known = stored.get(key);
+            if (known != null && known[0].equals(kind.name() + suffix)) {
+                result.add(new FieldColumn(field.name(), field.shape(), kind, known[1], field.indexed()));
+            } else {
+                result.add(add(field, taken, added));
+                putColumn(db, number, key, kind.name() + suffix, result.getLast().name());
+                if (known != null || !suffix.isEmpty()) {
+                    SqliteSchema.putMeta(db, "stale " + number, "yes");
+                }
+            }
+        }
+        return result;
+    }
+
+    private static void putColumn(SqlConnection db, int noun, String field, String kind, String column) throws SQLException {
+        db.update(
+                "INSERT OR REPLACE INTO k_column(noun, field, kind, name) VALUES(?, ?, ?, ?)",
+                noun,
+                field,
+                kind,
+                column);
+    }
+
+    private static Set<String> takenNames(SqlConnection db, String relation) throws SQLException {
+        var taken = new HashSet<>(
+                db.list("SELECT lower(name) FROM pragma_table_info(?)", row -> row.getString(1), relation));
+        // SQLite's own names of a row's number.
+        taken.addAll(List.of("rowid", "oid", "_rowid_"));
+        taken.addAll(List.of(NounTable.SYSTEM_COLUMNS.split(", ")));
+        return taken;
+    }
+
+    private static FieldColumn add(FieldShape field, Set<String> taken, List<String> added) {
+        var kind = FieldColumn.kind(field.shape());
+        var name = field.name();
+        for (int i = 2; !taken.add(name.toLowerCase(Locale.ROOT)); i++) {
+            name = field.name() + "_" + i;
+        }
+        var column = new FieldColumn(field.name(), field.shape(), kind, name, field.indexed());
+        added.add(column.quoted() + " " + kind.type());
+        if (kind == FieldColumn.Kind.KEYED) {
+            added.add(column.comparable());
+        }
+        return column;
+    }
+
+    private static void index(SqlConnection db, String relation, FieldColumn column) throws SQLException {
+        // Earlier releases made this one, without the id.
+        db.exec("DROP INDEX IF EXISTS " + FieldColumn.quoted("k_by " + relation + " " + column.name()));
+        // Lists are ordered by id last. Without it in the index, each page would sort all rows that have the value.
+        var index = FieldColumn.quoted("k_by_then_id " + relation + " " + column.name());
+        if (column.indexed() && column.kind() != FieldColumn.Kind.JSON) {
+            db.exec("CREATE INDEX IF NOT EXISTS " + index + " ON " + FieldColumn.quoted(relation) + "(" + column.comparable()
+                    + ", id) WHERE _deleted = 0");
+        } else {
+            db.exec("DROP INDEX IF EXISTS " + index);
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package kontor.store.embedded.schema;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Store.EntityRow;
+import org.jspecify.annotations.Nullable;
+
+/** A noun's table: the columns that every entity has, and one (or two) for each field. */
+public final class NounTable {
+    /** The columns that every table has. */
+    static final String SYSTEM_COLUMNS = "_row, id, _version, _head, _created, _updated, _deleted, _hash";
+    /** Where the fields begin in {@link #select()}. */
+    private static final int FIRST_FIELD = 9;
+
+    private final int number;
+    private final NounModel noun;
+    private final String relation;
+    private final List<FieldColumn> columns;
+    private final String select;
+    private final String insert;
+    private @Nullable Update lastUpdate;
+
+    private record Update(List<FieldColumn> columns, String sql) {}
+
+    NounTable(int number, NounModel noun, String relation, List<FieldColumn> columns) {
+        this.number = number;
+        this.noun = noun;
+        this.relation = FieldColumn.quoted(relation);
+        this.columns = List.copyOf(columns);
+        this.select = "SELECT " + SYSTEM_COLUMNS
+                + columns.stream().map(column -> ", " + column.quoted()).collect(Collectors.joining())
+                + " FROM " + this.relation;
+        var names = names(columns);
+        this.insert = "INSERT INTO " + this.relation + "(" + SYSTEM_COLUMNS
+                + names.stream().map(name -> ", " + name).collect(Collectors.joining())
+                + ") VALUES(?, ?, ?, ?, ?, ?, ?, ?" + ", ?".repeat(names.size()) + ")";
+    }
+
+    private static List<String> names(List<FieldColumn> columns) {
+        var names = new ArrayList<String>();
+        for (var column : columns) {
+            names.add(column.quoted());
+            if (column.kind() == FieldColumn.Kind.KEYED) {
+                names.add(column.comparable());
+            }
+        }
+        return names;
+    }
+
+    public int number() {
+        return number;
+    }
+
+    public NounModel noun() {
+        return noun;
+    }
+
+    /** The table's name, quoted. */
+    public String relation() {
+        return relation;
+    }
+
+    public List<FieldColumn> columns() {
+        return columns;
+    }
+
+    @Nullable
+    public FieldColumn column(String field) {
+        for (var column : columns) {
+            if (column.field().equals(field)) {
+                return column;
+            }
+        }
+        return null;
+    }
+
+    /** Selects whole rows; a WHERE follows. */
+    public String select() {
+        return select;
+    }
+
+    /** Inserts a row: the kept columns, then {@link #values} of all columns. */
+    public String insert() {
+        return insert;
+    }
+
+    /** Updates version, head, time, deleted and hash of a row, and these columns. */
+    public String update(List<FieldColumn> changed) {
+        // Consecutive updates mostly change the same columns.
+        var last = lastUpdate;
+        if (last == null || !isSame(last.columns(), changed)) {
+            last = new Update(changed, updateOf(changed));
+            lastUpdate = last;
+        }
+        return last.sql();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A table has one object for each column.
+    private static boolean isSame(List<FieldColumn> some, List<FieldColumn> others) {
+        var same = some.size() == others.size();
+        for (int i = 0; same && i < some.size(); i++) {
+            same = some.get(i) == others.get(i);
+        }
+        return same;
+    }
+
+    private String updateOf(List<FieldColumn> changed) {
+        var sql = new StringBuilder("UPDATE ")
+                .append(relation)
+                .append(" SET _version = ?, _head = ?, _updated = ?, _deleted = ?, _hash = ?");
+        names(changed).forEach(name -> sql.append(", ").append(name).append(" = ?"));
+        return sql.append(" WHERE _row = ?").toString();
+    }
+
+    /** Sets all of a row but its key: created, and {@link #update} of all columns. */
+    public String replace() {
+        return "UPDATE " + relation
+                + " SET _created = ?, _version = ?, _head = ?, _updated = ?, _deleted = ?, _hash = ?"
+                + names(columns).stream().map(name -> ", " + name + " = ?").collect(Collectors.joining())
+                + " WHERE _row = ?";
+    }
+
+    /** Sets all fields of a row that is at a version. */
+    public String refill() {
+        return "UPDATE " + relation + " SET "
+                + names(columns).stream().map(name -> name + " = ?").collect(Collectors.joining(", "))
+                + " WHERE _row = ? AND _version = ?";
+    }
+
+    /** The columns of the fields that a change names. */
+    public List<FieldColumn> changed(ObjectNode change) {
+        var changed = new ArrayList<>(columns);
+        changed.removeIf(column -> !change.has(column.field()));
+        return changed;
+    }
+
+    /** The values of columns, with their keys. */
+    public static void values(List<FieldColumn> columns, @Nullable ObjectNode state, List<@Nullable Object> into) {
+        for (var column : columns) {
+            var node = state == null ? null : state.get(column.field());
+            into.add(column.value(node));
+            if (column.kind() == FieldColumn.Kind.KEYED) {
+                into.add(column.key(node));
+            }
+        }
+    }
+
+    /** An entity from a row of {@link #select()}. */
+    public EntityState entity(ResultSet row) throws SQLException {
+        var state = Json.object();
+        state.put("id", row.getString(2));
+        for (int i = 0; i < columns.size(); i++) {
+            var column = columns.get(i);
+            state.set(column.field(), column.json(row.getObject(FIRST_FIELD + i)));
+        }
+        return new EntityState(
+                row.getLong(3), TimeColumns.read(row, 5), TimeColumns.read(row, 6), row.getInt(7) != 0, state, row.getString(8));
+    }
+
+    public EntityRow row(ResultSet row) throws SQLException {
+        return new EntityRow(row.getString(2), entity(row));
+    }
+}

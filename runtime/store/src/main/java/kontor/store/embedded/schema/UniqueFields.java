@@ -1,0 +1,54 @@
+package kontor.store.embedded.schema;
+
+import kontor.store.embedded.sqlite.SqlConnection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.model.Shape.FieldShape;
+
+/** Follows which fields are unique: values that were there before a field became so are claimed, too. */
+public final class UniqueFields {
+    /** Noted of a field whose values are claimed; another word where their text was another: they are claimed again. */
+    private static final String CLAIMED = "addresses";
+
+    private UniqueFields() {}
+
+    /** Drops the claims of fields that are unique no more; answers whether there are new ones, to be claimed. */
+    static boolean prepare(SqlConnection db, NounTable table) throws SQLException {
+        var prefix = prefix(table);
+        var marked = db.list(
+                "SELECT substr(name, ?), value FROM k_meta WHERE name >= ? AND name < ?",
+                row -> Map.entry(row.getString(1), row.getString(2)),
+                prefix.length() + 1,
+                prefix,
+                // The character after the space that ends the prefix.
+                prefix.stripTrailing() + "!");
+        var fields = new HashSet<String>();
+        unique(table).forEach(field -> fields.add(field.name()));
+        for (var mark : marked) {
+            if (!mark.getValue().equals(CLAIMED) || !fields.remove(mark.getKey())) {
+                db.update("DELETE FROM k_unique WHERE noun = ? AND field = ?", table.number(), mark.getKey());
+                db.update("DELETE FROM k_meta WHERE name = ?", prefix + mark.getKey());
+            }
+        }
+        return !fields.isEmpty();
+    }
+
+    private static String prefix(NounTable table) {
+        return "unique " + table.number() + " ";
+    }
+
+    private static List<FieldShape> unique(NounTable table) {
+        return table.noun().shape().fields().stream().filter(FieldShape::unique).toList();
+    }
+
+    /** Notes that all values are claimed. */
+    public static void markClaimed(SqlConnection db, NounTable table) throws SQLException {
+        for (var field : unique(table)) {
+            SqliteSchema.putMeta(db, prefix(table) + field.name(), CLAIMED);
+        }
+    }
+}

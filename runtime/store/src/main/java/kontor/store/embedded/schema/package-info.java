@@ -1,0 +1,8 @@
+/**
+ * The layout of the database: its tables and their migrations, a table for each noun, and the encoding of values in columns. Begin
+ * with {@link SqliteSchema}.
+ */
+@NullMarked
+package kontor.store.embedded.schema;
+
+import org.jspecify.annotations.NullMarked;

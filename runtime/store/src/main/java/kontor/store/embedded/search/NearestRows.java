@@ -1,0 +1,104 @@
+package kontor.store.embedded.search;
+
+import kontor.store.embedded.query.EntityReads;
+import kontor.store.embedded.query.KernelCallbacks;
+import kontor.store.embedded.query.WhereSql;
+import kontor.store.embedded.schema.NounTable;
+import kontor.store.embedded.sqlite.SqlConnection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import kontor.kernel.port.Store.Scored;
+import kontor.kernel.where.Filter;
+import kontor.kernel.where.Matching;
+import kontor.store.SearchSize;
+import kontor.store.embedded.search.ScoreHeap.Candidate;
+
+/**
+ * The nearest rows that match a filter. Candidates are looked at best first; when few of them match, the store is asked
+ * once for all rows that do, and only those are looked at further.
+ */
+final class NearestRows {
+    private static final int MIN_CANDIDATES = 64;
+    /** How many rows are read at once. */
+    private static final int ROWS_PER_READ = 16;
+
+    /** Past so many candidates looked at, a filter is taken to let few rows pass. */
+    private static final int SELECTIVE_AFTER = 256;
+
+    private final SqlConnection db;
+    private final NounTable table;
+    private final Filter where;
+    private final int limit;
+    private final ScoreHeap scores;
+    private final SearchSize size;
+    private final List<Scored> found = new ArrayList<>();
+
+    private NearestRows(SqlConnection db, NounTable table, Filter where, int limit, ScoreHeap scores) {
+        this.db = db;
+        this.table = table;
+        this.where = where;
+        this.limit = limit;
+        this.scores = scores;
+        this.size = new SearchSize(table.noun().name(), limit);
+    }
+
+    static List<Scored> find(SqlConnection db, NounTable table, Filter where, int limit, ScoreHeap scores) throws SQLException {
+        return new NearestRows(db, table, where, limit, scores).find();
+    }
+
+    private List<Scored> find() throws SQLException {
+        int checked = 0;
+        int piece = Math.max(MIN_CANDIDATES, limit);
+        while (found.size() < limit && !scores.isEmpty() && checked <= SELECTIVE_AFTER + limit) {
+            check(candidates(piece));
+            checked += piece;
+            piece *= 2;
+        }
+        if (found.size() < limit && !scores.isEmpty()) {
+            var matching = matching();
+            scores.retain(row -> Arrays.binarySearch(matching, row) >= 0);
+            while (found.size() < limit && !scores.isEmpty()) {
+                check(candidates(Math.max(MIN_CANDIDATES, limit)));
+            }
+        }
+        return List.copyOf(found);
+    }
+
+    private List<Candidate> candidates(int max) {
+        var candidates = new ArrayList<Candidate>();
+        while (candidates.size() < max && !scores.isEmpty()) {
+            candidates.add(scores.next());
+        }
+        return candidates;
+    }
+
+    private void check(List<Candidate> candidates) throws SQLException {
+        for (int from = 0; from < candidates.size() && found.size() < limit; from += ROWS_PER_READ) {
+            var piece = candidates.subList(from, Math.min(candidates.size(), from + ROWS_PER_READ));
+            var rows = EntityReads.rows(
+                    db, table, piece.stream().map(Candidate::row).toList());
+            for (var candidate : piece) {
+                var row = rows.get(candidate.row());
+                if (row != null && found.size() < limit && Matching.test(where, table.noun(), row.id(), row.entity())) {
+                    size.add(row);
+                    found.add(new Scored(row, Math.clamp(candidate.score(), -1, 1)));
+                }
+            }
+        }
+    }
+
+    private long[] matching() throws SQLException {
+        var condition = new WhereSql(table, new KernelCallbacks(db));
+        var sql = "SELECT _row FROM " + table.relation() + " WHERE _deleted = 0 AND " + condition.of(where)
+                + " ORDER BY _row";
+        var rows = new long[1_024];
+        int count = 0;
+        for (long row : db.listDynamic(sql, found -> found.getLong(1), condition.values())) {
+            rows = count < rows.length ? rows : Arrays.copyOf(rows, count * 2);
+            rows[count++] = row;
+        }
+        return Arrays.copyOf(rows, count);
+    }
+}

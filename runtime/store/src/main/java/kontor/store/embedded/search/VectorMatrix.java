@@ -1,0 +1,95 @@
+package kontor.store.embedded.search;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Vectors of one length in memory, each of length 1, so that the cosine of two is their product. A block has one array
+ * for each dimension: the compiler vectorizes a loop over many rows' sums, but not one over a single sum. Not safe for several threads.
+ */
+final class VectorMatrix {
+    /** Vectors of a block: 6 MiB at 384 numbers. */
+    private static final int BLOCK = 4096;
+
+    private final int length;
+    private final List<float[][]> blocks = new ArrayList<>();
+    private final Map<Long, Integer> places = new HashMap<>();
+    private long[] rows = new long[BLOCK];
+    private int size;
+
+    VectorMatrix(int length) {
+        this.length = length;
+    }
+
+    int size() {
+        return size;
+    }
+
+    /** Puts a row's vector, in place of the one before. */
+    void put(long row, float[] unit) {
+        var known = places.get(row);
+        int place = known == null ? size : known;
+        if (known == null) {
+            places.put(row, place);
+            rows = place < rows.length ? rows : Arrays.copyOf(rows, rows.length * 2);
+            rows[place] = row;
+            size++;
+        }
+        if (place / BLOCK == blocks.size()) {
+            blocks.add(new float[length][BLOCK]);
+        }
+        var block = blocks.get(place / BLOCK);
+        for (int dimension = 0; dimension < length; dimension++) {
+            block[dimension][place % BLOCK] = unit[dimension];
+        }
+    }
+
+    /** Removes a row's vector; the last one takes its place. */
+    void remove(long row) {
+        var place = places.remove(row);
+        if (place == null) {
+            return;
+        }
+        size--;
+        if (place < size) {
+            var last = blocks.get(size / BLOCK);
+            var block = blocks.get(place / BLOCK);
+            for (int dimension = 0; dimension < length; dimension++) {
+                block[dimension][place % BLOCK] = last[dimension][size % BLOCK];
+            }
+            rows[place] = rows[size];
+            places.put(rows[place], place);
+        }
+        if (size % BLOCK == 0 && blocks.size() > size / BLOCK) {
+            blocks.removeLast();
+        }
+    }
+
+    /** How near each row is to a vector of length 1. */
+    ScoreHeap scores(float[] unit) {
+        var scores = new float[size];
+        var sums = new float[BLOCK];
+        for (int first = 0; first < size; first += BLOCK) {
+            int count = Math.min(BLOCK, size - first);
+            Arrays.fill(sums, 0);
+            sum(blocks.get(first / BLOCK), unit, sums, count);
+            System.arraycopy(sums, 0, scores, first, count);
+        }
+        return new ScoreHeap(Arrays.copyOf(rows, size), scores);
+    }
+
+    private static void sum(float[][] block, float[] unit, float[] sums, int count) {
+        for (int dimension = 0; dimension < unit.length; dimension++) {
+            add(block[dimension], unit[dimension], sums, count);
+        }
+    }
+
+    private static void add(float[] values, float factor, float[] sums, int count) {
+        for (int i = 0; i < count; i++) {
+            sums[i] += factor * values[i];
+        }
+    }
+}

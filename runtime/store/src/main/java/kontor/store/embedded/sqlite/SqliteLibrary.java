@@ -1,0 +1,92 @@
+package kontor.store.embedded.sqlite;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.zip.CRC32;
+import kontor.sdk.KontorException;
+import org.sqlite.SQLiteJDBCLoader;
+import org.sqlite.util.OSInfo;
+
+/**
+ * SQLite itself: a native library inside the driver's jar, which has to be a file to be loaded. It is unpacked beside the data, once a
+ * version. The driver alone would unpack it at each start to the temporary folder, which may be full, missing or mounted
+ * {@code noexec}; that stays the second choice.
+ */
+public final class SqliteLibrary {
+    private static final String PATH = "org.sqlite.lib.path";
+    /** Where the driver unpacks the library itself, and looks for what it has left there. */
+    private static final String UNPACKED = "org.sqlite.tmpdir";
+
+    private static boolean loaded;
+
+    private SqliteLibrary() {}
+
+    /** Loads the library, from where an operator has put it or from this data folder. Refused with KON-3021. */
+    public static synchronized void load(Path data) {
+        if (!loaded) {
+            loaded = System.getProperty(PATH) == null && loadFrom(data.resolve("native")) || loadByDriver(data);
+        }
+    }
+
+    private static boolean loadByDriver(Path data) {
+        try {
+            return SQLiteJDBCLoader.initialize();
+        } catch (Exception e) {
+            throw new KontorException(
+                    "KON-3021",
+                    "SQLite's native library cannot be loaded: " + e.getMessage()
+                            + ". The store is not touched. The library is"
+                            + " unpacked to " + data.resolve("native")
+                            + ", else to the temporary folder: one of them must take"
+                            + " files and let them be executed (no noexec mount). Or put the library elsewhere and name its"
+                            + " folder: KONTOR_JAVA_OPTS=-D" + PATH + "=FOLDER",
+                    e);
+        }
+    }
+
+    private static boolean loadFrom(Path folder) {
+        var temporary = System.getProperty(UNPACKED);
+        try {
+            System.setProperty(PATH, unpack(folder).toString());
+            System.setProperty(UNPACKED, folder.toString());
+            return SQLiteJDBCLoader.initialize();
+        } catch (Exception e) {
+            // The temporary folder is next; what is wrong with both is told then.
+            System.clearProperty(PATH);
+            if (temporary == null) {
+                System.clearProperty(UNPACKED);
+            } else {
+                System.setProperty(UNPACKED, temporary);
+            }
+            return false;
+        }
+    }
+
+    private static Path unpack(Path folder) throws IOException {
+        var name = System.mapLibraryName("sqlitejdbc");
+        var resource = "/org/sqlite/native/" + OSInfo.getNativeLibFolderPathForCurrentOS() + "/" + name;
+        try (var library = SQLiteJDBCLoader.class.getResourceAsStream(resource)) {
+            if (library == null) {
+                throw new IOException("the driver has no " + resource);
+            }
+            var content = library.readAllBytes();
+            var checksum = new CRC32();
+            checksum.update(content);
+            var version = Files.createDirectories(folder.resolve("sqlite-" + Long.toHexString(checksum.getValue())));
+            var file = version.resolve(name);
+            if (!Files.exists(file) || Files.size(file) != content.length) {
+                var part = Files.createTempFile(version, name, ".part");
+                try {
+                    Files.write(part, content);
+                    Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+                } finally {
+                    // Where the disk is full, each start would leave one more.
+                    Files.deleteIfExists(part);
+                }
+            }
+            return version.toAbsolutePath();
+        }
+    }
+}

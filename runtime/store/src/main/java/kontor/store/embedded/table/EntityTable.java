@@ -1,0 +1,154 @@
+package kontor.store.embedded.table;
+
+import kontor.store.embedded.schema.JsonColumns;
+import kontor.store.embedded.schema.NounTable;
+import kontor.store.embedded.schema.SqliteSchema;
+import kontor.store.embedded.schema.TimeColumns;
+import kontor.store.embedded.sqlite.SqlConnection;
+import java.util.Optional;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import kontor.kernel.entity.EntityEvent;
+import kontor.kernel.entity.EntityEvent.Kind;
+import kontor.kernel.entity.Stored;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Translation;
+import org.jspecify.annotations.Nullable;
+
+/** Writes entities: their events and their rows. */
+public final class EntityTable {
+    private static final int MAX_CACHED = 65_536;
+    private final SqlConnection db;
+    private final Map<Key, Head> heads = new LinkedHashMap<>(1024, 0.75f, true) {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<Key, Head> eldest) {
+            return size() > MAX_CACHED;
+        }
+    };
+    private final Map<Integer, Long> lastRows = new HashMap<>();
+    private long last;
+
+    EntityTable(SqlConnection db) throws SQLException {
+        this.db = db;
+        load();
+    }
+
+    private record Key(int noun, String id) {}
+
+    /** Where an entity stands: its row, its version, the row of its last event. */
+    public record Head(long row, long version, long event) {
+        static final Head NONE = new Head(0, 0, 0);
+    }
+
+    void load() throws SQLException {
+        heads.clear();
+        lastRows.clear();
+        last = db.number("SELECT coalesce(max(event), 0) FROM k_event");
+    }
+
+    long version(NounTable table, String id) throws SQLException {
+        return head(table, new Key(table.number(), id)).version();
+    }
+
+    /** Adds the event, and writes the row unless a later write has {@code overwritten} it. */
+    void apply(NounTable table, Stored stored, boolean overwritten, VectorTable vectors) throws SQLException {
+        var key = new Key(table.number(), stored.id());
+        var event = stored.event();
+        var head = event.version() == 1 ? Head.NONE : head(table, key);
+        long row = head.version() == 0 ? nextRow(table) : head.row();
+        long number = append(table.number(), row, head, event);
+        if (!overwritten) {
+            write(table, stored, row, number);
+        }
+        heads.put(key, new Head(row, event.version(), number));
+        if (event.kind() == Kind.DELETED) {
+            vectors.drop(table, row, event.version());
+        }
+    }
+
+    private Head head(NounTable table, Key key) throws SQLException {
+        var known = heads.get(key);
+        return known != null ? known : readHead(db, table, key.id()).orElse(Head.NONE);
+    }
+
+    public static Optional<Head> readHead(SqlConnection db, NounTable table, String id) throws SQLException {
+        return db.first(
+                "SELECT _row, _version, _head FROM " + table.relation() + " WHERE id = ?",
+                row -> new Head(row.getLong(1), row.getLong(2), row.getLong(3)),
+                id);
+    }
+
+    private long nextRow(NounTable table) throws SQLException {
+        var known = lastRows.get(table.number());
+        long next = (known == null ? db.number("SELECT coalesce(max(_row), 0) FROM " + table.relation()) : known) + 1;
+        lastRows.put(table.number(), next);
+        return next;
+    }
+
+    private long append(int noun, long row, Head head, EntityEvent event) throws SQLException {
+        long number = last + 1;
+        db.update(
+                "INSERT INTO k_event(event, noun, entity, version, time, kind, change, cause, run, step, request, hash,"
+                        + " previous) VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                number,
+                noun,
+                row,
+                event.version(),
+                TimeColumns.of(event.time()),
+                event.kind().word(),
+                Json.text(event.change()),
+                JsonColumns.cause(event.cause()),
+                event.key().run(),
+                event.key().step(),
+                event.key().hash(),
+                event.hash(),
+                head.version() == 0 ? null : head.event());
+        if (event.version() % SqliteSchema.MARK_INTERVAL == 0) {
+            db.update(
+                    "INSERT INTO k_mark(noun, entity, version, event) VALUES(?, ?, ?, ?)",
+                    noun,
+                    row,
+                    event.version(),
+                    number);
+        }
+        last = number;
+        return number;
+    }
+
+    private void write(NounTable table, Stored stored, long row, long event) throws SQLException {
+        var after = stored.after();
+        var fresh = stored.before().version() == 0;
+        var created = stored.event().kind() == Kind.CREATED;
+        var columns = created
+                ? table.columns()
+                : table.changed(
+                        Translation.members(table.noun().shape(), stored.event().change()));
+        var values = new ArrayList<@Nullable Object>();
+        if (fresh) {
+            values.add(row);
+            values.add(stored.id());
+            values.add(after.version());
+            values.add(event);
+            values.add(TimeColumns.of(after.createdAt()));
+        } else {
+            if (created) {
+                values.add(TimeColumns.of(after.createdAt()));
+            }
+            values.add(after.version());
+            values.add(event);
+        }
+        values.add(TimeColumns.of(after.updatedAt()));
+        values.add(after.deleted() ? 1 : 0);
+        values.add(after.hash());
+        NounTable.values(columns, stored.stateIn(table.noun()), values);
+        if (!fresh) {
+            values.add(row);
+        }
+        db.update(fresh ? table.insert() : created ? table.replace() : table.update(columns), values.toArray());
+    }
+}

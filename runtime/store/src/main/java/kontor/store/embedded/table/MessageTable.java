@@ -1,0 +1,92 @@
+package kontor.store.embedded.table;
+
+import kontor.store.embedded.schema.JsonColumns;
+import kontor.store.embedded.schema.SqliteSchema;
+import kontor.store.embedded.schema.TimeColumns;
+import kontor.store.embedded.sqlite.SqlConnection;
+import java.sql.SQLException;
+import kontor.kernel.message.Ids;
+import kontor.kernel.message.Message;
+import kontor.kernel.model.Json;
+
+/** Writes the message log. */
+final class MessageTable {
+
+    private final SqlConnection db;
+    private final int shards;
+
+    private long last;
+    private long latest = Long.MIN_VALUE;
+
+    MessageTable(SqlConnection db, int shards) throws SQLException {
+        this.db = db;
+        this.shards = shards;
+        load();
+    }
+
+    /** Reads where the log ends: at the start, and after a batch was taken back. */
+    void load() throws SQLException {
+
+        last = db.number("SELECT coalesce(max(position), 0) FROM k_message");
+        latest = db.first(
+                        "SELECT max(accepted) FROM k_message WHERE position >= ? AND typeof(accepted) = 'integer'",
+                        row -> row.getObject(1) == null ? Long.MIN_VALUE : row.getLong(1),
+                        last / SqliteSchema.BLOCK_SIZE * SqliteSchema.BLOCK_SIZE)
+                .orElse(Long.MIN_VALUE);
+    }
+
+    /** Appends what an entity's write caused: it belongs to its subject's shard, whoever wrote it. */
+    void appendCaused(Message message, boolean pending) throws SQLException {
+        append(message, Ids.shard(message.subject(), shards), pending, 0, 0);
+    }
+
+    /** Appends a message; answers its position. */
+    long append(Message message, int shard, boolean pending, long firstRun, int runs) throws SQLException {
+        long position = last + 1;
+        db.update(
+                "INSERT INTO k_message(position, source, id, type, subject, shard, time, accepted, data, hash, cause,"
+                        + " depth, reply, pending, first_run, runs) VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                position,
+                message.source(),
+                message.id(),
+                message.type(),
+                message.subject(),
+                shard,
+                TimeColumns.of(message.time()),
+                TimeColumns.of(message.accepted()),
+                Json.text(message.data()),
+                message.hash(),
+                JsonColumns.cause(message.cause()),
+                message.depth(),
+                JsonColumns.reply(message.replyTo()),
+                pending ? 1 : null,
+                runs == 0 ? null : firstRun,
+                runs == 0 ? null : runs);
+        last = position;
+        updateBlock(position, TimeColumns.clampedNanos(message.accepted()));
+        return position;
+    }
+
+    private void updateBlock(long position, long accepted) throws SQLException {
+        if (position % SqliteSchema.BLOCK_SIZE == 0) {
+            db.update(
+                    "INSERT OR REPLACE INTO k_block(block, latest) VALUES(?, ?)", position / SqliteSchema.BLOCK_SIZE - 1, latest);
+            latest = Long.MIN_VALUE;
+        }
+        latest = Math.max(latest, accepted);
+    }
+
+    /** The position of a message; 0 where it is not there. */
+    long position(String source, String id) throws SQLException {
+        return db.number("SELECT position FROM k_message WHERE id = ? AND source = ?", id, source);
+    }
+
+    /** The message has got its runs. */
+    void markDispatched(long position, long firstRun, int runs) throws SQLException {
+        db.update(
+                "UPDATE k_message SET pending = NULL, first_run = ?, runs = ? WHERE position = ?",
+                runs == 0 ? null : firstRun,
+                runs == 0 ? null : runs,
+                position);
+    }
+}

@@ -1,0 +1,250 @@
+package kontor.store.embedded.table;
+
+import kontor.store.embedded.schema.JsonColumns;
+import kontor.store.embedded.schema.NounCatalog;
+import kontor.store.embedded.schema.RowMappers;
+import kontor.store.embedded.schema.TimeColumns;
+import kontor.store.embedded.sqlite.SqlConnection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import kontor.kernel.entity.Stored;
+import kontor.kernel.flow.FlowRow;
+import kontor.kernel.message.Message;
+import kontor.kernel.rows.RowAccess;
+import kontor.kernel.rows.StoredSchedule;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.StepRecord;
+import kontor.kernel.shard.EachState;
+import kontor.kernel.shard.ShardEvent;
+import org.jspecify.annotations.Nullable;
+
+/** A shard's rows in SQLite, within the writer's transaction. */
+public final class SqliteRowAccess implements RowAccess<SQLException> {
+    private final WriterTables tables;
+    private final SqlConnection db;
+    private final NounCatalog nouns;
+    private final int shard;
+
+    public SqliteRowAccess(WriterTables tables, NounCatalog nouns, int shard) {
+        this.tables = tables;
+        this.db = tables.db;
+        this.nouns = nouns;
+        this.shard = shard;
+    }
+
+    // --- reading
+
+    @Override
+    public Head head() throws SQLException {
+        var known = tables.heads.get(shard);
+        return known != null
+                ? known
+                : db.first(
+                                "SELECT sequence, epoch FROM k_shard WHERE shard = ?",
+                                row -> new Head(row.getLong(1), row.getLong(2)),
+                                shard)
+                        .orElse(new Head(0, 0));
+    }
+
+    @Override
+    public long version(String noun, String id) throws SQLException {
+        return tables.entities.version(nouns.get(noun), id);
+    }
+
+    @Override
+    public boolean hasMessage(String source, String id) throws SQLException {
+        return tables.messages.position(source, id) > 0;
+    }
+
+    @Override
+    public boolean isPending(String source, String id) throws SQLException {
+        return db.number("SELECT pending FROM k_message WHERE id = ? AND source = ?", id, source) > 0;
+    }
+
+    @Override
+    public boolean hasRun(String id) throws SQLException {
+        return tables.runs.has(id);
+    }
+
+    @Override
+    public RunRecord run(String id) throws SQLException {
+        return db.first(
+                        "SELECT " + RowMappers.RUN
+                                + " FROM k_run r JOIN k_message m ON m.position = r.message WHERE r.id = ?",
+                        row -> RowMappers.run(row, 1),
+                        id)
+                .orElseThrow();
+    }
+
+    @Override
+    public @Nullable StepRecord step(String run, int index) throws SQLException {
+        return db.first(
+                        "SELECT " + RowMappers.STEP + " FROM k_step WHERE run = ? AND step = ?",
+                        RowMappers::step,
+                        tables.runs.row(run),
+                        index)
+                .orElse(null);
+    }
+
+    @Override
+    public StoredSchedule schedule(String rule) throws SQLException {
+        return ScheduleTable.read(db, rule);
+    }
+
+    // --- writing
+
+    @Override
+    public void putHead(Head head) throws SQLException {
+        db.update(
+                "INSERT OR REPLACE INTO k_shard(shard, sequence, epoch) VALUES(?, ?, ?)",
+                shard,
+                head.sequence(),
+                head.epoch());
+        tables.heads.put(shard, head);
+    }
+
+    @Override
+    public void putEntity(Stored stored, boolean overwritten) throws SQLException {
+        var table = nouns.get(stored.noun());
+        tables.entities.apply(table, stored, overwritten, tables.vectors);
+        tables.lag.touch(table, stored);
+    }
+
+    @Override
+    public void addCaused(Stored.Caused caused) throws SQLException {
+        tables.messages.appendCaused(caused.message(), caused.pending());
+        tables.lag.touch(caused.message().id());
+    }
+
+    @Override
+    public void addMessage(Message message, List<RunRecord> runs) throws SQLException {
+        long position = tables.messages.append(message, shard, false, tables.runs.nextRow(), runs.size());
+        tables.lag.touch(message.id());
+        insert(runs, position, message);
+    }
+
+    @Override
+    public void addRuns(String source, String message, List<RunRecord> runs) throws SQLException {
+        long position = tables.messages.position(source, message);
+        tables.messages.markDispatched(position, tables.runs.nextRow(), runs.size());
+        insert(runs, position, null);
+    }
+
+    private void insert(List<RunRecord> runs, long position, @Nullable Message message) throws SQLException {
+        for (var run : runs) {
+            tables.runs.insert(run, position, message);
+            tables.lag.touch(run.id());
+        }
+    }
+
+    @Override
+    public void putRun(RunRecord run) throws SQLException {
+        tables.runs.update(run);
+        tables.lag.touch(run.id());
+    }
+
+    @Override
+    public void putSteps(String run, Collection<StepRecord> steps) throws SQLException {
+        tables.runs.steps(run, steps);
+        tables.lag.touch(run);
+    }
+
+    @Override
+    public void putWatermark(int from, long sequence) throws SQLException {
+        db.update(
+                "INSERT INTO k_lane(shard, peer, delivered, taken) VALUES(?1, ?2, 0, ?3)"
+                        + " ON CONFLICT(shard, peer) DO UPDATE SET taken = max(taken, ?3)",
+                shard,
+                from,
+                sequence);
+    }
+
+    @Override
+    public void putEnvelope(ShardEvent.Posted posted) throws SQLException {
+        db.update(
+                "INSERT OR REPLACE INTO k_outbox(shard, peer, sequence, envelope) VALUES(?, ?, ?, ?)",
+                shard,
+                posted.to(),
+                posted.sequence(),
+                JsonColumns.envelope(posted.envelope()));
+    }
+
+    @Override
+    public void deleteEnvelopes(int to, long upTo) throws SQLException {
+        db.update("DELETE FROM k_outbox WHERE shard = ? AND peer = ? AND sequence <= ?", shard, to, upTo);
+        db.update(
+                "INSERT INTO k_lane(shard, peer, delivered, taken) VALUES(?1, ?2, ?3, 0)"
+                        + " ON CONFLICT(shard, peer) DO UPDATE SET delivered = max(delivered, ?3)",
+                shard,
+                to,
+                upTo);
+    }
+
+    @Override
+    public void putDelayed(Message message, Instant due) throws SQLException {
+        db.update(
+                "INSERT OR REPLACE INTO k_delayed(shard, id, due, message) VALUES(?, ?, ?, ?)",
+                shard,
+                message.id(),
+                TimeColumns.of(due),
+                JsonColumns.message(message));
+    }
+
+    @Override
+    public void deleteDelayed(String message) throws SQLException {
+        db.update("DELETE FROM k_delayed WHERE id = ? AND shard = ?", message, shard);
+    }
+
+    @Override
+    public void putWait(ShardEvent.Awaiting wait) throws SQLException {
+        db.update(
+                "INSERT OR REPLACE INTO k_wait(run, step, shard, type, equals, since) VALUES(?, ?, ?, ?, ?, ?)",
+                tables.runs.row(wait.run()),
+                wait.step(),
+                shard,
+                wait.type(),
+                JsonColumns.equalities(wait.equals()),
+                TimeColumns.of(wait.since()));
+        tables.lag.touch(TableLag.WAITS);
+    }
+
+    @Override
+    public void deleteWait(String run, int step) throws SQLException {
+        if (hasRun(run)) {
+            db.update("DELETE FROM k_wait WHERE run = ? AND step = ?", tables.runs.row(run), step);
+            tables.lag.touch(TableLag.WAITS);
+        }
+    }
+
+    @Override
+    public void putEach(String run, int step, EachState state) throws SQLException {
+        db.update(
+                "INSERT OR REPLACE INTO k_each(run, step, shard, state) VALUES(?, ?, ?, ?)",
+                tables.runs.row(run),
+                step,
+                shard,
+                JsonColumns.each(state));
+    }
+
+    @Override
+    public void deleteEach(String run, int step) throws SQLException {
+        db.update("DELETE FROM k_each WHERE run = ? AND step = ?", tables.runs.row(run), step);
+    }
+
+    @Override
+    public void putFlow(FlowRow row) throws SQLException {
+        FlowTable.put(db, shard, row);
+    }
+
+    @Override
+    public void deleteFlow(String name) throws SQLException {
+        FlowTable.delete(db, shard, name);
+    }
+
+    @Override
+    public void putSchedule(String rule, StoredSchedule schedule) throws SQLException {
+        ScheduleTable.write(db, shard, rule, schedule);
+    }
+}

@@ -1,0 +1,116 @@
+package kontor.store.embedded.table;
+
+import kontor.store.embedded.schema.NounTable;
+import kontor.store.embedded.sqlite.SqlConnection;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import kontor.kernel.entity.Stored;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the log has and the tables do not show yet, and the reads that wait for it. The writer notes the ids that it touches, so that a read
+ * of one other row need not wait.
+ */
+public final class TableLag {
+    /** Stands for the id of any wait. */
+    public static final String WAITS = "\0waits";
+
+    private final Set<String> touched = ConcurrentHashMap.newKeySet();
+    private final Map<Key, Stored> entities = new ConcurrentHashMap<>();
+
+    /** The entities of the batch that is not durable yet; only the writer sees them. */
+    private final Map<Key, Stored> unlogged = new HashMap<>();
+
+    private final Runnable wakeWriter;
+    private List<WaitingRead> reads = new ArrayList<>();
+    private boolean behind;
+
+    private record Key(int noun, String id) {}
+
+    /** A read that waits for the tables. */
+    public interface WaitingRead {
+        /** The tables have caught up. */
+        void start();
+
+        /** They cannot catch up now, and the writer lends its own transaction. */
+        void runOn(SqlConnection writer);
+
+        void fail(Throwable cause);
+    }
+
+    public TableLag(Runnable wakeWriter) {
+        this.wakeWriter = wakeWriter;
+    }
+
+    // --- for readers
+
+    /** Whether the tables may lack a change of the message or run with this id. */
+    public boolean touches(String id) {
+        return touched.contains(id);
+    }
+
+    /** The last durable write of an entity, where the tables may lack it. */
+    @Nullable
+    public Stored entity(NounTable table, String id) {
+        return entities.get(new Key(table.number(), id));
+    }
+
+    /** Starts a read when the tables show every write that is acknowledged now. */
+    public void await(WaitingRead read) {
+        if (hold(read)) {
+            wakeWriter.run();
+        } else {
+            read.start();
+        }
+    }
+
+    private synchronized boolean hold(WaitingRead read) {
+        return behind && reads.add(read);
+    }
+
+    // --- for the writer
+
+    void touch(String id) {
+        touched.add(id);
+    }
+
+    void touch(NounTable table, Stored stored) {
+        unlogged.put(new Key(table.number(), stored.id()), stored);
+    }
+
+    void discardUnlogged() {
+        unlogged.clear();
+    }
+
+    /** The batch is durable, and is about to be acknowledged. */
+    public synchronized void logged() {
+        behind = true;
+        entities.putAll(unlogged);
+        unlogged.clear();
+    }
+
+    public synchronized boolean hasReads() {
+        return !reads.isEmpty();
+    }
+
+    public synchronized List<WaitingRead> takeReads() {
+        var taken = reads;
+        reads = new ArrayList<>();
+        return taken;
+    }
+
+    /** The tables show everything. */
+    public void caughtUp() {
+        synchronized (this) {
+            behind = false;
+        }
+        touched.clear();
+        entities.clear();
+        unlogged.clear();
+        takeReads().forEach(WaitingRead::start);
+    }
+}

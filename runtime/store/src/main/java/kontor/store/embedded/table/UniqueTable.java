@@ -1,0 +1,124 @@
+package kontor.store.embedded.table;
+
+import kontor.store.embedded.schema.NounTable;
+import kontor.store.embedded.sqlite.SqlConnection;
+import java.util.List;
+import java.util.ArrayList;
+import java.sql.SQLException;
+import java.util.Optional;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.UniqueValues;
+import kontor.kernel.port.Store.Claim;
+import org.jspecify.annotations.Nullable;
+
+/** Writes claims of values that only one entity of a noun may have. */
+public final class UniqueTable {
+    private static final String OWNER = "SELECT id FROM k_unique WHERE noun = ? AND field = ? AND value = ?";
+
+    private UniqueTable() {}
+
+    /** What is done about a claim, where nobody else writes. */
+    @FunctionalInterface
+    public interface ClaimChange {
+        void apply(SqlConnection db, NounTable table) throws SQLException;
+    }
+
+    /** Whose a value is. */
+    static Optional<String> owner(SqlConnection db, NounTable table, String field, String value) throws SQLException {
+        return db.first(OWNER, row -> row.getString(1), table.number(), field, value);
+    }
+
+    /** Claims a value; answers whose it is when it is another's. */
+    public static @Nullable String claim(SqlConnection db, NounTable table, Claim claim) throws SQLException {
+        var owner = owner(db, table, claim.field(), claim.value());
+        if (owner.isEmpty()) {
+            db.update(
+                    "INSERT INTO k_unique(noun, field, value, id, version) VALUES(?, ?, ?, ?, ?)",
+                    table.number(),
+                    claim.field(),
+                    claim.value(),
+                    claim.id(),
+                    claim.version());
+            return null;
+        }
+        if (!owner.get().equals(claim.id())) {
+            return owner.get();
+        }
+        db.update(
+                "UPDATE k_unique SET version = max(version, ?) WHERE noun = ? AND field = ? AND value = ?",
+                claim.version(),
+                table.number(),
+                claim.field(),
+                claim.value());
+        return null;
+    }
+
+    public static void release(SqlConnection db, NounTable table, Claim claim) throws SQLException {
+        db.update(
+                "DELETE FROM k_unique WHERE noun = ? AND field = ? AND value = ? AND id = ? AND version <= ?",
+                table.number(),
+                claim.field(),
+                claim.value(),
+                claim.id(),
+                claim.version());
+    }
+
+    /** An entity as it stands, and the number of its row. */
+    public record ExistingEntity(long row, String id, EntityState entity) {}
+
+    /** Entities after a row up to another, in the order of rows: of several that share a value, the first one keeps it. */
+    public static List<ExistingEntity> existing(SqlConnection db, NounTable table, long after, long until, int limit) throws SQLException {
+        return db.list(
+                table.select() + " WHERE _row > ? AND _row <= ? AND _deleted = 0 ORDER BY _row LIMIT ?",
+                row -> new ExistingEntity(row.getLong(1), row.getString(2), table.entity(row)),
+                after,
+                until,
+                limit);
+    }
+
+    /** Claims what they have; answers what several have at once, a sentence each. */
+    public static List<String> claimExisting(SqlConnection db, NounTable table, List<ExistingEntity> entities) throws SQLException {
+        var problems = new ArrayList<String>();
+        for (var one : entities) {
+            var problem = claimAll(db, table, one.id(), one.entity());
+            if (problem != null) {
+                problems.add(problem);
+            }
+        }
+        return problems;
+    }
+
+    /** Claims what an entity has; answers a sentence when another has something of it, too. */
+    private static @Nullable String claimAll(SqlConnection db, NounTable table, String id, EntityState entity) throws SQLException {
+        String problem = null;
+        for (var value : UniqueValues.held(table.noun(), entity)) {
+            var owner = claim(db, table, UniqueValues.claim(table.noun(), id, value, entity.version()));
+            problem = owner == null ? problem : duplicateProblem(table, id, value, owner);
+        }
+        return problem;
+    }
+
+    /** What is wrong with the claims of an entity, null when nothing is. */
+    public static @Nullable String check(SqlConnection db, NounTable table, String id, EntityState entity) throws SQLException {
+        for (var value : UniqueValues.held(table.noun(), entity)) {
+            var owner = owner(db, table, value.field(), value.text());
+            if (owner.isEmpty()) {
+                return name(table, id) + ": nobody has claimed its " + value.field() + " '" + value.text()
+                        + "'; `kontor rebuild " + table.noun().name() + "` claims it";
+            }
+            if (!owner.get().equals(id)) {
+                return duplicateProblem(table, id, value, owner.get());
+            }
+        }
+        return null;
+    }
+
+    private static String duplicateProblem(NounTable table, String id, UniqueValues.Value value, String owner) {
+        return name(table, id) + ": its " + value.field() + " '" + value.text() + "' is claimed by '" + owner
+                + "', and only one may have it; change one of the two";
+    }
+
+    private static String name(NounTable table, String id) {
+        return table.noun().name() + " '" + id + "'";
+    }
+}

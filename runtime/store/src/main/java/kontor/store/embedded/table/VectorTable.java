@@ -1,0 +1,121 @@
+package kontor.store.embedded.table;
+
+import kontor.store.embedded.schema.NounTable;
+import kontor.store.embedded.sqlite.SqlConnection;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import kontor.kernel.port.Vectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes vectors of meaning. What it changes is told to the vectors in memory once it is durable, in the order of the
+ * writes.
+ */
+public final class VectorTable {
+    private final SqlConnection db;
+    private final Consumer<List<VectorChange>> listener;
+    private final List<VectorChange> uncommitted = new ArrayList<>();
+
+    VectorTable(SqlConnection db, Consumer<List<VectorChange>> listener) {
+        this.db = db;
+        this.listener = listener;
+    }
+
+    /**
+     * A vector that was written, or was dropped with its entity.
+     *
+     * @param noun the number of the noun's table
+     * @param row the number of the entity's row
+     * @param version as of which version
+     * @param vector the vector, empty when the entity says nothing; null when it was dropped
+     */
+    public record VectorChange(int noun, long row, long version, float @Nullable [] vector) {}
+
+    static byte[] bytes(float[] vector) {
+        var bytes = ByteBuffer.allocate(vector.length * Float.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        bytes.asFloatBuffer().put(vector);
+        return bytes.array();
+    }
+
+    public static float[] vector(byte[] bytes) {
+        var vector = new float[bytes.length / Float.BYTES];
+        ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer().get(vector);
+        return vector;
+    }
+
+    /** A vector made ready, as the database takes it and as memory does. */
+    public record EncodedVector(NounTable table, String id, long version, float[] vector, byte[] blob) {
+        /** Refused with KON-3013 when it is no vector. */
+        public static EncodedVector of(NounTable table, String id, long version, float[] vector) {
+            Vectors.check(vector);
+            var stored = Vectors.says(vector) ? vector.clone() : new float[0];
+            return new EncodedVector(table, id, version, stored, VectorTable.bytes(stored));
+        }
+
+        public int bytes() {
+            return 200 + blob.length;
+        }
+    }
+
+    public void embed(EncodedVector encoded) throws SQLException {
+        var table = encoded.table();
+        long row = db.number("SELECT _row FROM " + table.relation() + " WHERE id = ? AND _deleted = 0", encoded.id());
+        if (row == 0) {
+            return;
+        }
+        long written = db.update(
+                "INSERT INTO k_vector(noun, entity, version, vector) VALUES(?, ?, ?, ?)"
+                        + " ON CONFLICT(noun, entity) DO UPDATE SET version = excluded.version, vector = excluded.vector"
+                        + " WHERE excluded.version >= version",
+                table.number(),
+                row,
+                encoded.version(),
+                encoded.blob());
+        if (written > 0) {
+            uncommitted.add(new VectorChange(table.number(), row, encoded.version(), encoded.vector()));
+        }
+    }
+
+    /** Ids in order of entities without a vector, or with one of another length. */
+    public static List<String> notEmbedded(SqlConnection db, NounTable table, int length, @Nullable String after, int limit)
+            throws SQLException {
+        return db.list(
+                "SELECT n.id FROM " + table.relation()
+                        + " AS n LEFT JOIN k_vector AS v ON v.noun = ? AND v.entity = n._row"
+                        + " WHERE n._deleted = 0 AND n.id > ? AND (v.entity IS NULL OR length(v.vector) NOT IN (0, ?))"
+                        + " ORDER BY n.id LIMIT ?",
+                row -> row.getString(1),
+                table.number(),
+                after == null ? "" : after,
+                length * Float.BYTES,
+                limit);
+    }
+
+    void drop(NounTable table, long row, long version) throws SQLException {
+        if (db.update("DELETE FROM k_vector WHERE noun = ? AND entity = ?", table.number(), row) > 0) {
+            uncommitted.add(new VectorChange(table.number(), row, version, null));
+        }
+    }
+
+    /** How much the transaction has changed so far. */
+    int savepoint() {
+        return uncommitted.size();
+    }
+
+    /** Forgets what was taken back since a mark. */
+    void rollBackTo(int savepoint) {
+        uncommitted.subList(savepoint, uncommitted.size()).clear();
+    }
+
+    /** What the transaction has changed is durable. */
+    public void committed() {
+        if (!uncommitted.isEmpty()) {
+            listener.accept(List.copyOf(uncommitted));
+            uncommitted.clear();
+        }
+    }
+}

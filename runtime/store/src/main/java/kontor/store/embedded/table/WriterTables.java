@@ -1,0 +1,44 @@
+package kontor.store.embedded.table;
+
+import kontor.store.embedded.sqlite.SqlConnection;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import kontor.kernel.rows.RowAccess;
+
+/** What the writer writes to: all tables on its one connection. */
+public final class WriterTables {
+    public final SqlConnection db;
+    final MessageTable messages;
+    public final RunTable runs;
+    final EntityTable entities;
+    final Map<Integer, RowAccess.Head> heads = new HashMap<>();
+    public final TableLag lag;
+    public final VectorTable vectors;
+
+    public WriterTables(SqlConnection db, int shards, TableLag lag, Consumer<List<VectorTable.VectorChange>> vectorListener) throws SQLException {
+        this.db = db;
+        this.messages = new MessageTable(db, shards);
+        this.runs = new RunTable(db);
+        this.entities = new EntityTable(db);
+        this.lag = lag;
+        this.vectors = new VectorTable(db, vectorListener);
+    }
+
+    /** Where the transaction is, to be taken back to. */
+    public int savepoint() {
+        return vectors.savepoint();
+    }
+
+    /** Forgets what was remembered of rows, after what was written since a mark was taken back. */
+    public void rollBackTo(int savepoint) throws SQLException {
+        vectors.rollBackTo(savepoint);
+        messages.load();
+        runs.load();
+        entities.load();
+        heads.clear();
+        lag.discardUnlogged();
+    }
+}

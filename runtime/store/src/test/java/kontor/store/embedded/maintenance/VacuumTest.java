@@ -1,0 +1,136 @@
+package kontor.store.embedded.maintenance;
+
+import kontor.store.embedded.Backups;
+import kontor.store.embedded.EmbeddedStore;
+import kontor.store.embedded.Settings;
+import static kontor.testkit.contract.StoreFixtures.SHARDS;
+import static kontor.testkit.contract.StoreFixtures.THING;
+import static kontor.testkit.contract.StoreFixtures.at;
+import static kontor.testkit.contract.StoreFixtures.created;
+import static kontor.testkit.contract.StoreFixtures.message;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import kontor.kernel.model.Json;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.ShardRecord;
+import kontor.kernel.where.Filter;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What is deleted comes back to the disk. */
+final class VacuumTest {
+    private static final int MIB = 1 << 20;
+
+    @TempDir
+    Path folder;
+
+    private static <T> T got(CompletionStage<T> stage) {
+        return stage.toCompletableFuture().join();
+    }
+
+    private EmbeddedStore open() {
+        return EmbeddedStore.open(folder, List.of(THING), SHARDS, Settings.standard());
+    }
+
+    private long size() throws IOException {
+        return Files.size(folder.resolve("kontor.db"));
+    }
+
+    /** Messages of 100 KB each, which nothing needs any more once they are old. */
+    private static void messages(EmbeddedStore store, int count) {
+        var data = Json.object().put("text", "x".repeat(100_000));
+        for (int i = 0; i < count; i++) {
+            var message = message("m-" + i, "Thing.asked", "x", data, i);
+            got(store.write(new ShardRecord(0, i + 1, 1, List.of(new ShardEvent.Accepted(message, List.of())))));
+        }
+    }
+
+    @Test
+    void pruningShrinksTheFileWhileTheNodeRuns() throws IOException {
+        try (var store = open()) {
+            messages(store, 300);
+            got(store.write(created("kept", "{'id':'kept','views':1}", 1)));
+            assertThat(got(store.prune(at(1000)))).isEqualTo(299);
+            // The log is copied into the file beside the writer.
+            await(() -> size() < 6 * MIB);
+            assertThat(got(store.count("Thing", Filter.EVERY))).isEqualTo(1);
+        }
+        assertThat(size()).isLessThan(6 * MIB);
+        try (var store = open()) {
+            assertThat(got(store.verify(done -> {}))).isEmpty();
+        }
+    }
+
+    /** As a store was made before it was asked to give back space. */
+    private void madeByAnEarlierRelease() throws SQLException {
+        try (var connection = DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("kontor.db"));
+                var statement = connection.createStatement()) {
+            statement.execute("PRAGMA journal_mode = DELETE");
+            statement.execute("PRAGMA auto_vacuum = NONE");
+            statement.execute("VACUUM");
+            assertThat(statement.executeQuery("PRAGMA auto_vacuum").getInt(1)).isZero();
+            statement.execute("PRAGMA journal_mode = WAL");
+        }
+    }
+
+    @Test
+    void aStoreOfAnEarlierReleaseShrinksToo() throws IOException, SQLException {
+        try (var store = open()) {
+            messages(store, 100);
+        }
+        madeByAnEarlierRelease();
+        try (var store = open()) {
+            assertThat(got(store.prune(at(1000)))).isEqualTo(99);
+        }
+        assertThat(size()).isLessThan(6 * MIB);
+    }
+
+    @Test
+    void aBackupOfALargeStoreOfAnEarlierReleaseShrinks() throws IOException, SQLException {
+        try (var store = open()) {
+            messages(store, 100);
+        }
+        madeByAnEarlierRelease();
+        var file = folder.resolve("kontor.db");
+        var copy = folder.resolve("compact.db");
+        Backups.copy(folder, copy);
+        Files.move(copy, file, StandardCopyOption.REPLACE_EXISTING);
+        var usual = Settings.standard();
+        var small = new Settings(
+                1,
+                usual.queueBytes(),
+                usual.batchBytes(),
+                usual.cacheBytes(),
+                0,
+                usual.checkpointPages(),
+                usual.readLimit(),
+                // Everything is large.
+                0,
+                false);
+        try (var store = EmbeddedStore.open(folder, List.of(THING), SHARDS, small)) {
+            assertThat(got(store.prune(at(1000)))).isEqualTo(99);
+        }
+        assertThat(size()).isLessThan(6 * MIB);
+    }
+
+    /** A condition on files. */
+    private interface Condition {
+        boolean holds() throws IOException;
+    }
+
+    private static void await(Condition condition) throws IOException {
+        long end = System.nanoTime() + 20_000_000_000L;
+        while (!condition.holds() && System.nanoTime() < end) {
+            Thread.onSpinWait();
+        }
+        assertThat(condition.holds()).isTrue();
+    }
+}

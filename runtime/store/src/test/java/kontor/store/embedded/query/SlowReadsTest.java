@@ -1,0 +1,78 @@
+package kontor.store.embedded.query;
+
+import kontor.store.embedded.EmbeddedStore;
+import kontor.store.embedded.Settings;
+import static kontor.testkit.contract.StoreFixtures.SHARDS;
+import static kontor.testkit.contract.StoreFixtures.THING;
+import static kontor.testkit.contract.StoreFixtures.created;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import kontor.kernel.port.Store;
+import kontor.kernel.where.Filter;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** People ask what takes long, and the business goes on. */
+final class SlowReadsTest {
+    @TempDir
+    Path folder;
+
+    /** Keeps one thread that reads busy until the latch opens: what follows an answer is done by that thread. */
+    private static void occupy(Store store, CountDownLatch open) throws InterruptedException {
+        var taken = new CountDownLatch(1);
+        while (taken.getCount() > 0) {
+            var answered = new CountDownLatch(1);
+            var test = Thread.currentThread();
+            store.count("Thing", Filter.EVERY).thenAccept(_ -> {
+                // Where the answer was there before this was added, the test's own thread comes here.
+                boolean reads = Thread.currentThread() != test;
+                if (reads) {
+                    taken.countDown();
+                }
+                answered.countDown();
+                if (reads) {
+                    awaitOpen(open);
+                }
+            });
+            answered.await();
+        }
+    }
+
+    private static void awaitOpen(CountDownLatch open) {
+        try {
+            open.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Test
+    void readsOfTheBusinessDoNotWaitForThoseOfPeople() throws Exception {
+        var settings = Settings.standard();
+        var open = new CountDownLatch(1);
+        try (var store = EmbeddedStore.open(folder, List.of(THING), SHARDS, settings)) {
+            store.write(created("t", "{'id':'t'}", 1)).toCompletableFuture().join();
+            for (int i = 0; i < settings.readers(); i++) {
+                occupy(store.forPeople(), open);
+            }
+            var waiting = store.forPeople().count("Thing", Filter.EVERY).toCompletableFuture();
+            assertThat(store.count("Thing", Filter.EVERY).toCompletableFuture().get(10, TimeUnit.SECONDS))
+                    .isEqualTo(1);
+            assertThat(store.forPeople()
+                            .entity("Thing", "t")
+                            .toCompletableFuture()
+                            .get(10, TimeUnit.SECONDS))
+                    .as("one entity, which people ask for by its id")
+                    .isPresent();
+            assertThat(waiting).isNotDone();
+            open.countDown();
+            assertThat(waiting.get(10, TimeUnit.SECONDS)).isEqualTo(1);
+        } finally {
+            open.countDown();
+        }
+    }
+}

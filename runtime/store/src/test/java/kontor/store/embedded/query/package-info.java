@@ -1,0 +1,5 @@
+/** Tests. */
+@NullMarked
+package kontor.store.embedded.query;
+
+import org.jspecify.annotations.NullMarked;
