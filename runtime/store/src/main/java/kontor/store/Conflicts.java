@@ -2,7 +2,7 @@ package kontor.store;
 
 import kontor.kernel.rows.WriteConflicts;
 
-/** The stores' name for {@link WriteConflicts}. */
+/** An alias of {@link WriteConflicts} for the stores. */
 public final class Conflicts extends WriteConflicts {
     private Conflicts() {}
 }

@@ -4,7 +4,7 @@ import kontor.kernel.model.Sizes;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.sdk.KontorException;
 
-/** Bounds what a search by meaning holds in memory. Its answer has no next page, so one that is too large is refused. */
+/** Limits the memory that the result of a semantic search takes. The result is not paged, so one that is too large is refused. */
 public final class SearchSize {
     private static final long MAX_BYTES = 16 * 1024 * 1024;
 
@@ -12,13 +12,13 @@ public final class SearchSize {
     private final int limit;
     private long bytes;
 
-    /** Nothing was found so far. */
+    /** Begins to measure the result of a search for the {@code limit} nearest rows of a noun. */
     public SearchSize(String noun, int limit) {
         this.noun = noun;
         this.limit = limit;
     }
 
-    /** A row was found. Refused with KON-3471 when all together are too large. */
+    /** Counts a row of the result. Refused with KON-3471 when the rows together are too large. */
     public void add(EntityRow row) {
         bytes += Sizes.of(row.entity().state());
         if (bytes > MAX_BYTES) {

@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.Properties;
 import kontor.sdk.KontorException;
 
-/** Copies of a store, taken from outside the node that has it, while that node works or not. */
+/** Copies a store from outside its node, whether or not that node is running. */
 public final class Backups {
     private static final String READ_ONLY = "1";
     private static final String BUSY_TIMEOUT_MILLIS = "10000";
@@ -27,16 +27,16 @@ public final class Backups {
     private Backups() {}
 
     /**
-     * Copies the store of a folder into a new file, as it is at one moment. A node may be at work in the folder: it goes on
-     * writing, and its log grows until the copy is done. The file is there whole and checked, or not at all; only its owner
-     * can read it. To restore, put it into an empty folder as {@code kontor.db}.
+     * Copies a consistent snapshot of a folder's store into a new file. A node that is running in the folder continues to write, and its
+     * write-ahead log grows until the copy is done. The file appears complete and checked, or not at all, and only its owner can read it.
+     * To restore it, put it into an empty folder as {@code kontor.db}.
      *
-     * <p>Refused with KON-3006 when the target exists or cannot be written, or there is no store in the folder; with
-     * KON-3004 when the store is damaged.
+     * <p>Refused with KON-3006 when the target exists or cannot be written, or the folder has no store; with KON-3004 when the store is
+     * damaged.
      *
      * @param folder the data folder
-     * @param target the file to make
-     * @return the bytes of the copy
+     * @param target the file to create
+     * @return the size of the copy in bytes
      */
     public static long copy(Path folder, Path target) {
         var source = folder.resolve("kontor.db").toAbsolutePath();
@@ -68,7 +68,7 @@ public final class Backups {
         }
     }
 
-    /** Copies a store into an empty folder, to look at it there. No byte in the data folder changes unless a node changes it. */
+    /** Copies a store into an empty folder for inspection. The copying changes no byte in the data folder. */
     public static void copyForReading(Path folder, Path into) throws IOException {
         var lock = folder.resolve("lock");
         try (var channel = Files.exists(lock) ? FileChannel.open(lock, StandardOpenOption.READ) : null) {
@@ -96,11 +96,11 @@ public final class Backups {
     }
 
     private static long writeCopy(Path source, Path target) throws IOException, SQLException {
-        // Beside the target, so that it can be renamed; SQLite fills a file that is empty.
+        // In the target's folder, so that it can be renamed. SQLite accepts an existing file if it is empty.
         var folder = Objects.requireNonNull(target.getParent(), "an absolute path has a folder");
         var part = Files.createTempFile(folder, target.getFileName() + ".", ".part");
         try {
-            // The log first: an entry that is overwritten afterwards is in the tables by then.
+            // The log is read first: an entry that is overwritten afterwards is in the tables by then.
             var log = new LogReplay(source);
             vacuum(source, part);
             check(source, part);
@@ -124,7 +124,8 @@ public final class Backups {
 
     private static void vacuum(Path source, Path part) throws SQLException {
         try (var connection = open(source)) {
-            // Of the copy, where the store comes from an earlier release; a store that has it would be written to.
+            // The copy of a store of an earlier release gets auto_vacuum. On a store that has it, the pragma would
+            // write.
             if (!hasAutoVacuum(connection)) {
                 try (var setting = connection.createStatement()) {
                     setting.execute(Sqlite.AUTO_VACUUM);
@@ -158,7 +159,7 @@ public final class Backups {
         }
     }
 
-    // Read-only: the last one to close a store writes its log back, which is the node's to do.
+    // Read-only: the last connection to close checkpoints the WAL, and only the node may do that.
     private static Connection open(Path file) throws SQLException {
         var properties = new Properties();
         properties.setProperty("open_mode", READ_ONLY);

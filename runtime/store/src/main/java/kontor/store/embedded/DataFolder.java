@@ -9,13 +9,13 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** The folder of a node's data, which other accounts of the machine have no business in. */
+/** A node's data folder, which other accounts on the machine should not be able to access. */
 public final class DataFolder {
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
 
     private DataFolder() {}
 
-    /** Makes the folder where it is missing, for its owner only. One that is there keeps its permissions. */
+    /** Creates the folder if it is missing, accessible to its owner only. An existing folder keeps its permissions. */
     public static void make(Path folder) throws IOException {
         if (Files.isDirectory(folder)) {
             return;
@@ -27,12 +27,12 @@ public final class DataFolder {
         }
     }
 
-    /** Whether other accounts may list or change what is in the folder, as far as the file system tells. */
+    /** Returns whether other accounts may list or change the folder's content, as far as the file system reports it. */
     public static boolean isOpenToOthers(Path folder) throws IOException {
         return isPosix(folder) && !OWNER_ONLY.containsAll(Files.getPosixFilePermissions(folder));
     }
 
-    /** Opens a file empty. A new one gets the permissions of another file with the same data. */
+    /** Opens a file for writing and truncates it. A new file gets the permissions of {@code like}, which holds the same data. */
     public static FileChannel openEmpty(Path file, Path like) throws IOException {
         var options = Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
         return isPosix(file)
@@ -41,7 +41,7 @@ public final class DataFolder {
                 : FileChannel.open(file, options);
     }
 
-    /** Makes a new file's name durable. Windows needs no such call, and has none. */
+    /** Makes a new file's name durable by syncing its folder. Windows neither needs nor supports this. */
     public static void syncName(Path file) throws IOException {
         if (isPosix(file)) {
             try (var folder = FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ)) {

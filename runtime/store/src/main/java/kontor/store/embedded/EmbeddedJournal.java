@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
-/** Plain events and snapshots in two tables. */
+/** The plain journal of the embedded store: events in {@code k_journal}, snapshots in {@code k_snapshot}. */
 final class EmbeddedJournal implements PlainJournal {
     private static final String BOUNDS = " WHERE actor = ? AND sequence BETWEEN ? AND ? AND time BETWEEN ? AND ?";
     private final LogWriter writer;

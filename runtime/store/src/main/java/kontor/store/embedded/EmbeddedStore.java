@@ -66,8 +66,8 @@ import kontor.store.journal.PlainJournal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store of one node: a log and a SQLite database in a folder. Everything that is in flight goes into one entry of the log, with one
- * fsync; the tables follow, and reads go on beside them.
+ * The store of one node: a log and a SQLite database in a folder. All pending writes become one log entry with one fsync. The tables are
+ * committed later, and reads run in parallel.
  *
  * <p>The folder holds {@code kontor.db} (with {@code kontor.db-log} and {@code kontor.db-wal} while the node runs) and {@code lock}.
  */
@@ -79,7 +79,7 @@ public final class EmbeddedStore implements JournalStore {
     private final TableLag lag;
     private final LogWriter writer;
     private final ReaderPool readers;
-    /** Who reads what may take long: the same, or threads for people. */
+    /** Runs reads that may be slow: {@code readers}, or a separate pool in the view that {@link #forPeople()} returns. */
     private final ReaderPool listReaders;
 
     private final @Nullable EmbeddedStore forPeople;
@@ -112,7 +112,7 @@ public final class EmbeddedStore implements JournalStore {
         housekeeping.claim(prepared.unclaimed());
     }
 
-    // The same store with other threads for lists and figures.
+    // A view of the same store with other threads for lists and aggregates.
     private EmbeddedStore(EmbeddedStore same, ReaderPool listReaders) {
         this.lock = same.lock;
         this.nouns = same.nouns;
@@ -128,24 +128,24 @@ public final class EmbeddedStore implements JournalStore {
     }
 
     /**
-     * Opens the store of a folder, making it when there is none.
+     * Opens the store in a folder, and creates it if there is none.
      *
-     * <p>Refused with KON-3001 when another node has the folder, KON-3002 when it was made with another number of shards,
+     * <p>Refused with KON-3001 when another node is using the folder, KON-3002 when the store was created with another number of shards,
      * KON-3003 when a newer version wrote it, KON-3004 when it is damaged, KON-3005 when the folder cannot be used, KON-3021 when
      * SQLite's native library cannot be loaded.
      *
-     * @param folder the folder
-     * @param models the nouns whose entities it keeps
+     * @param folder the data folder
+     * @param models the nouns whose entities are stored
      * @param shards the number of shards, fixed for the store's life
-     * @param settings how it works
-     * @param meters where it tells what it does
+     * @param settings limits and tuning
+     * @param meters receives the durations of commits and reads
      */
     public static EmbeddedStore open(
             Path folder, Collection<NounModel> models, int shards, Settings settings, Meters meters) {
         return open(folder, models, shards, settings, meters, UnaryOperator.identity());
     }
 
-    /** The same with a {@code disk} between the store and its log's file, which can lose what is not synced. */
+    /** Opens the store with {@code disk} wrapped around its log's file, so that a test can lose unsynced bytes. */
     static EmbeddedStore open(
             Path folder,
             Collection<NounModel> models,
@@ -175,7 +175,7 @@ public final class EmbeddedStore implements JournalStore {
         }
     }
 
-    /** The same, for who counts nothing. */
+    /** Opens the store without meters. */
     public static EmbeddedStore open(Path folder, Collection<NounModel> models, int shards, Settings settings) {
         return open(folder, models, shards, settings, Meters.NONE);
     }
@@ -213,7 +213,7 @@ public final class EmbeddedStore implements JournalStore {
         }
     }
 
-    // --- owning
+    // --- ownership
 
     // The folder's lock is the fence: one process has every shard, in one epoch.
     @Override
@@ -319,7 +319,7 @@ public final class EmbeddedStore implements JournalStore {
         return withTable(noun, table -> listReaders.read(db -> AggregateQuery.run(db, table, where, aggregation, limit)));
     }
 
-    // --- values that only one entity may have
+    // --- unique values
 
     @Override
     public CompletionStage<Optional<String>> claim(Claim claim) {
@@ -338,7 +338,7 @@ public final class EmbeddedStore implements JournalStore {
         return withTable(claim.noun(), table -> writer.submit(List.of(tables -> change.apply(tables.db, table)), bytes));
     }
 
-    // --- meaning
+    // --- embeddings
 
     @Override
     public CompletionStage<Void> embed(String noun, String id, long version, float[] vector) {
@@ -377,7 +377,8 @@ public final class EmbeddedStore implements JournalStore {
     @Override
     public CompletionStage<Optional<LoggedMessage>> message(String source, String id) {
         ReaderPool.Query<Optional<LoggedMessage>> query = db -> MessageAndRunReads.message(db, source, id);
-        // Most ids are new, and need no wait. A message that is there is read again, because its runs may have moved.
+        // Most ids are new and need not wait for the tables. A message that exists is read again, because its runs may
+        // have changed.
         return lag.touches(id)
                 ? readers.read(query)
                 : readers.readWithoutWaiting(query)
@@ -452,7 +453,7 @@ public final class EmbeddedStore implements JournalStore {
         return forPeople == null ? this : forPeople;
     }
 
-    // --- keeping house
+    // --- maintenance
 
     @Override
     public void adopt(Collection<NounModel> models) {
@@ -521,7 +522,7 @@ public final class EmbeddedStore implements JournalStore {
         return metrics.snapshot(queue.depth(), queue.bytes(), readers.waiting() + (forPeople == null ? 0 : forPeople.listReaders.waiting()));
     }
 
-    /** Writes what waits, puts the log into the database file, and gives the folder free. */
+    /** Finishes the pending writes, checkpoints everything into the database file, and releases the folder. */
     @Override
     public void close() {
         try {

@@ -3,17 +3,17 @@ package kontor.store.embedded;
 import java.time.Duration;
 
 /**
- * How an embedded store works; {@link #standard()} suits a node.
+ * The limits and tuning of an embedded store; {@link #standard()} suits a node.
  *
- * @param readers threads that read, each with a connection of its own
- * @param queueBytes bytes of writes that may be waiting; past it writes are refused with KON-3503
- * @param batchBytes bytes of writes that one entry of the log takes at most
- * @param cacheBytes page cache of the writer's connection; readers get an eighth of it each
- * @param mappedBytes how much of the file is mapped into memory; there a bad sector ends the process, instead of failing a read
- * @param checkpointPages pages in the write-ahead log past which it is written back and begun anew
- * @param readLimit how long one read may take before it is given up, so that the log can be begun anew
- * @param checkBytes a file smaller than this is checked whole when it is opened
- * @param acceptLoss open even where acknowledged writes were lost, and go on without them
+ * @param readers the number of reader threads, each with its own connection
+ * @param queueBytes the maximum bytes of pending writes; beyond it writes are refused with KON-3503
+ * @param batchBytes the maximum bytes of writes in one log entry
+ * @param cacheBytes the page cache of the writer's connection; each reader gets an eighth as much
+ * @param mappedBytes how much of the file is memory-mapped; a bad sector there ends the process instead of failing a read
+ * @param checkpointPages the length of the write-ahead log at which it is checkpointed and restarted
+ * @param readLimit the timeout of a read, which would otherwise keep the write-ahead log from being restarted
+ * @param checkBytes the size up to which the whole database file is checked when it is opened
+ * @param acceptLoss whether to open a store that has lost acknowledged writes, and continue without them
  */
 public record Settings(
         int readers,
@@ -27,18 +27,18 @@ public record Settings(
         boolean acceptLoss) {
     private static final long MIB = 1024 * 1024;
 
-    /** The settings that a node has when nothing is configured. */
+    /** Returns the default settings of a node. */
     public static Settings standard() {
         return new Settings(4, 64 * MIB, 8 * MIB, 128 * MIB, 0, 16_384, Duration.ofSeconds(30), 64 * MIB, false);
     }
 
-    /** The same, but going on without what was lost. */
+    /** Returns these settings with {@code acceptLoss} set. */
     public Settings acceptingLoss() {
         return new Settings(
                 readers, queueBytes, batchBytes, cacheBytes, mappedBytes, checkpointPages, readLimit, checkBytes, true);
     }
 
-    /** The same with another limit of waiting writes. */
+    /** Returns these settings with another limit on pending writes. */
     public Settings withQueueBytes(long bytes) {
         return new Settings(
                 readers,

@@ -12,62 +12,62 @@ import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.Page;
 import org.jspecify.annotations.Nullable;
 
-/** What a node needs of a store beside the port. */
+/** The operations that a node needs from a store in addition to the kernel's port. */
 public interface JournalStore extends Store, AutoCloseable {
-    /** Completes when every write given before is durable or refused. */
+    /** Completes when every write submitted so far is durable or refused. */
     CompletionStage<Void> settled();
 
-    /** Where releases are kept. */
+    /** Returns the journal in which releases are stored. */
     PlainJournal plain();
 
-    /** Ids of entities, as noun and id, after one of them in their order. */
+    /** Returns the entities that follow {@code after}, ordered by noun and id. */
     CompletionStage<List<EntityId>> entities(@Nullable EntityId after, int limit);
 
-    /** Brings the tables to these nouns while the store is open, as opening it with them does. Blocks. */
+    /** Migrates the tables of an open store to these nouns, just as opening it with them would. Blocks. */
     void adopt(Collection<NounModel> nouns);
 
-    /** The same for the nouns of a model. A store that encrypts personal data also needs its verbs. */
+    /** Adopts the nouns of a model. A store that encrypts personal data also needs the model's verbs. */
     default void adopt(Model model) {
         adopt(model.nouns());
     }
 
     /**
-     * Fills the columns that were made after an instant in the rows that were written since: a node with the release before may have
-     * written them. Blocks. A store of one node has no such rows.
+     * Fills the columns that were added after an instant, in the rows that were written since: a node with the previous release may have
+     * written those rows. Blocks. The store of a single node has no such rows.
      */
     default void refill(Instant after) {}
 
-    /** The nouns that have tables, whichever nouns the store was opened with. */
+    /** Returns the nouns that have tables, whichever nouns the store was opened with. */
     CompletionStage<List<String>> storedNouns();
 
-    /** A page of the rows of one of these, with a member for every column. */
+    /** Returns a page of the rows of one of the {@link #storedNouns}, with a member for every column. */
     CompletionStage<Page<JsonNode>> storedRows(String noun, @Nullable String cursor);
 
-    /** Shards that have a record. */
+    /** Returns the shards that have written a record. */
     CompletionStage<List<Integer>> shards();
 
-    /** The number of a shard's last record, 0 when there is none. */
+    /** Returns the number of a shard's last record, or 0 if it has none. */
     CompletionStage<Long> sequence(int shard);
 
     /**
-     * Checks the hash chain, the row and the unique values of every entity; reports progress in entities. Answers what is
-     * wrong, a sentence each, at most {@link #MOST_PROBLEMS}.
+     * Checks the hash chain, the row and the unique values of every entity, and reports progress in entities. Returns a sentence for each
+     * problem, up to {@link #MOST_PROBLEMS}.
      */
     CompletionStage<List<String>> verify(LongConsumer progress);
 
     /**
-     * Ids of entities after an id whose meaning was never kept, or as a vector of another length than this: those that are
-     * to be embedded, anew or for the first time.
+     * Returns the ids after {@code after} of the entities that need to be embedded: those without an embedding, and those whose embedding
+     * has another length.
      */
     CompletionStage<List<String>> notEmbedded(String noun, int length, @Nullable String after, int limit);
 
-    /** Takes no more writes, and lets go of what it holds. What was acknowledged is durable already. */
+    /** Stops accepting writes and releases the store's resources. All acknowledged writes are already durable. */
     @Override
     void close();
 
-    /** How many problems {@link #verify} tells of. */
+    /** The maximum number of problems that {@link #verify} reports. */
     int MOST_PROBLEMS = 100;
 
-    /** An entity's name. */
+    /** Identifies an entity. */
     record EntityId(String noun, String id) {}
 }

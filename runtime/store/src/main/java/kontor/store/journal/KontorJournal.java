@@ -16,8 +16,9 @@ import scala.concurrent.Future;
 import scala.jdk.javaapi.FutureConverters;
 
 /**
- * The journal of entities. It confirms an event when that has its place in the shard's log, not when it is durable: the shard's {@link
- * Incarnation} keeps back whatever leaves. An entity's sequence is its version, and its events are its history, which is never deleted.
+ * The Pekko journal of entities. It confirms an event as soon as the event has its place in the shard's log, before it is durable: the
+ * shard's {@link Incarnation} holds back everything that would leave the shard. An entity's sequence number is its version, and its
+ * events are its history, which is never deleted.
  */
 public final class KontorJournal extends AsyncWriteJournal {
     private static final int PAGE = 500;
@@ -72,7 +73,7 @@ public final class KontorJournal extends AsyncWriteJournal {
 
     @Override
     public Future<Long> doAsyncReadHighestSequenceNr(String persistenceId, long fromSequenceNr) {
-        // It has a snapshot, which is its row, and so has the last version.
+        // The entity has recovered from a snapshot. That is its row, which has the last version.
         if (fromSequenceNr > 0) {
             return Future.successful(fromSequenceNr);
         }

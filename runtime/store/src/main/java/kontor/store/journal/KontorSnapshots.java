@@ -9,7 +9,10 @@ import org.apache.pekko.persistence.snapshot.japi.SnapshotStore;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.FutureConverters;
 
-/** An entity's row is its snapshot: always at the last version, never written or deleted on its own. Recovery is one read. */
+/**
+ * The Pekko snapshot store of entities. An entity's row is its snapshot, so the snapshot is always at the last version, is never written
+ * or deleted on its own, and makes recovery one read.
+ */
 public final class KontorSnapshots extends SnapshotStore {
     private static final Future<Void> DONE = FutureConverters.asScala(CompletableFuture.completedStage(null));
 

@@ -3,20 +3,20 @@ package kontor.store.journal;
 import kontor.store.journal.JournalStore.EntityId;
 
 /**
- * What a persistence id names: {@code entity|Account|ada@example.com}, {@code front|17}, or anything else. Only the
- * first separators count; an entity's id may hold more.
+ * A parsed persistence id: {@code entity|Account|ada@example.com}, {@code front|17}, or anything else. Only the first separators count;
+ * an entity's id may contain more.
  */
 public sealed interface Pid {
     /** An entity. */
     record Entity(String noun, String id) implements Pid {}
 
-    /** A shard's front. */
+    /** A shard. */
     record Front(int shard) implements Pid {}
 
     /** Any other persistent actor. */
     record Plain(String name) implements Pid {}
 
-    /** Reads a persistence id. */
+    /** Parses a persistence id. */
     static Pid parse(String text) {
         if (text.startsWith("entity|")) {
             int end = text.indexOf('|', "entity|".length());
@@ -30,7 +30,7 @@ public sealed interface Pid {
         return new Plain(text);
     }
 
-    /** Reads the persistence id of an entity: the plugins keep no other actors. */
+    /** Parses the persistence id of an entity. The plugins store no other actors. */
     static Entity parseEntity(String text) {
         if (parse(text) instanceof Entity entity) {
             return entity;
@@ -39,17 +39,17 @@ public sealed interface Pid {
                 + "' is not of the form entity|Noun|id; give other persistent actors a journal of their own");
     }
 
-    /** The persistence id of an entity. */
+    /** Returns the persistence id of an entity. */
     static String entity(String noun, String id) {
         return "entity|" + noun + "|" + id;
     }
 
-    /** The persistence id of an entity. */
+    /** Returns the persistence id of an entity. */
     static String of(EntityId entity) {
         return entity(entity.noun(), entity.id());
     }
 
-    /** The persistence id of a shard's front. */
+    /** Returns the persistence id of a shard. */
     static String front(int shard) {
         return "front|" + shard;
     }

@@ -5,40 +5,40 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Events and snapshots as bytes, under a name, beside the shards: the catalog of releases and their jars. */
+/** Events and snapshots that belong to no shard, stored as bytes under a name. It holds the catalog of releases and their jars. */
 public interface PlainJournal {
-    /** Appends events, all or none; fails with KON-3009 when a sequence is there already. */
+    /** Appends events atomically. Fails with KON-3009 if one of their sequence numbers exists already. */
     CompletionStage<Void> append(List<Entry> entries);
 
-    /** Events in order, both bounds inclusive. */
+    /** Returns events in order; both bounds are inclusive. */
     CompletionStage<List<Entry>> read(String actor, long from, long to, int limit);
 
-    /** Deletes events up to a sequence; the highest sequence stays known. */
+    /** Deletes events up to a sequence number. The highest sequence number is retained. */
     CompletionStage<Void> delete(String actor, long upTo);
 
-    /** The highest sequence that was ever appended, 0 when none was. */
+    /** Returns the highest sequence number that was ever appended, or 0 if there is none. */
     CompletionStage<Long> highest(String actor);
 
-    /** Actors that have events, in order of their names. */
+    /** Returns the actors that have events, ordered by name. */
     CompletionStage<List<String>> actors(@Nullable String after, int limit);
 
-    /** Keeps a snapshot; one with the same sequence is replaced. */
+    /** Stores a snapshot, replacing any with the same sequence number. */
     CompletionStage<Void> save(Snapshot snapshot);
 
-    /** The newest snapshot within bounds. */
+    /** Returns the newest snapshot within the bounds. */
     CompletionStage<Optional<Snapshot>> load(String actor, Bounds bounds);
 
-    /** Deletes the snapshots within bounds. */
+    /** Deletes the snapshots within the bounds. */
     CompletionStage<Void> deleteSnapshots(String actor, Bounds bounds);
 
-    /** Something serialized. */
+    /** A serialized value. */
     record Packed(int serializer, String manifest, byte[] bytes) {}
 
     /**
      * An event.
      *
      * @param time milliseconds since 1970
-     * @param writer who wrote it
+     * @param writer the id of its writer
      * @param manifest the event adapter's manifest
      */
     record Entry(

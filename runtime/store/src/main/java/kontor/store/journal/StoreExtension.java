@@ -21,24 +21,24 @@ public final class StoreExtension implements Extension {
 
     private StoreExtension() {}
 
-    /** The extension of a system, classic or typed. */
+    /** Returns the extension of a classic or typed actor system. */
     public static StoreExtension get(ClassicActorSystemProvider system) {
         return ID.get(system);
     }
 
-    /** Says which store to use. */
+    /** Sets the store that the plugins use. */
     public void install(JournalStore store) {
         if (!installed.compareAndSet(null, store)) {
             throw new IllegalStateException("a store is installed already; a system has one");
         }
     }
 
-    /** The same; the plugins need no clock. */
+    /** Sets the store that the plugins use. The clock is ignored. */
     public void install(JournalStore store, InstantSource clock) {
         install(store);
     }
 
-    /** The store. */
+    /** Returns the installed store. */
     public JournalStore store() {
 
         var there = installed.get();

@@ -4,13 +4,13 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
-/** Keys are files, and a write may need rows to be read first. So this package blocks, on virtual threads of its own. */
+/** This package blocks, on virtual threads of its own: keys are files, and encrypting a write may require reading rows first. */
 final class Blocking {
     static final Executor THREADS = Thread::startVirtualThread;
 
     private Blocking() {}
 
-    /** The result of a stage; its failure as it was thrown. */
+    /** Waits for a stage and returns its result, or throws its original exception. */
     static <T> T await(CompletionStage<T> stage) {
         try {
             return stage.toCompletableFuture().join();

@@ -12,17 +12,17 @@ import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 import kontor.store.embedded.DataFolder;
 
-/** Small files that are on disk, whole and with their names, when a call returns. Only their owner can read them. */
+/** Writes small files atomically. Their content and names are on disk when a call returns, and only their owner can read them. */
 final class DurableFiles {
     private DurableFiles() {}
 
-    /** Makes a file unless it is there. Of several processes that try, one wins; a hard link is also atomic over NFS. */
+    /** Creates a file unless it exists. If several processes try, one wins: a hard link is atomic even over NFS. */
     static void create(Path file, byte[] content) throws IOException {
         var part = writeTemporary(file, content);
         try {
             Files.createLink(file, part);
         } catch (FileAlreadyExistsException e) {
-            // The other one counts.
+            // The existing file wins.
         } finally {
             Files.deleteIfExists(part);
         }
@@ -41,14 +41,14 @@ final class DurableFiles {
         return part;
     }
 
-    /** Overwrites a file's bytes where they are, which also reaches a link that a crash has left, and deletes it. */
+    /** Overwrites a file in place, which also wipes any hard link that a crash has left, and deletes it. */
     static void wipe(Path file) throws IOException {
         try {
             overwrite(file, new byte[(int) Files.size(file)]);
             Files.delete(file);
             syncName(file);
         } catch (NoSuchFileException e) {
-            // Another node was quicker.
+            // Another node was faster.
         }
     }
 
@@ -62,7 +62,7 @@ final class DurableFiles {
         }
     }
 
-    /** Makes the name of a file durable, and that of its folder, which may be new. Windows needs no such call, and has none. */
+    /** Makes the name of a file durable, and that of its folder, which may be new. */
     static void syncName(Path file) throws IOException {
         DataFolder.syncName(file);
         var folder = parent(file);

@@ -9,11 +9,11 @@ import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.EachState;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces the parts of an {@code each} that can hold personal values. The rest stays readable, because shards count by it. */
+/** Replaces the parts of an {@code each} that can hold personal values. The rest stays readable, because shards need it to count. */
 final class EachPages {
     private EachPages() {}
 
-    /** The message of a page, with another form of its parent's message and steps. */
+    /** Returns the message of a page with its parent's message and steps replaced. */
     static Message with(Message carrier, EachPage page, Message message, @Nullable List<StepRecord> prefix) {
         var other = new EachPage(
                 page.parent(),

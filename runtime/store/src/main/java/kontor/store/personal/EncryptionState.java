@@ -14,7 +14,7 @@ import kontor.kernel.shard.ShardRecord;
 import kontor.store.journal.JournalStore;
 import org.jspecify.annotations.Nullable;
 
-/** The state behind a {@link PersonalStore} and its twin for people: the keys, the model, and the writes under way. */
+/** The state that a {@link PersonalStore} shares with its {@code forPeople} view: the keys, the model, and the writes in flight. */
 final class EncryptionState {
     private final JournalStore store;
     private final KeyCache keys;
@@ -41,13 +41,13 @@ final class EncryptionState {
         }
     }
 
-    /** Null while the store has never had personal data: then nothing is encrypted or decrypted. */
+    /** Returns null if the store has never had personal data: then nothing is encrypted or decrypted. */
     @Nullable
     Seals seals() {
         return seals;
     }
 
-    /** Null before a model is adopted. */
+    /** Returns null before a model is adopted. */
     @Nullable
     Model model() {
         return model;

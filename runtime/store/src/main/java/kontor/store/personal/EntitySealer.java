@@ -30,13 +30,13 @@ import kontor.kernel.port.Queries;
 import kontor.kernel.rows.WriteConflicts;
 import org.jspecify.annotations.Nullable;
 
-/** Encrypts the entities of one write, and tells whose an entity is, counting the write so far. */
+/** Encrypts the entities of one write, and finds the persons that an entity belongs to, including the write's changes so far. */
 final class EntitySealer {
     private final Seals seals;
     private final Model model;
     private final Queries store;
 
-    /** Rows as they are stored, or will be by this write. */
+    /** Rows as they are stored, or as this write will store them. */
     private final Map<List<String>, EntityState> rows = new HashMap<>();
 
     EntitySealer(Seals seals, Model model, Queries store) {
@@ -51,7 +51,7 @@ final class EntitySealer {
                 _ -> await(store.entity(noun.name(), id)).orElse(EntityState.NONE));
     }
 
-    /** The names of the keys of some persons. */
+    /** Returns the names of these persons' keys. */
     Set<String> keysOf(Collection<String> persons) {
         var names = new TreeSet<String>();
         for (var person : persons) {
@@ -78,7 +78,10 @@ final class EntitySealer {
         return linked.isEmpty() ? Set.of(Persons.of(noun, id)) : keysOf(linked);
     }
 
-    /** The keys for a declared value. What an erased value reads as is nobody's: it must not end the runs that see it. */
+    /**
+     * Returns the keys for a declared value. The placeholder of an erased value belongs to no person, so that it does not end the runs
+     * that see it.
+     */
     Set<String> keysFor(String person, JsonNode value) {
         return unlessBlank(keysOf(List.of(person)), value);
     }
@@ -92,8 +95,8 @@ final class EntitySealer {
     }
 
     /**
-     * A write with its personal values encrypted, and its hash chained over that form: so the chain reveals nothing, and can be checked
-     * without any key.
+     * Encrypts the personal values of a write, and chains its hash over the encrypted form. The chain thus reveals nothing, and can be
+     * checked without any key.
      */
     Stored seal(Stored plain, UnaryOperator<Message> messages) {
         var noun = model.noun(plain.noun());
@@ -127,7 +130,7 @@ final class EntitySealer {
             var cause = plain.event().cause();
             copied.addAll(keysOf(cause == null ? List.of() : cause.persons()));
         } else {
-            // A reference to this very entity means the persons that it names from now on.
+            // A reference to this same entity resolves to the persons that it names after this write.
             rows.put(List.of(noun.name(), plain.id()), plain.afterIn(noun));
         }
         var sealed = layout.map(
@@ -139,7 +142,7 @@ final class EntitySealer {
         var stored = before.exists() && before.state() != null ? before.state() : Json.object();
         for (var field : sealed.properties()) {
             var names = seals.namesIn(field.getValue());
-            // A value is stored again when it has become another person's.
+            // A value is stored again when it now belongs to another person.
             if (!names.isEmpty()
                     && (change.has(field.getKey()) || !names.equals(seals.namesIn(stored.get(field.getKey()))))) {
                 change.set(field.getKey(), field.getValue());

@@ -16,7 +16,7 @@ import kontor.kernel.personal.Persons;
 import kontor.kernel.port.Store;
 import kontor.sdk.KontorException;
 
-/** Forgets one person, and finds out whether that has erased all that their history has of them. Blocks. */
+/** Forgets one person, and checks whether their history still has unencrypted personal values. Blocks. */
 final class Forgetting {
     private static final int PAGE = 500;
 
@@ -35,7 +35,7 @@ final class Forgetting {
     Outcome forget(NounModel noun, String id) {
         var name = Persons.of(noun, id);
         var keys = seals.keys();
-        // A person may be in messages only, and an entity that names nobody has a key of its own.
+        // A person may appear only in messages, and an entity that names no person has a key of its own.
         var hasKey = keys.folder().has(name) || keys.isForgotten(name);
         if (!hasKey && !model.personal().isPerson(noun)) {
             return Erasure.noPerson(model.personal(), noun);
@@ -47,7 +47,7 @@ final class Forgetting {
         var layout = model.personal().ofNoun(noun.name());
         var claims = layout == null ? List.<Store.Claim>of() : claims(noun, layout, id, stored);
         keys.forget(name);
-        // A claim that a crash leaves here is released when somebody wants its value.
+        // If a crash leaves a claim behind here, it is released when another entity claims its value.
         claims.forEach(claim -> await(encrypting.release(claim)));
         long plain = layout == null ? 0 : lastPlainVersion(noun, layout, id);
         return plain == 0

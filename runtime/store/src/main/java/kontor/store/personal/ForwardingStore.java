@@ -11,7 +11,7 @@ import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
 import org.jspecify.annotations.Nullable;
 
-/** The calls of a store that carry no personal data, passed on as they are. */
+/** Forwards, unchanged, the calls of a store that carry no personal data. */
 abstract class ForwardingStore implements JournalStore {
     final JournalStore inner;
 

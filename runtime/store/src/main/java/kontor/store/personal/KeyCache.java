@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The keys as one node uses them. They are cached; in a cluster the cache is a lease on the {@link PersonalRegistry}, and {@link #forget} waits until
- * the leases of all nodes have been renewed or have run out. All calls block.
+ * A node's cache of the persons' keys. In a cluster the cache is a lease on the {@link PersonalRegistry}, and {@link #forget} waits until
+ * the leases of all nodes have been renewed or have expired. All calls block.
  */
 final class KeyCache implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KeyCache.class);
@@ -37,7 +37,7 @@ final class KeyCache implements AutoCloseable {
     private final PersonalRegistry registry;
     private final Set<String> forgotten = ConcurrentHashMap.newKeySet();
 
-    /** Keys that are noted as destroyed, and whose files this node has not looked at yet. */
+    /** Keys that the registry lists as destroyed, and whose files this node has not checked yet. */
     private final Queue<String> unfinished = new ConcurrentLinkedQueue<>();
 
     private final AtomicLong erasures = new AtomicLong();
@@ -53,7 +53,7 @@ final class KeyCache implements AutoCloseable {
     private volatile long renewedAt;
     private @Nullable ScheduledExecutorService renewal;
 
-    /** Reads the register. Only the keys {@code ofNode} change anything. */
+    /** Reads the registry. Only a cache with {@code ofNode} changes anything. */
     KeyCache(PersonalSettings settings, PlainJournal journal, boolean clustered, boolean ofNode) {
         this.settings = settings;
         this.clustered = clustered;
@@ -73,7 +73,10 @@ final class KeyCache implements AutoCloseable {
         return registry;
     }
 
-    /** Opens the folder, making it for a store that has none, and finishes what a crash or a restored folder has left undone. */
+    /**
+     * Opens the key folder, creating it for a store that has none. Finishes the erasures that a crash or a restored folder has left
+     * incomplete.
+     */
     synchronized void start() {
         renew();
         if (registry.folder() == null) {
@@ -100,7 +103,7 @@ final class KeyCache implements AutoCloseable {
     private void poll() {
         try {
             renew();
-            // The node that began to forget somebody may have died.
+            // The node that began an erasure may have died.
             finishDestroying();
         } catch (RuntimeException e) {
             LOG.debug("the list of destroyed keys could not be followed; tried again", e);
@@ -113,20 +116,20 @@ final class KeyCache implements AutoCloseable {
         renewedAt = began;
     }
 
-    /** To be called before keys are used. */
+    /** Renews the lease if it has expired. Call this before using keys. */
     void requireLease() {
         if (clustered && System.nanoTime() - renewedAt >= LEASE.toNanos()) {
             renew();
         }
     }
 
-    /** A key that has encrypted something; null where it is destroyed. Refused with KON-3604 where it is lost. */
+    /** Returns a key that has encrypted a value, or null if it is destroyed. Refused with KON-3604 if it is lost. */
     @Nullable
     Aead forReading(String name) {
         return key(name, folder()::find);
     }
 
-    /** A key that is on disk; null where it is destroyed. */
+    /** Returns a key that is on disk, creating it if necessary, or null if it is destroyed. */
     @Nullable
     Aead forWriting(String name) {
         return key(name, folder()::findOrCreate);
@@ -150,7 +153,7 @@ final class KeyCache implements AutoCloseable {
         if (key != null) {
             cache.put(name, key);
         }
-        // It may have been destroyed while it was read.
+        // The key may have been destroyed while it was being read.
         if (forgotten.contains(name)) {
             cache.remove(name);
             return null;
@@ -162,7 +165,7 @@ final class KeyCache implements AutoCloseable {
         return forgotten.contains(name) || (!cache.containsKey(name) && folder().isDestroyed(name));
     }
 
-    /** Destroys a key and those of its messages. When this returns, no node uses them. */
+    /** Destroys a person's key and the keys of their messages. When this returns, no node uses them. */
     void forget(String name) {
         recordForgotten(name);
         destroy(name);
@@ -194,10 +197,10 @@ final class KeyCache implements AutoCloseable {
         }
     }
 
-    /** Makes the key of a message one of a person's. */
+    /** Links the key of a message to a person, so that it is destroyed with theirs. */
     void link(String person, String message) {
         folder().link(person, message);
-        // Forgetting leaves the tombstone first and reads the links then, so one of the two sees the other.
+        // Forgetting writes the tombstone and then reads the links, so at least one side sees the other.
         if (folder().isDestroyed(person)) {
             destroy(person);
         }
@@ -207,7 +210,7 @@ final class KeyCache implements AutoCloseable {
         return erasures.get();
     }
 
-    /** A value was stored as erased, and may still be in memory. */
+    /** Counts a value that was stored as erased and may still be in memory. */
     void countErasure() {
         erasures.incrementAndGet();
     }

@@ -17,8 +17,8 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of persons, a file each, in a folder that the nodes of a cluster share. A destroyed key leaves a tombstone, so a key that is
- * merely missing is never taken for a forgotten person. All calls block.
+ * The keys of persons, one file each, in a folder that the nodes of a cluster share. A destroyed key leaves a tombstone, so a key that is
+ * merely missing is never mistaken for that of a forgotten person. All calls block.
  */
 final class KeyFolder {
     private static final String KEY = ".key";
@@ -43,9 +43,9 @@ final class KeyFolder {
     }
 
     /**
-     * Opens the folder. Refused with KON-3603 where it is not the store's, and with KON-3608 where the master key does not fit.
+     * Opens the folder. Refused with KON-3603 if it is not the store's, and with KON-3608 if the master key is wrong.
      *
-     * @param expected the id that the store has noted; null for a store without personal data, which takes or makes any folder
+     * @param expected the id that the store has recorded; null for a store without personal data, which accepts or creates any folder
      * @param updates whether the folder may be encrypted with a new master key
      */
     static KeyFolder open(PersonalSettings settings, @Nullable String expected, boolean updates) {
@@ -115,7 +115,7 @@ final class KeyFolder {
         return Files.exists(file(name, TOMBSTONE));
     }
 
-    /** A key; null where it is missing or destroyed. */
+    /** Returns a key, or null if it is missing or destroyed. */
     @Nullable
     Aead find(String name) {
         var stored = access(folder, () -> {
@@ -125,7 +125,7 @@ final class KeyFolder {
                 return new byte[0];
             }
         });
-        // The tombstone is written first and looked for last, so a key that is being wiped is not parsed.
+        // The tombstone is written first and checked last, so a key that is being wiped is not parsed.
         return stored.length == 0 || isDestroyed(name)
                 ? null
                 : access(
@@ -134,7 +134,7 @@ final class KeyFolder {
                                 TinkProtoKeysetFormat.parseEncryptedKeyset(stored, wrapping, bytes(name))));
     }
 
-    /** A key that is on disk, made where there is none; null where it is destroyed. */
+    /** Returns a key that is on disk, creating it if there is none, or null if it is destroyed. */
     @Nullable
     Aead findOrCreate(String name) {
         if (isDestroyed(name)) {
@@ -142,7 +142,7 @@ final class KeyFolder {
         }
         change(() -> {
             if (has(name)) {
-                // Another node may have made it, and not synced its name yet.
+                // Another node may have created the key without having synced its name yet.
                 DurableFiles.syncName(file(name));
             } else {
                 var key = KeysetHandle.generateNew(PredefinedAeadParameters.AES256_GCM);
@@ -157,7 +157,7 @@ final class KeyFolder {
         return key;
     }
 
-    /** Leaves a tombstone, then wipes the key. May be repeated. */
+    /** Writes a tombstone, then wipes the key. Idempotent. */
     void destroy(String name) {
         change(() -> {
             if (!isDestroyed(name)) {
@@ -167,7 +167,7 @@ final class KeyFolder {
         });
     }
 
-    /** Notes that the key of a message is to be destroyed with that of a person. */
+    /** Records that the key of a message is to be destroyed with that of a person. */
     void link(String person, String message) {
         var link = file(person, LINKS).resolve(message);
         change(() -> {
@@ -206,7 +206,7 @@ final class KeyFolder {
         });
     }
 
-    /** A digest of a text that cannot be computed without this folder. */
+    /** Returns a keyed digest of a text, which cannot be computed without this folder. */
     String digest(String text) {
         return access(folder, () -> HexFormat.of().formatHex(index.computeMac(bytes(text))));
     }

@@ -45,7 +45,7 @@ final class PersonalFields {
         return layout != null && layout.covers(field.name());
     }
 
-    /** Refuses (KON-1722) a release that would take encrypted values for plain ones. */
+    /** Refuses (KON-1722) a release that would mistake encrypted values for plain ones. */
     void refuseUnmarked() {
         for (var noun : model.nouns()) {
             for (var field : noun.fields()) {
@@ -81,7 +81,10 @@ final class PersonalFields {
         return false;
     }
 
-    /** Notes the release's personal fields, and claims the values of those that have become unique. The tables are its own by now. */
+    /**
+     * Records the release's personal fields, and claims the values of those that have become unique. The tables must already be migrated
+     * to the release.
+     */
     void adopt(Store encrypting) {
         var next = new TreeSet<>(before);
         for (var noun : model.nouns()) {

@@ -15,8 +15,8 @@ import kontor.store.journal.PlainJournal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store's own notes about its personal data, in its plain journal: which key folder is its own, which fields are encrypted, and which
- * keys are destroyed. All calls block.
+ * The store's record of its personal data, in its plain journal: which key folder is its own, which fields are encrypted, and which keys
+ * are destroyed. All calls block.
  */
 final class PersonalRegistry {
     private static final String ACTOR = "personal";
@@ -33,13 +33,13 @@ final class PersonalRegistry {
     private volatile @Nullable String folder;
     private volatile Set<String> fields = Set.of();
 
-    /** A register that reports each destroyed key once, whichever node has noted it. */
+    /** Creates a registry that reports each destroyed key once, whichever node has recorded it. */
     PersonalRegistry(PlainJournal journal, Consumer<String> forgotten) {
         this.journal = journal;
         this.forgotten = forgotten;
     }
 
-    /** The id of the key folder; null before the store has had personal data. */
+    /** Returns the id of the key folder, or null if the store has never had personal data. */
     @Nullable
     String folder() {
         return folder;
@@ -49,7 +49,7 @@ final class PersonalRegistry {
         return fields;
     }
 
-    /** Reads the notes that are new. */
+    /** Reads the new entries. */
     void catchUp() {
         lock.lock();
         try {
@@ -70,13 +70,13 @@ final class PersonalRegistry {
             case FIELDS -> fields = Set.copyOf(text.lines().toList());
             case FORGOTTEN -> forgotten.accept(text);
             default -> {
-                // A note of a later release.
+                // An entry of a later release.
             }
         }
         sequence = entry.sequence();
     }
 
-    /** Notes the key folder, unless another node has noted one. */
+    /** Records the key folder, unless another node has recorded one. */
     void recordFolder(String id) {
         append(FOLDER, id, () -> folder == null);
     }

@@ -28,8 +28,8 @@ import kontor.sdk.words.Sort;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queries on a noun with personal fields. The store below cannot compare those, so it applies the other conditions, and the rows that pass
- * are decrypted and tested here. All calls block.
+ * Queries on a noun with personal fields. The underlying store cannot compare those fields, so it applies only the other conditions; the
+ * rows that pass are decrypted and tested here. All calls block.
  */
 final class PersonalRows {
     private static final int PAGE = 500;
@@ -84,7 +84,7 @@ final class PersonalRows {
         return Matching.test(where, noun, row.id(), row.entity());
     }
 
-    /** Shows a visitor the rows that match, a piece at a time in the order of their ids, for as long as it returns true. */
+    /** Passes the matching rows to a visitor, a page at a time in the order of their ids, for as long as it returns true. */
     void scan(Filter where, Predicate<List<EntityRow>> visitor) {
         String cursor = null;
         do {
@@ -102,8 +102,8 @@ final class PersonalRows {
         return isPersonal(where) ? filtered(where, sort, limit, cursor) : unsealed(where, sort, limit, cursor);
     }
 
-    // The cursor is the store's, so a page must end where one of the store's does: a piece with too many matches is
-    // read again, shorter.
+    // The cursor is the underlying store's, so a page must end where one of its pages does. A page with too many
+    // matches is read again with a smaller limit.
     private Page<EntityRow> filtered(Filter where, List<Sort<?>> sort, int limit, @Nullable String first) {
         var found = new ArrayList<EntityRow>();
         var cursor = first;
@@ -132,7 +132,8 @@ final class PersonalRows {
         }
     }
 
-    // The cursor names the last row, because its values would carry personal data into addresses and access logs.
+    // The cursor holds the last row's version and id, because its values would put personal data into URLs and access
+    // logs.
     private Page<EntityRow> sorted(Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
         var order = order(sort);
         var last = cursor == null ? null : rowAt(cursor);

@@ -5,16 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the keys of persons are.
+ * The location and protection of the persons' keys.
  *
- * @param keys their folder; null where none is configured
+ * @param keys the key folder; null if none is configured
  * @param masterKeys the secrets that may have encrypted the folder; the first is the one to use from now on
  */
 public record PersonalSettings(@Nullable Path keys, List<String> masterKeys) {
     /** No folder, and no master key. */
     public static final PersonalSettings NONE = new PersonalSettings(null, List.of());
 
-    /** The same, with this folder unless one is configured. */
+    /** Returns these settings with this key folder, unless one is configured. */
     public PersonalSettings orIn(Path folder) {
         return keys == null ? new PersonalSettings(folder, masterKeys) : this;
     }

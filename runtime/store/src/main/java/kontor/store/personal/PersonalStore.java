@@ -40,8 +40,8 @@ import kontor.store.journal.JournalStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store around another that encrypts personal data on the way in and decrypts it on the way out; see docs/internals/personal-data.md.
- * Until a model with {@code @Personal} is adopted, every call goes straight through.
+ * Wraps another store, encrypting personal data on the way in and decrypting it on the way out; see docs/internals/personal-data.md.
+ * Until a model with {@code @Personal} is adopted, every call is forwarded unchanged.
  */
 public final class PersonalStore extends ForwardingStore {
     private final EncryptionState encryption;
@@ -51,12 +51,15 @@ public final class PersonalStore extends ForwardingStore {
         this.encryption = encryption;
     }
 
-    /** The store of a node. Refused with KON-3603 or KON-3608 where it has personal data and its keys cannot be had; then it is closed. */
+    /**
+     * Wraps the store of a node. If the store has personal data and its keys are unavailable, it is closed, and the call is refused with
+     * KON-3603 or KON-3608.
+     */
     public static PersonalStore ofNode(JournalStore store, PersonalSettings settings) {
         return wrap(store, settings, true);
     }
 
-    /** The store of a command. It notes nothing, and opens the key folder only when it needs a key. */
+    /** Wraps the store of a command. The wrapper records nothing, and opens the key folder only when it needs a key. */
     public static PersonalStore ofCommand(JournalStore store, PersonalSettings settings) {
         return wrap(store, settings, false);
     }
@@ -70,12 +73,12 @@ public final class PersonalStore extends ForwardingStore {
         }
     }
 
-    /** Opens the key folder, and returns where it is; null where the store has no personal data. Refused with KON-3603 or KON-3608. */
+    /** Opens the key folder and returns its path, or null if the store has no personal data. Refused with KON-3603 or KON-3608. */
     public @Nullable Path keyFolder() {
         return encryption.seals() == null ? null : encryption.keys().folder().path();
     }
 
-    /** The store below. */
+    /** Returns the underlying store. */
     public JournalStore inner() {
         return inner;
     }
@@ -96,7 +99,7 @@ public final class PersonalStore extends ForwardingStore {
         encryption.adopt(model, this);
     }
 
-    /** Not supported: without the verbs, personal values in messages would be stored as they are. */
+    /** Not supported: without the verbs, personal values in messages would be stored unencrypted. */
     @Override
     public void adopt(Collection<NounModel> nouns) {
         throw new UnsupportedOperationException("a store that encrypts adopts a whole model");
@@ -149,7 +152,7 @@ public final class PersonalStore extends ForwardingStore {
         return stored.stream().map(one -> open.apply(unsealer, one)).toList();
     }
 
-    /** The queries of a noun with personal fields; null for any other. */
+    /** Returns the queries of a noun with personal fields, or null for any other noun. */
     private @Nullable PersonalRows rowsOf(String name) {
         var seals = encryption.seals();
         var model = encryption.model();
@@ -220,7 +223,7 @@ public final class PersonalStore extends ForwardingStore {
         return list(inner.waiting(type), Unsealer::waiting);
     }
 
-    /** Any member but the subject may be encrypted, so only that is compared here. {@link kontor.kernel.where.WaitQueries} tests the rest. */
+    /** Compares only the subject, because any other member may be encrypted. {@link kontor.kernel.where.WaitQueries} tests the rest. */
     @Override
     public CompletionStage<List<Message>> arrived(String type, Map<String, String> equals, Instant since, int limit) {
         if (encryption.seals() == null) {

@@ -28,8 +28,8 @@ import kontor.store.journal.PlainJournal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The vectors of personal text. A text can be reconstructed from its vector, so these are encrypted like the text and kept as snapshots
- * of the plain journal; a search reads one for each row that matches. All calls block.
+ * The embeddings of personal text. A text can be reconstructed from its embedding, so these are encrypted like the text, and stored as
+ * snapshots of the plain journal. A search reads one for each row that matches its filter. All calls block.
  */
 final class PersonalVectors {
     private static final PlainJournal.Bounds ANY = new PlainJournal.Bounds(0, Long.MAX_VALUE, 0, Long.MAX_VALUE);
@@ -46,7 +46,7 @@ final class PersonalVectors {
         this.seals = seals;
     }
 
-    /** Whether a noun's vectors are kept here. */
+    /** Returns whether a noun's embeddings are stored here. */
     static boolean areSealed(NounModel noun, Layout layout) {
         return noun.fields().stream().anyMatch(field -> field.searchable() && layout.covers(field.name()));
     }
@@ -119,7 +119,7 @@ final class PersonalVectors {
         return ids;
     }
 
-    /** Shows a visitor each row with its vector: null where it has none, empty where it is erased. */
+    /** Passes each row to a visitor with its vector, which is null if the row has none and empty if it is erased. */
     private void scan(Filter where, BiPredicate<EntityRow, float @Nullable []> visitor) {
         rows.scan(where, piece -> {
             List<CompletionStage<Optional<PlainJournal.Snapshot>>> reads = piece.stream()

@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The file {@code folder.json} of a key folder. A master key encrypts only this file, so changing the master key rewrites nothing else.
  *
- * @param id tells this folder from any other
+ * @param id distinguishes this folder from any other
  * @param wrapping encrypts the keys of persons
- * @param index makes the digests under which unique values are claimed
+ * @param index computes the digests under which unique values are claimed
  */
 record RootKeys(String id, KeysetHandle wrapping, KeysetHandle index) {
     static final String FILE = "folder.json";
@@ -42,7 +42,7 @@ record RootKeys(String id, KeysetHandle wrapping, KeysetHandle index) {
     private static final int KEY_BYTES = 32;
     private static final byte[] CONTEXT = "kontor key folder".getBytes(StandardCharsets.US_ASCII);
 
-    /** Makes the file, unless another node has just done so. */
+    /** Creates the file, unless another node has just done so. */
     static void create(Path folder, List<String> masterKeys) throws IOException, GeneralSecurityException {
         register();
         var keys = new RootKeys(
@@ -52,7 +52,7 @@ record RootKeys(String id, KeysetHandle wrapping, KeysetHandle index) {
         DurableFiles.create(folder.resolve(FILE), keys.bytes(masterKeys));
     }
 
-    /** Reads the file. With {@code updates} it is encrypted with the first master key, if it is not yet. */
+    /** Reads the file. With {@code updates}, also encrypts it with the first master key unless it already is. */
     static RootKeys read(Path folder, List<String> masterKeys, boolean updates)
             throws IOException, GeneralSecurityException {
         register();
@@ -87,7 +87,7 @@ record RootKeys(String id, KeysetHandle wrapping, KeysetHandle index) {
                 of(stored, secret);
                 return secret;
             } catch (GeneralSecurityException e) {
-                // Then one of the others.
+                // The next master key may be the right one.
             }
         }
         throw new KontorException(

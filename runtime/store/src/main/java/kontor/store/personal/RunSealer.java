@@ -22,7 +22,7 @@ import kontor.kernel.run.Undo;
 import kontor.kernel.run.WriteRule;
 import org.jspecify.annotations.Nullable;
 
-/** Encrypts the record of one run with the keys of the persons that it has seen. It lives as long as the run is in memory. */
+/** Encrypts the record of one run with the keys of the persons that the run has seen. It exists as long as the run is in memory. */
 final class RunSealer {
     /** Steps whose requests are the kernel's own. */
     private static final Set<String> OWN_REQUESTS = Set.of("sleep", Undo.BEGUN, Undo.DONE);
@@ -30,14 +30,14 @@ final class RunSealer {
     /** Steps that return ids of messages, or a count of rows. */
     private static final Set<String> OWN_OUTCOMES = Set.of("send", "each", BatchSteps.MEMBERS);
 
-    /** The members of a write's answer that a repeated request needs. */
+    /** The members of a write's result that a repeated request needs. */
     private static final Set<String> PLAIN_WRITE_MEMBERS = Set.of("status", "id", "version", "code");
 
     private final Seals seals;
     private final RunPersons persons;
     private final Map<Integer, StepRecord> open = new HashMap<>();
 
-    /** Keys that were destroyed before its record was read. The run may still have the values, which nothing here would recognize. */
+    /** Keys that were destroyed before the run's record was read. The run may still hold the values, which this class would not recognize. */
     private final Set<String> destroyed = new TreeSet<>();
 
     RunSealer(Seals seals, PersonalData data) {
@@ -58,7 +58,7 @@ final class RunSealer {
         }
     }
 
-    /** Takes note of an outcome that was encrypted with these keys where it came from. */
+    /** Registers an outcome that was encrypted with these keys at its source. */
     void see(Collection<String> keys, Outcome outcome) {
         var value = switch (outcome) {
             case Outcome.Done(var done) -> done;
@@ -71,7 +71,7 @@ final class RunSealer {
         destroyed.addAll(keys);
     }
 
-    /** A step that waits for its outcome; null where it has one. */
+    /** Returns a step that waits for its outcome, or null if the step has one. */
     @Nullable
     StepRecord open(int step) {
         return open.get(step);
@@ -87,7 +87,7 @@ final class RunSealer {
         return names;
     }
 
-    /** A step that it has seen, encrypted. */
+    /** Encrypts a step that was passed to {@link #see(StepRecord)}. */
     StepRecord step(StepRecord step, EntitySealer entities) {
         var plain = step.request();
         var isEmpty = plain.isNull() || (plain.isContainerNode() && plain.isEmpty());
@@ -106,7 +106,7 @@ final class RunSealer {
                 step.attempts());
     }
 
-    // The shard ends a step's waits by their number, also when the values are erased.
+    // The structure stays readable: the shard ends a step's waits by their number, even when the values are erased.
     private JsonNode wait(JsonNode request, Set<String> names) {
         JsonNode sealed = request.deepCopy();
         for (var wait : sealed.findParents("where")) {
@@ -150,7 +150,7 @@ final class RunSealer {
         return seals.seal(names, whole);
     }
 
-    /** An outcome that is no entity, encrypted. */
+    /** Encrypts an outcome that is not an entity. */
     Outcome outcome(Outcome outcome, EntitySealer entities) {
         return switch (outcome) {
             case Outcome.Done(var value) -> new Outcome.Done(copy(value, entities));
@@ -184,7 +184,7 @@ final class RunSealer {
         return sealed;
     }
 
-    // A condition compares values as they are. One without a personal value still counts after the person is forgotten.
+    // A condition compares values literally. One without a personal value still applies after the person is forgotten.
     JsonNode condition(JsonNode where, EntitySealer entities) {
         return seals.seal(keys(persons.quotedIn(where), entities), where);
     }

@@ -22,13 +22,14 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored form of a personal value: the text {@code $personal:FOLDER:KEY,KEY:BASE64}. Its JSON is encrypted with each key in turn, so
- * destroying any of them erases it. The folder's random id keeps a caller's text from being taken for one.
+ * The stored form of a personal value, called sealed: the text {@code $personal:FOLDER:KEY,KEY:BASE64}. The value's JSON is encrypted
+ * with each key in turn, so destroying any of the keys erases it. The folder's random id keeps a caller's text from being mistaken for a
+ * sealed value.
  */
 final class Seals {
     private static final Pattern NAME = Pattern.compile("[0-9a-f]{32}");
 
-    /** Base64 adds a third, which a value near the limit of a write has no room for. */
+    /** Larger values are compressed: Base64 adds a third, which would push a value near the limit of a write over it. */
     private static final int COMPRESSED_FROM = 16 * 1024;
 
     /** The first byte of zlib's format. No JSON begins with it. */
@@ -54,7 +55,7 @@ final class Seals {
         return text != null && text.startsWith(prefix);
     }
 
-    /** A value encrypted with these keys; the value itself where there are none, or it is null. */
+    /** Encrypts a value with these keys. Returns it unchanged if it is null or there are no keys. */
     JsonNode seal(Collection<String> names, JsonNode value) {
         return names.isEmpty() || value.isNull() ? value : Json.of(sealed(names, value));
     }
@@ -63,7 +64,7 @@ final class Seals {
         return names.isEmpty() ? text : sealed(names, Json.of(text));
     }
 
-    // Where a key is destroyed, only the names are stored.
+    // If one of the keys is destroyed, only their names are stored.
     private String sealed(Collection<String> names, JsonNode value) {
         var sorted = List.copyOf(new TreeSet<>(names));
         var head = prefix + String.join(",", sorted) + ":";
@@ -91,7 +92,7 @@ final class Seals {
         }
     }
 
-    /** The value; null where it is erased. Refused with KON-3604 where it cannot be decrypted. */
+    /** Decrypts a value, or returns null if it is erased. Refused with KON-3604 if it cannot be decrypted. */
     @Nullable
     JsonNode open(String sealed) {
         var names = names(sealed);
@@ -114,7 +115,7 @@ final class Seals {
         }
     }
 
-    /** The keys; null where one is destroyed. */
+    /** Returns the keys, or null if one of them is destroyed. */
     private static @Nullable List<Aead> all(List<String> names, Function<String, @Nullable Aead> source) {
         var all = new ArrayList<Aead>();
         for (var name : names) {
@@ -127,7 +128,7 @@ final class Seals {
         return all;
     }
 
-    /** The names of the keys of a sealed text. */
+    /** Returns the names of a sealed text's keys. */
     List<String> names(String sealed) {
         int end = sealed.indexOf(':', prefix.length());
         var names = List.of(sealed.substring(prefix.length(), Math.max(end, prefix.length()))
@@ -138,7 +139,7 @@ final class Seals {
         return names;
     }
 
-    /** The names of the keys of all sealed values in some JSON. */
+    /** Returns the names of the keys of all sealed values in a JSON tree. */
     Set<String> namesIn(@Nullable JsonNode stored) {
         var names = new TreeSet<String>();
         if (stored != null) {

@@ -11,9 +11,9 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 
-/** The writes of one shard, one after the other: encrypting a write needs the rows that the one before has left. */
+/** Runs the writes of one shard one at a time, because encrypting a write needs the rows that the previous write has stored. */
 final class ShardWriteQueue {
-    /** A late answer brings a run here that never moves again. Any run can be read from the store, so all may be dropped. */
+    /** A late answer can load a run that never changes state again. Any run can be read from the store, so all are dropped at this limit. */
     private static final int MAX_RUNS = 10_000;
 
     private final Store store;
@@ -26,7 +26,7 @@ final class ShardWriteQueue {
 
     synchronized CompletionStage<Void> write(Write write, Function<Map<String, RunSealer>, WriteSealer> sealer) {
         var done = last.thenRunAsync(() -> sealAndWrite(write, sealer.apply(runs)), Blocking.THREADS);
-        // A refused write has shown its runs what the store does not have.
+        // After a refused write, the sealers of its runs have seen data that the store does not have.
         last = done.handle((_, failure) -> failure != null).thenAccept(failed -> {
             if (failed) {
                 runs.clear();
@@ -49,7 +49,7 @@ final class ShardWriteQueue {
         }
     }
 
-    /** Completes when the writes so far are over, and their runs are dropped: another node may have had the shard. */
+    /** Completes when the writes so far have ended and their runs are dropped, because another node may have owned the shard. */
     synchronized CompletionStage<Void> reset() {
         last = last.thenRun(runs::clear);
         return last;

@@ -7,11 +7,11 @@ import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.personal.Layout;
 
-/** Nouns as the store below sees them: a personal field holds text, and is neither indexed, unique nor searchable there. */
+/** Nouns as the underlying store sees them: a personal field holds text, and is neither indexed, unique nor searchable there. */
 public final class StoredNouns {
     private StoredNouns() {}
 
-    /** The nouns of a model. Those without personal data stay as they are. */
+    /** Returns the stored form of a model's nouns. Nouns without personal data are unchanged. */
     public static List<NounModel> of(Model model) {
         return model.nouns().stream().map(noun -> of(model, noun)).toList();
     }

@@ -32,7 +32,7 @@ import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import org.jspecify.annotations.Nullable;
 
-/** Decrypts the answer to one read. A sealed value names its keys, so this needs no model. An erased value becomes null. */
+/** Decrypts the result of one read. A sealed value names its keys, so no model is needed. An erased value becomes null. */
 final class Unsealer {
     private static final JsonNode NO_ROW = Json.parse("{\"id\":{\"$in\":[]}}");
 
@@ -44,7 +44,7 @@ final class Unsealer {
         this.seals = seals;
     }
 
-    /** The destroyed keys that it has met. */
+    /** Returns the names of the destroyed keys that were encountered so far. */
     Set<String> destroyed() {
         return destroyed;
     }
@@ -111,7 +111,7 @@ final class Unsealer {
                 stored.hash());
     }
 
-    // The readers of built-in nouns rely on their required texts.
+    // Code that reads built-in nouns relies on their required text fields being present.
     private ObjectNode fields(@Nullable NounModel noun, ObjectNode stored) {
         var fields = (ObjectNode) json(stored);
         if (noun != null && PersonalData.holdsCopies(noun)) {

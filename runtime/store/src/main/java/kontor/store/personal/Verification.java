@@ -20,10 +20,10 @@ public final class Verification {
         this.store = store;
     }
 
-    /** The problems of a noun, or of all. */
+    /** Returns the problems of a noun, or of all nouns if it is null. */
     public List<String> problems(@Nullable String noun, LongConsumer progress) {
         var all = problems(progress);
-        // A list that was cut off says nothing about the noun, so it is reported whole.
+        // A truncated list may lack the noun's problems, so it is reported unfiltered.
         return noun == null || all.size() >= JournalStore.MOST_PROBLEMS
                 ? all
                 : all.stream()
@@ -35,7 +35,7 @@ public final class Verification {
         try {
             return await(store.verify(progress));
         } catch (RuntimeException e) {
-            // A byte that breaks an event's JSON stops the check before it can name the place.
+            // A byte that breaks an event's JSON stops the check before it can name the entity.
             var unreadable = unreadable();
             if (unreadable.isEmpty()) {
                 throw e;

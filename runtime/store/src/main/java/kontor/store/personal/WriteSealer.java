@@ -30,7 +30,7 @@ import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import org.jspecify.annotations.Nullable;
 
-/** Encrypts one write. It reads the store as the writes before it have left it. */
+/** Encrypts one write. It reads the store as the previous writes have left it. */
 final class WriteSealer {
     private final Seals seals;
     private final PersonalData data;
@@ -68,7 +68,7 @@ final class WriteSealer {
         };
     }
 
-    // No default: a new kind of event must be decided on here.
+    // No default: each new kind of event needs a decision here.
     private ShardEvent event(ShardEvent event) {
         return switch (event) {
             case ShardEvent.EntityWritten(var stored) -> new ShardEvent.EntityWritten(entity(stored));
@@ -140,7 +140,7 @@ final class WriteSealer {
 
     private Message page(Message carrier, EachPage page) {
         if (page.prefix() == null) {
-            // It has its parent's message only for the trace, but with the hash of the data.
+            // The page carries its parent's message only for the trace, but that message has the hash of the data.
             return EachPages.with(carrier, page, page.message().identifiedBy(""), null);
         }
         var parent = new RunSealer(seals, data);
@@ -190,7 +190,7 @@ final class WriteSealer {
         return event;
     }
 
-    /** Shows a run its message; a row of an {@code each} also what its parent has seen. */
+    /** Shows a sealer its run's message and, for a row of an {@code each}, everything that the parent has seen. */
     private void show(RunSealer sealer, Message message) {
         var page = EachPage.in(message);
         if (page == null) {
@@ -273,7 +273,7 @@ final class WriteSealer {
         return sealed;
     }
 
-    // An answer has the keys of the result that it is a copy of. That is in this write, or on another shard's disk.
+    // An answer has the keys of the result that it copies. That result is in this write, or stored by another shard.
     private Set<String> keysOfAnswer(String run, int step) {
         return answers.computeIfAbsent(run + "." + step, command -> {
             var names = new TreeSet<String>();

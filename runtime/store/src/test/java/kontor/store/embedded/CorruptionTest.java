@@ -18,7 +18,7 @@ import kontor.sdk.KontorException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files that a crash or a bad disk left behind: what a crash may do is mended, what it cannot have done is refused. */
+/** Files that a crash or a bad disk left behind: damage that a crash can cause is repaired, and any other is refused. */
 final class CorruptionTest {
     private static final int FRAME = 24 + Sqlite.PAGE_BYTES;
 
@@ -36,12 +36,12 @@ final class CorruptionTest {
     private static void write(EmbeddedStore store, int from, int to) {
         for (int i = from; i < to; i++) {
             got(store.write(created("t" + i, "{'id':'t','views':" + i + "}", i)));
-            // A read has the tables committed.
+            // A read forces a commit of the tables.
             got(store.lastPosition());
         }
     }
 
-    /** The files as they are in the middle of work: what is left when the power goes. */
+    /** Copies the files of a running store, as a power cut would leave them. */
     private Path crashed(Path of, String name) throws IOException {
         var copy = Files.createDirectories(folder.resolve(name));
         for (var file : List.of("kontor.db", "kontor.db-wal")) {
@@ -141,7 +141,7 @@ final class CorruptionTest {
         try (var store = open(of)) {
             assertThat(got(store.count("Thing", Filter.EVERY))).isEqualTo(49);
             write(store, 49, 60);
-            // Crashed again: what the torn write left must not look like a loss.
+            // A second crash: the remains of the torn write must not look like a loss.
             var again = crashed(of, "again");
             flip(wal(again), Files.size(wal(again)) - 10);
             assertThat(count(again)).isEqualTo(59);
@@ -188,7 +188,7 @@ final class CorruptionTest {
             write(store, 0, 500);
         }
         var of = crashed(live, "damaged");
-        // The kind of the first page behind the header's, and what its cells point to.
+        // The header of one page, and the pointers to its cells.
         for (int at = 0; at < 64; at++) {
             flip(of.resolve("kontor.db"), 40L * Sqlite.PAGE_BYTES + at);
         }

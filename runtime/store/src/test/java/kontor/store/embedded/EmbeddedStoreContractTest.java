@@ -11,7 +11,7 @@ import kontor.testkit.contract.StoreContract;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The embedded store does what every store must. */
+/** The embedded store fulfils the contract of all stores. */
 @Tag("slow")
 final class EmbeddedStoreContractTest extends StoreContract implements PlainJournalContract {
     @TempDir

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is particular to the embedded store: its folder, its limits, how it follows the nouns' records. */
+/** Behaviour specific to the embedded store: its folder, its limits, and the migration of tables when records change. */
 @Tag("slow")
 final class EmbeddedStoreTest {
     @TempDir
@@ -286,14 +286,14 @@ final class EmbeddedStoreTest {
 
     // --- records that change
 
-    /** As it was. */
+    /** The record before the change. */
     record Old(
             String id,
             @Nullable String name,
             @Nullable Long price,
             @Nullable String gone) {}
 
-    /** As it is now: a field more, one less, one of another type. */
+    /** The record after it: one field added, one removed, one with another type. */
     record New(
             String id,
             @Nullable String name,
@@ -332,7 +332,7 @@ final class EmbeddedStoreTest {
         }
     }
 
-    /** Names that SQL has its own ideas about. */
+    /** Names that are special in SQL. */
     record Odd(
             String id,
             @Nullable String select,

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A process that writes is killed again and again: what it acknowledged is there, and nothing by halves. */
+/** A writing process is killed repeatedly: every acknowledged write survives, and no write is partial. */
 @Tag("slow")
 final class KillTest {
     private static final Logger LOG = LoggerFactory.getLogger(KillTest.class);
@@ -63,7 +63,7 @@ final class KillTest {
             for (int i = 0; i < lines; i++) {
                 acknowledged(out.readLine());
             }
-            // By its handle: the process itself would close the stream that still holds lines.
+            // Through its handle: Process.destroyForcibly would close the stream, which still holds lines.
             process.toHandle().destroyForcibly();
             rest(out);
         }

@@ -23,7 +23,7 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 
-/** Writes until it is killed, and says what was acknowledged: {@code E key version} and {@code S shard sequence}. */
+/** Writes until it is killed, and prints each acknowledged write: {@code E key version} or {@code S shard sequence}. */
 public final class KilledWriter {
     static final int KEYS = 20;
     private static final int IN_FLIGHT = 64;

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The log decides: whatever it has acknowledged is there after a power cut, in a backup, and for every read. */
+/** Every write that the log has acknowledged survives a power cut, is in a backup, and is visible to every read. */
 final class LogTest {
     private static final Logger LOG = LoggerFactory.getLogger(LogTest.class);
     private static final String LOG_FILE = "kontor.db-log";
@@ -84,7 +84,7 @@ final class LogTest {
         return copy;
     }
 
-    /** Alters any byte of an entry; returns where that entry begins. */
+    /** Alters a random byte of an entry, and returns the offset of that entry. */
     private int alter(Path of, int place) throws IOException {
         var bytes = Files.readAllBytes(of.resolve(LOG_FILE));
         var entries = LogFile.entries(bytes);
@@ -116,7 +116,7 @@ final class LogTest {
             }
             return true;
         };
-        // More than one lap of the file.
+        // Enough for the file to wrap around.
         write(300, 10);
         write(150, 12_000);
 

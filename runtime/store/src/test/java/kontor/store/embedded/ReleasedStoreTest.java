@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A store of an earlier release after {@code kill -9}: ten things in the file, four more with a message and its run in the log,
- * which has no mark of its file yet; the file does not give back space. The later formats are the same store after a start of each next release.
+ * A store of an earlier release after {@code kill -9}. Its file has ten things and lacks auto_vacuum. Its WAL, which has no marker, holds
+ * four more things and a message with its run. The later formats are the same store after a start of each following release.
  */
 final class ReleasedStoreTest {
     @TempDir

@@ -19,9 +19,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A copy is put over the store of a killed node, whose write-ahead log still lies there. */
+/** A copy is restored over the store of a killed node, whose write-ahead log is still in the folder. */
 final class RestoreOverTest {
-    /** Begins a new log every few writes. */
+    /** Restarts the WAL every few writes. */
     private static final Settings SHORT_LOG =
             new Settings(1, 1 << 20, 1 << 20, 1 << 20, 0, 40, Duration.ofSeconds(5), 1 << 26, false);
 
@@ -48,12 +48,12 @@ final class RestoreOverTest {
     private static void write(EmbeddedStore store, int from, int to) {
         for (int i = from; i < to; i++) {
             got(store.write(created("t" + i, "{'id':'t','views':" + i + "}", i)));
-            // A read has the tables committed.
+            // A read forces a commit of the tables.
             got(store.lastPosition());
         }
     }
 
-    /** The files as they are while the node works: what kill -9 leaves. */
+    /** Copies the files of a running node, as kill -9 would leave them. */
     private void kill(Path live) throws IOException {
         for (var name : List.of("kontor.db-log", "kontor.db", "kontor.db-wal", "kontor.db-shm")) {
             Files.copy(live.resolve(name), killed.resolve(name), StandardCopyOption.REPLACE_EXISTING);
@@ -120,7 +120,7 @@ final class RestoreOverTest {
             kill(live);
         }
         restore();
-        // Such a copy lacks what was in the log of its time; what it has is read alone or refused, never with newer
+        // Such a copy lacks the content of the WAL at that time. It is read alone or refused, never mixed with newer
         // pages.
         try {
             assertThat(count()).isLessThanOrEqualTo(30);

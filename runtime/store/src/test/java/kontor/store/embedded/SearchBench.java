@@ -22,10 +22,7 @@ import kontor.testkit.contract.StoreFixtures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Measures finding by meaning and adding up. Not a test; run its main with the number of entities, the numbers of a vector
- * and a folder.
- */
+/** Measures semantic search and aggregates. Not a test; run its main with the number of entities, the number of dimensions and a folder. */
 public final class SearchBench {
     private static final Logger LOG = LoggerFactory.getLogger(SearchBench.class);
     private static final NounModel ARTICLE = StoreFixtures.noun("Article", Article.class);
@@ -36,10 +33,10 @@ public final class SearchBench {
 
     private SearchBench() {}
 
-    /** What is found. */
+    /** The entity that is searched. */
     public record Article(String id, String author, long views, java.math.BigDecimal price) {}
 
-    /** Runs. */
+    /** Runs the benchmark. */
     public static void main(String[] arguments) throws Exception {
         int count = Integer.parseInt(arguments[0]);
         int length = Integer.parseInt(arguments[1]);

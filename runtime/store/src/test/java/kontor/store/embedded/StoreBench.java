@@ -49,10 +49,10 @@ public final class StoreBench {
         this.store = store;
     }
 
-    /** The entity that is counted up. */
+    /** The entity that is incremented. */
     public record Counter(String id, long usage) {}
 
-    /** Runs. */
+    /** Runs the benchmark. */
     public static void main(String[] arguments) throws Exception {
         int keys = Integer.parseInt(arguments[0]);
         int seconds = Integer.parseInt(arguments[1]);
@@ -183,7 +183,7 @@ public final class StoreBench {
         }
     }
 
-    /** Time and CPU since it was made. */
+    /** Measures elapsed and CPU time from its creation. */
     private static final class Measure {
         private static final OperatingSystemMXBean SYSTEM =
                 (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();

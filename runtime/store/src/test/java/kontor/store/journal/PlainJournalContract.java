@@ -12,7 +12,7 @@ import kontor.store.journal.PlainJournal.Packed;
 import kontor.store.journal.PlainJournal.Snapshot;
 import org.junit.jupiter.api.Test;
 
-/** What the catalog of releases and their jars need of a store. */
+/** The behaviour that the catalog of releases and their jars needs from a store. */
 public interface PlainJournalContract {
     /** The journal of the test's store. */
     PlainJournal journal();

@@ -22,7 +22,7 @@ import kontor.store.journal.JournalStore;
 import kontor.testkit.contract.StoreFixtures;
 import org.junit.jupiter.api.Test;
 
-/** The contract over the embedded store, and what can happen to a key folder. */
+/** The contract over the embedded store, and failures of the key folder. */
 final class EmbeddedPersonalTest extends PersonalContract {
     private static final String OLD = "o".repeat(32);
     private static final String NEW = "n".repeat(32);
@@ -74,7 +74,7 @@ final class EmbeddedPersonalTest extends PersonalContract {
         }
     }
 
-    /** A crash after the store's note leaves the same files as a key folder from before does. */
+    /** A crash after the registry's entry leaves the same files as restoring an older key folder does. */
     @Test
     void aStartFinishesAnInterruptedErasure() throws IOException {
         adaArrives();
@@ -153,7 +153,7 @@ final class EmbeddedPersonalTest extends PersonalContract {
         }
     }
 
-    /** A method that the port gains with a default would bypass the store below, or return what it has encrypted. */
+    /** A new default method of the port would bypass the underlying store, or return encrypted data. */
     @Test
     void theEncryptingStoreDecidesOnEveryMethodOfThePort() {
         assertThat(Arrays.stream(PersonalStore.class.getMethods())

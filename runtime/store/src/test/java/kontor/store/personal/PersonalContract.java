@@ -41,7 +41,7 @@ import kontor.testkit.contract.StoreFixtures;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What forgetting must achieve over every store. */
+/** The guarantees of forgetting, over every store. */
 public abstract class PersonalContract {
     /** A person. */
     public record Guest(
@@ -74,7 +74,7 @@ public abstract class PersonalContract {
     /** An empty store. */
     protected abstract JournalStore empty();
 
-    /** The folder with all that the store writes. */
+    /** The folder with all files that the store writes. */
     protected abstract Path files();
 
     protected PersonalSettings settings() {
@@ -128,7 +128,7 @@ public abstract class PersonalContract {
                         return true;
                     }
                 } catch (NoSuchFileException gone) {
-                    // The store has deleted it meanwhile.
+                    // The store has deleted it in the meantime.
                 }
             }
         }

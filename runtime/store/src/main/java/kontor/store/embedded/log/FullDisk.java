@@ -10,14 +10,18 @@ import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
-/** Whether the disk is full: it counts as full for a short time after each write that found no room. */
+/**
+ * Handles a full disk. A write that finds no space is rolled back and refused with KON-3505, and the disk then counts as full for a short
+ * time. Unlike any other I/O failure, this does not stop the {@link LogWriter}: reads still work, and writes succeed again once there is
+ * space.
+ */
 final class FullDisk {
     private static final Logger LOG = LoggerFactory.getLogger(FullDisk.class);
 
-    /** Longer than the pause after which shards repeat their writes. */
+    /** How long the disk counts as full: longer than the delay after which shards retry their writes. */
     private static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /** No space, a quota, or a limit on the size of files. A failed fsync is none of them: nobody knows what it has left on the disk. */
+    /** No space, a quota, or a file size limit. A failed fsync is not included, because it leaves the disk's content unknown. */
     private static final Set<SQLiteErrorCode> DISK_FULL_CODES = Set.of(
             SQLiteErrorCode.SQLITE_FULL, SQLiteErrorCode.SQLITE_IOERR_WRITE, SQLiteErrorCode.SQLITE_IOERR_SHMSIZE);
 
@@ -30,7 +34,7 @@ final class FullDisk {
                 || (failure instanceof SQLiteException sqlite && DISK_FULL_CODES.contains(sqlite.getResultCode()));
     }
 
-    /** Notes a write that found no room; returns its refusal. */
+    /** Records a write that found no space, and returns its refusal. */
     KontorException record(Throwable failure) {
         var refusal = new KontorException(
                 Store.DISK_FULL,
@@ -46,7 +50,7 @@ final class FullDisk {
         return refusal;
     }
 
-    /** The refusal of writes; null while the disk has room. */
+    /** Returns the refusal for writes, or null while the disk has space. */
     @Nullable
     KontorException refusal() {
         var failure = last;

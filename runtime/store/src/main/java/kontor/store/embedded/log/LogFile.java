@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * The log that decides: a write is durable when its entry is in this file. Entries are appended; once the tables have them all, the file is
- * used again from its start. It grows ahead in zeros, because an fsync that changes no size takes half the time.
+ * The store's own log, and the source of truth: a write is durable when its entry is in this file. Entries are appended; once the tables
+ * have them all, the file is reused from its start. The file is preallocated with zeros, because an fsync that does not change the size
+ * takes half the time.
  *
- * <p>An entry: magic number, CRC-32C of the rest, the log's id, the entry's place, length, {@link LoggedStatements}.
+ * <p>An entry consists of a magic number, the CRC-32C of the rest, the log's id, a sequence number, a length and
+ * {@link LoggedStatements}.
  */
 public final class LogFile implements AutoCloseable {
     private static final int MAGIC = 0xFF4B4C31;
@@ -27,7 +29,7 @@ public final class LogFile implements AutoCloseable {
 
     private static final int GROWTH = 256 * 1024;
 
-    /** Past this offset the file is used again from its start. */
+    /** Beyond this offset the file is reused from its start. */
     private static final int WRAP_OFFSET = 4 * 1024 * 1024;
 
     private final Path path;
@@ -36,7 +38,7 @@ public final class LogFile implements AutoCloseable {
     private long offset;
     private long size;
 
-    /** An entry whose checksum is right, and the offset behind it. */
+    /** An entry with a valid checksum; {@code end} is the offset after it. */
     public record Entry(long log, long sequence, int end, ByteBuffer statements) {}
 
     /** An entry could not be written. Unlike a failed fsync, this leaves the log as it was. */
@@ -48,19 +50,19 @@ public final class LogFile implements AutoCloseable {
         }
     }
 
-    /** Appends to an empty file. */
+    /** Creates a log that appends to an empty file. */
     LogFile(Path path, FileChannel channel, long id) {
         this.path = path;
         this.channel = channel;
         this.id = id;
     }
 
-    /** The log of a database file. */
+    /** Returns the path of a database file's log. */
     public static Path of(Path database) {
         return database.resolveSibling(database.getFileName() + "-log");
     }
 
-    /** Returns when the entry is on the disk. */
+    /** Appends an entry, and returns when it is synced to the disk. */
     void append(long sequence, ByteBuffer statements) throws IOException {
         int length = HEADER + statements.remaining();
         var entry = ByteBuffer.allocate(length)
@@ -103,14 +105,14 @@ public final class LogFile implements AutoCloseable {
         return (int) sum.getValue();
     }
 
-    /** The tables have all entries, durably. */
+    /** Called when the tables have durably committed all entries. */
     void applied() {
         if (offset > WRAP_OFFSET) {
             offset = 0;
         }
     }
 
-    /** All whole entries in a file, also those behind damage and those of earlier laps. */
+    /** Returns all intact entries of a file, including those after damage and those from before the file wrapped around. */
     public static List<Entry> entries(byte[] file) {
         var bytes = ByteBuffer.wrap(file);
         var entries = new ArrayList<Entry>();
@@ -133,7 +135,7 @@ public final class LogFile implements AutoCloseable {
         return entries;
     }
 
-    /** The store was closed in order, and needs no log. */
+    /** Deletes the log, which a cleanly closed store does not need. */
     void delete() throws IOException {
         close();
         Files.deleteIfExists(path);

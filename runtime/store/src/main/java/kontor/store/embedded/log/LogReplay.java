@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings tables up to the end of their {@link LogFile}, at a start or in a backup. The tables store the id of their log and the place of
- * the last entry that they have; each start begins a log with a new id.
+ * Replays a {@link LogFile} into the tables, at startup or for a backup. The tables store the id of their log and the sequence number of
+ * the last entry that they contain. Each start begins a log with a new id.
  */
 public final class LogReplay {
     private static final Logger LOG = LoggerFactory.getLogger(LogReplay.class);
@@ -35,7 +35,7 @@ public final class LogReplay {
     private final Path path;
     private final byte[] content;
 
-    /** Reads the log of a database file; a missing one is empty. */
+    /** Reads the log of a database file. A missing log counts as empty. */
     public LogReplay(Path database) throws IOException {
         this.path = LogFile.of(database);
         this.content = read(path);
@@ -49,17 +49,17 @@ public final class LogReplay {
         }
     }
 
-    /** Within a transaction: the tables have the entries up to this place. */
+    /** Records, within a transaction, that the tables contain all entries up to this sequence number. */
     static void putSequence(SqlConnection db, long sequence) throws SQLException {
         SqliteSchema.putMeta(db, SEQUENCE, Long.toString(sequence));
     }
 
-    /** The tables are complete without a log. */
+    /** Records that the tables are complete without a log. */
     static void detach(SqlConnection db) throws SQLException {
         SqliteSchema.putMeta(db, ID, "");
     }
 
-    /** At a start, within a transaction. Refused with KON-3004 where acknowledged entries are lost. */
+    /** Replays the log at startup, within a transaction. Refused with KON-3004 if acknowledged entries are lost. */
     public void recover(SqlConnection db, Settings settings) throws SQLException, IOException {
         var id = SqliteSchema.getMeta(db, ID);
         var entries = LogFile.entries(content);
@@ -79,10 +79,10 @@ public final class LogReplay {
         }
     }
 
-    /** In a copy of the tables that was made after the log was read, within a transaction. */
+    /** Replays the log, within a transaction, into a copy of the tables that was made after the log was read. */
     public void replayInto(SqlConnection copy) throws SQLException, IOException {
         var damage = replay(copy, LogFile.entries(content));
-        // In the log of a node at work, a gap is an entry that was being written.
+        // In the log of a running node, a gap is an entry that was being written.
         if (damage != null && Arrays.equals(content, read(path))) {
             throw damage;
         }
@@ -93,7 +93,7 @@ public final class LogReplay {
         return id.equals(Long.toString(entry.log()));
     }
 
-    // Each entry follows the fsync of the one before: a crash can tear the last, but leaves no gap.
+    // Each entry is written after the fsync of the previous one, so a crash can tear the last entry but leaves no gap.
     private @Nullable KontorException replay(SqlConnection db, List<LogFile.Entry> entries) throws SQLException {
         var id = SqliteSchema.getMeta(db, ID);
         if (id.isEmpty()) {
@@ -120,10 +120,10 @@ public final class LogReplay {
                                 + " later ones depend on it");
     }
 
-    /** Begins an empty log, once the tables have committed all of the one before. */
+    /** Begins an empty log. The tables must have committed all of the previous one. */
     public static LogFile begin(SqlConnection db, Path database, UnaryOperator<FileChannel> disk) throws SQLException, IOException {
         var path = LogFile.of(database);
-        // Not to be guessed: stored bytes must not pass for an entry.
+        // The id is unguessable, so that stored bytes cannot pass for an entry.
         long id = new SecureRandom().nextLong();
         var channel = disk.apply(DataFolder.openEmpty(path, database));
         try {

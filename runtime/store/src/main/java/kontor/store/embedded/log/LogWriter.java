@@ -23,8 +23,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one writer. It applies everything that waits in the open {@link TableTransaction}, which finds conflicts, appends the statements to the
- * log with one fsync, and acknowledges. The tables are committed later. A platform thread, because calls into SQLite would pin a virtual one's carrier.
+ * The store's single writer. It applies all pending writes in the open {@link TableTransaction}, which detects conflicts, appends their
+ * statements to the log with one fsync, and acknowledges them. The tables are committed later. It runs on a platform thread, because
+ * calls into SQLite would pin a virtual thread's carrier.
+ *
+ * <p>A {@link FullDisk} refuses writes until there is space again. Any other failure to write the log or tables refuses them until the
+ * node is restarted.
  */
 public final class LogWriter {
     private static final Logger LOG = LoggerFactory.getLogger(LogWriter.class);
@@ -38,12 +42,12 @@ public final class LogWriter {
     private final EmbeddedMetrics metrics;
     private final Thread thread;
     private final FullDisk disk = new FullDisk();
-    // What follows a write must not hold up the next batch.
+    // The callbacks of completed writes must not delay the next batch.
     private final ExecutorService completions = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("kontor-store-done").factory());
     private volatile @Nullable String trouble;
 
-    /** The last commit of the tables has failed: the log takes no more until they have caught up. */
+    /** Set if the last commit of the tables failed: the log accepts no entries until the tables have caught up. */
     private @Nullable KontorException stalled;
 
     public LogWriter(WriterTables tables, LogFile log, SqlConnection checkpointDb, WriteQueue queue, Settings settings, EmbeddedMetrics metrics) {
@@ -62,7 +66,7 @@ public final class LogWriter {
         return queue;
     }
 
-    /** Why nothing is written: for good, while the disk is full, or while somebody else holds the lock. */
+    /** Returns why nothing can be written: a permanent failure, a full disk, or another connection's lock. Null if writes work. */
     @Nullable
     public String trouble() {
         var failure = trouble;
@@ -78,17 +82,17 @@ public final class LogWriter {
         return disk.refusal();
     }
 
-    /** Has the database file follow the log soon: it is cut where it has become shorter. */
+    /** Schedules a checkpoint, which also truncates the database file if it has shrunk. */
     public void checkpointSoon() {
         checkpointer.copySoon();
     }
 
-    /** Writes changes that only use {@link SqlConnection#update}. */
+    /** Writes changes through the log. They may only use {@link SqlConnection#update}. */
     public CompletionStage<Void> submit(List<TableChange> changes, long bytes) {
         return submit(new PendingWrite(changes, bytes, true, new CompletableFuture<>()));
     }
 
-    /** Commits any change to the tables at once, past the log: one of the schema, or of very many rows. */
+    /** Commits a change directly to the tables, bypassing the log. This is for changes of the schema or of very many rows. */
     public CompletionStage<Void> submitUnlogged(TableChange change) {
         return submit(new PendingWrite(List.of(change), 0, false, new CompletableFuture<>()));
     }
@@ -146,7 +150,7 @@ public final class LogWriter {
                 commit(batch, refusals);
             }
         } catch (Throwable e) {
-            // Errors too: a writer that is gone without a word would leave everybody waiting.
+            // Errors too: if the writer died silently, all callers would wait forever.
             refusal = handleFailure(e);
         }
         complete(batch, refusal, refusals);
@@ -168,7 +172,7 @@ public final class LogWriter {
         metrics.committed(batch.size(), statements.size(), System.nanoTime() - begun);
     }
 
-    /** Applies the jobs that are not refused; null where one was refused half way, so that all must be applied again. */
+    /** Applies the writes that are not refused. Returns null if one was refused halfway, so that the batch must be applied again. */
     private @Nullable LoggedStatements apply(List<PendingWrite> batch, Map<PendingWrite, RuntimeException> refusals) throws SQLException {
         transaction.open();
         var statements = new LoggedStatements();
@@ -217,7 +221,7 @@ public final class LogWriter {
         }
     }
 
-    // So reads work on a full disk, and still see every acknowledged write.
+    // Reads use the writer's transaction, so that they work on a full disk and still see every acknowledged write.
     private void readInTransaction() {
         for (var read : tables.lag.takeReads()) {
             try {
@@ -230,7 +234,7 @@ public final class LogWriter {
         }
     }
 
-    /** Takes back what the log does not have; returns the refusal for it. Only a full disk passes. */
+    /** Rolls back the unlogged changes and returns their refusal. Every failure but a full disk is permanent. */
     private KontorException handleFailure(Throwable e) {
         transaction.rollBack();
         if (FullDisk.explains(e)) {
@@ -257,7 +261,7 @@ public final class LogWriter {
         });
     }
 
-    /** Writes what waits, then stops. */
+    /** Finishes the pending writes, then stops. */
     public void close() throws SQLException, IOException {
         queue.close();
         try {

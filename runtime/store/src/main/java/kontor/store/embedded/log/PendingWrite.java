@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A write that waits for the writer. Without changes it is a mark: it completes when everything before it is durable.
+ * A write that waits for the writer. One without changes is a barrier: it completes when all earlier writes are durable.
  *
- * @param changes what it changes, all or nothing
- * @param bytes how much it is, roughly
- * @param logged whether the log takes it; else it is committed to the tables at once
- * @param done completed once it is durable
+ * @param changes the changes, applied atomically
+ * @param bytes the approximate size
+ * @param logged whether the write goes through the log; otherwise it is committed directly to the tables
+ * @param done completed once the write is durable
  */
 record PendingWrite(List<TableChange> changes, long bytes, boolean logged, CompletableFuture<Void> done) {
 

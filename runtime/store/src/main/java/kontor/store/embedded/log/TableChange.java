@@ -3,7 +3,7 @@ package kontor.store.embedded.log;
 import kontor.store.embedded.table.WriterTables;
 import java.sql.SQLException;
 
-/** A part of a write; the writer carries it out. */
+/** A part of a write, which is applied on the writer's thread. */
 @FunctionalInterface
 public interface TableChange {
     void apply(WriterTables tables) throws SQLException;

@@ -19,8 +19,8 @@ import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
 /**
- * The transaction in which the tables follow the log. It stays open over many entries, so that a page is written once for all of them. It
- * keeps these entries until it is committed: after a rollback they are repeated.
+ * The SQLite transaction in which log entries are applied to the tables. It stays open across many entries, so that a page is written
+ * once for all of them. It retains those entries until it commits, and replays them after a rollback.
  */
 final class TableTransaction {
     private static final Logger LOG = LoggerFactory.getLogger(TableTransaction.class);
@@ -37,7 +37,7 @@ final class TableTransaction {
     private long sequence;
     private long deadline;
 
-    /** How far the tables' memory goes with the last entry. */
+    /** The {@link WriterTables#savepoint} as of the last entry. */
     private int savepoint;
 
     private boolean open;
@@ -52,13 +52,13 @@ final class TableTransaction {
         this.closing = closing;
     }
 
-    /** Why it cannot begin; null where it can. */
+    /** Returns why the transaction cannot begin, or null if it can. */
     @Nullable
     String blockedReason() {
         return blockedReason;
     }
 
-    /** Nanoseconds until it is to be committed. */
+    /** Returns the nanoseconds until the next commit is due. */
     long nanosLeft() {
         return open || !entries.isEmpty() ? deadline - System.nanoTime() : Long.MAX_VALUE;
     }
@@ -67,7 +67,7 @@ final class TableTransaction {
         return bytes > MAX_BYTES;
     }
 
-    /** Makes sure that it is open, with all entries of the log. */
+    /** Ensures that the transaction is open and contains all entries of the log. */
     void open() throws SQLException {
         if (open) {
             return;
@@ -86,8 +86,8 @@ final class TableTransaction {
     }
 
     /**
-     * Takes the write lock. A reader that comes upon the log's index while it is being changed holds that lock for a moment,
-     * longer when its thread has to wait for a core; whoever opened the file by hand may hold it for longer.
+     * Takes the write lock. A reader that finds the WAL index being changed holds that lock for a moment, or longer if its thread has to
+     * wait for a core. Another program that has opened the file may hold it for longer still.
      */
     private void lock() throws SQLException {
         while (true) {
@@ -96,7 +96,7 @@ final class TableTransaction {
                 blockedReason = null;
                 return;
             } catch (SQLiteException e) {
-                // The low byte: which kind of busy it is says the rest.
+                // The low byte is the primary result code; the rest only says which kind of SQLITE_BUSY it is.
                 if ((e.getResultCode().code & 0xff) != SQLiteErrorCode.SQLITE_BUSY.code || closing.getAsBoolean()) {
                     throw e;
                 }
@@ -106,7 +106,7 @@ final class TableTransaction {
         }
     }
 
-    /** Makes the statements since the last entry durable, as the next entry. */
+    /** Appends the statements since the last entry to the log, as the next entry. */
     void log(LoggedStatements statements) throws IOException {
         log.append(sequence + 1, statements.bytes());
         sequence++;
@@ -116,12 +116,12 @@ final class TableTransaction {
         tables.lag.logged();
     }
 
-    /** Commits the entries. */
+    /** Commits the logged entries to the tables. */
     void commit() throws SQLException {
         commit(sequence);
     }
 
-    /** Also commits changes that the log lacks. They take a place, so that no later entry is ever replayed without them. */
+    /** Also commits unlogged changes. They use up a sequence number, so that no later entry is ever replayed without them. */
     void commitUnlogged() throws SQLException {
         commit(sequence + 1);
     }
@@ -140,7 +140,7 @@ final class TableTransaction {
         tables.lag.caughtUp();
     }
 
-    /** Takes back everything since the last entry. */
+    /** Rolls back everything since the last entry. */
     void rollBack() {
         open = false;
         rolledBack = true;
@@ -150,7 +150,7 @@ final class TableTransaction {
             db.setBusyTimeout(Sqlite.WRITER_BUSY_TIMEOUT_MILLIS);
             db.exec("ROLLBACK");
         } catch (SQLException e) {
-            // SQLite has taken back the transaction by itself after most errors.
+            // After most errors SQLite has already rolled back.
             LOG.debug("nothing to take back", e);
         }
     }

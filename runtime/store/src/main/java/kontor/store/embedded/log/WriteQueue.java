@@ -7,7 +7,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import kontor.sdk.KontorException;
 
-/** Writes that wait, bounded by their bytes. */
+/** The pending writes, bounded by their total size. */
 public final class WriteQueue {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition notEmpty = lock.newCondition();
@@ -21,7 +21,7 @@ public final class WriteQueue {
         this.maxBytes = maxBytes;
     }
 
-    /** Adds a job; refused with KON-3503 when too much is waiting, KON-3010 when the store is closed. */
+    /** Adds a write. Refused with KON-3503 when the queue is full, and with KON-3010 when the store is closed. */
     void add(PendingWrite write) {
         lock.lock();
         try {
@@ -42,7 +42,7 @@ public final class WriteQueue {
         }
     }
 
-    /** Ends the wait for jobs. */
+    /** Ends the wait in {@link #take}. */
     public void wake() {
         lock.lock();
         try {
@@ -53,7 +53,7 @@ public final class WriteQueue {
         }
     }
 
-    /** Waits for jobs, no longer than so many nanoseconds, and takes them up to a number of bytes. */
+    /** Waits at most {@code nanos} for writes, and removes up to {@code upTo} bytes of them. The first is removed whatever its size. */
     List<PendingWrite> take(long upTo, long nanos) throws InterruptedException {
         lock.lock();
         try {

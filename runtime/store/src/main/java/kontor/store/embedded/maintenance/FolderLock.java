@@ -13,8 +13,8 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node a folder: the operating system's lock on a file, which ends with the process however it ends. On one node it
- * takes the place of the cluster's fence.
+ * Allows one node per folder. It is the operating system's lock on a file, which is released however the process ends. On a single node
+ * it replaces the cluster's fencing.
  */
 public final class FolderLock implements AutoCloseable {
     private static final int MAX_PID_BYTES = 32;
@@ -24,7 +24,7 @@ public final class FolderLock implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** Takes the folder; refused with KON-3001 when another process has it. */
+    /** Locks the folder. Refused with KON-3001 when another process holds the lock. */
     public static FolderLock take(Path folder) {
         var file = folder.resolve("lock");
         try {

@@ -13,14 +13,14 @@ import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import org.jspecify.annotations.Nullable;
 
-/** Folds entities from their events: to make rows anew, and to check them. */
+/** Folds entities from their events, to rebuild their rows and to verify them. */
 final class HistoryFold {
     private HistoryFold() {}
 
     /** An entity folded from its events. */
     record FoldedEntity(long row, EntityState state) {}
 
-    /** An entity that was checked, and what is wrong with it. */
+    /** The row number of a checked entity, and its problem if it has one. */
     record CheckResult(long row, @Nullable String problem) {}
 
     private record Root(long row, String id, long version, long head) {}
@@ -56,7 +56,7 @@ final class HistoryFold {
         return result;
     }
 
-    /** Writes a folded state's fields; one that has been written meanwhile is folded again, here where nobody writes. */
+    /** Writes the fields of a folded entity. If it has changed in the meantime, it is folded again on the writer's thread. */
     static void store(SqlConnection db, NounTable table, FoldedEntity folded) throws SQLException {
         if (table.columns().isEmpty() || refill(db, table, folded)) {
             return;

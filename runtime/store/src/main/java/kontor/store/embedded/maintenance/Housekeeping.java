@@ -28,7 +28,10 @@ import kontor.store.journal.JournalStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Long work beside the node's own: in small pieces, so that nobody waits for it. */
+/**
+ * Runs long jobs in the background: pruning, rebuilding, backups and verification. Their changes are written in small pages, so that
+ * other writes are not held up.
+ */
 public final class Housekeeping {
     private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
     private static final int PAGE = 500;
@@ -47,7 +50,6 @@ public final class Housekeeping {
         this.readers = readers;
     }
 
-    /** Work that takes a while. */
     @FunctionalInterface
     private interface Work<T> {
         T run() throws InterruptedException, ExecutionException;
@@ -94,7 +96,7 @@ public final class Housekeeping {
         });
     }
 
-    /** Gives back the disk space of what was deleted. */
+    /** Returns the disk space of deleted rows to the file system. */
     private void reclaimSpace() throws InterruptedException, ExecutionException {
         var pages = new AtomicLong();
         long all = 0;
@@ -137,7 +139,7 @@ public final class Housekeeping {
         }
     }
 
-    /** Makes the rows of these tables anew before the store is used. */
+    /** Rebuilds the rows of these tables, before the store is used. */
     public void rebuildStale(List<NounTable> stale) {
         for (var table : stale) {
             LOG.info(
@@ -155,7 +157,7 @@ public final class Housekeeping {
 
     // --- unique values
 
-    /** Claims what the entities of these tables have, before the store is used. */
+    /** Claims the unique values of the existing entities in these tables, before the store is used. */
     public void claim(List<NounTable> unclaimed) {
         for (var table : unclaimed) {
             inBackground(() -> {

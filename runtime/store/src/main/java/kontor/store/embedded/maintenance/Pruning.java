@@ -12,12 +12,12 @@ import kontor.kernel.run.Retention;
 final class Pruning {
     private Pruning() {}
 
-    /** An old message and where its runs are. */
+    /** An old message and the row numbers of its runs. */
     record Candidate(long position, long firstRun, long runs) {}
 
-    /** Messages after a position that may go, as far as can be seen beside the writer. */
+    /** Returns the messages after a position that can be deleted, as far as a reader can tell. */
     static List<Candidate> candidates(SqlConnection db, long after, Instant before, int limit) throws SQLException {
-        // The newest message stays: positions go on after it.
+        // The newest message is retained, because the next position is derived from it.
         return db.list(
                 "SELECT position, first_run, runs FROM k_message m WHERE position > ?1 AND accepted < ?2 AND pending IS NULL"
                         + " AND position < (SELECT max(position) FROM k_message) AND " + OVER
@@ -35,7 +35,7 @@ final class Pruning {
             + " AND (r.state NOT IN ('completed', 'failed', 'refused', 'cancelled')"
             + " OR coalesce(r.ended, r.started) >= CASE r.state WHEN 'failed' THEN ?3 ELSE ?2 END))";
 
-    /** Deletes them, looking again whether their runs are over: one may have been tried again. */
+    /** Deletes the candidates whose runs are still over: a run may have been retried in the meantime. */
     static long delete(WriterTables tables, List<Candidate> old, Instant before) throws SQLException {
         long gone = 0;
         for (var one : old) {

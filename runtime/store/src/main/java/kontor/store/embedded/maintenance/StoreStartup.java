@@ -25,20 +25,20 @@ import kontor.sdk.KontorException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What happens when a store is opened: the files are checked, the tables brought to today's form. */
+/** The steps of opening a store: checking its files, migrating its tables, replaying its log and beginning a new one. */
 public final class StoreStartup {
     private static final Logger LOG = LoggerFactory.getLogger(StoreStartup.class);
     private static final byte[] MAGIC = "SQLite format 3\0".getBytes(StandardCharsets.US_ASCII);
     private static final int HEADER = 100;
-    /** After a crash, files up to so many times the usual size are checked whole. */
+    /** After a crash, files up to this multiple of {@link Settings#checkBytes} are checked in full. */
     private static final int CRASH_CHECK_FACTOR = 8;
 
-    /** A node may begin its log anew between a look at the file and one at the log, but not each time. */
+    /** A running node may restart its WAL between the read of the header and that of the WAL, but not at every attempt. */
     private static final int ATTEMPTS = 3;
 
     private StoreStartup() {}
 
-    /** Before SQLite sees the files: it would drop what does not fit without a word. */
+    /** Checks the files before SQLite opens them, because SQLite would silently drop invalid frames of the WAL. */
     public static void check(Path file, Settings settings) {
         try {
             var header = Files.exists(file) && Files.size(file) > 0 ? header(file) : null;
@@ -58,7 +58,7 @@ public final class StoreStartup {
         }
     }
 
-    /** Whether SQLite would replay a log that belongs to another file. A node may be at work on the store. */
+    /** Returns whether SQLite would replay a WAL that belongs to another database file. A node may be running on the store. */
     public static boolean hasForeignWal(Path file) throws IOException {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             if (!WalMarker.isForeign(header(file), WalFile.read(wal(file)))) {
@@ -76,7 +76,7 @@ public final class StoreStartup {
         try (var channel = FileChannel.open(file, StandardOpenOption.READ)) {
             var header = ByteBuffer.allocate(HEADER);
             while (header.hasRemaining() && channel.read(header) >= 0) {
-                // Reads on.
+                // The condition reads.
             }
             var magic = new byte[MAGIC.length];
             header.get(0, magic);
@@ -106,12 +106,13 @@ public final class StoreStartup {
         }
     }
 
-    /** Once SQLite has them open. */
+    /** Checks and migrates the database and replays the log, once SQLite has opened the file. */
     public static NounCatalog prepare(SqlConnection db, Path file, Collection<NounModel> models, int shards, Settings settings)
             throws SQLException, IOException {
         checkIntegrity(db, file, settings);
         Vacuum.enable(db, file, settings);
-        // What an unfinished write left in the log must not be mistaken for lost commits after the next crash.
+        // The frames that an unfinished write left in the WAL must not be mistaken for lost commits after the next
+        // crash.
         db.list("PRAGMA wal_checkpoint(TRUNCATE)", row -> row.getLong(1));
         db.exec("BEGIN IMMEDIATE");
         WalMarker.writeNext(db);
@@ -123,10 +124,10 @@ public final class StoreStartup {
         return nouns;
     }
 
-    /** Begins the log of tables that are prepared. */
+    /** Begins the log, after {@link #prepare}. */
     public static LogFile beginLog(SqlConnection db, Path file, UnaryOperator<FileChannel> disk) throws SQLException, IOException {
         var log = LogReplay.begin(db, file, disk);
-        // The mark reaches the file at once: from now on a copy that was made before is another file.
+        // The marker reaches the database file at once, so that any earlier copy now counts as another file.
         db.list("PRAGMA wal_checkpoint(TRUNCATE)", row -> row.getLong(1));
         return log;
     }

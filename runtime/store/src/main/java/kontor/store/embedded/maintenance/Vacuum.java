@@ -9,21 +9,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives the disk space of deleted rows back. SQLite keeps their pages for later rows; with {@code auto_vacuum = INCREMENTAL}
- * it can also move the last pages of the file into them, some at a time, and cut the file.
+ * Reclaims the disk space of deleted rows. SQLite normally keeps their pages for later rows. With {@code auto_vacuum = INCREMENTAL} it
+ * can also move the file's last pages into them, a few at a time, and truncate the file.
  */
 final class Vacuum {
     private static final Logger LOG = LoggerFactory.getLogger(Vacuum.class);
-    /** Pages that one transaction moves: some milliseconds. */
+    /** Moving this many pages takes a few milliseconds. */
     private static final int PAGES_PER_TRANSACTION = 512;
-    /** Free pages that stay for the rows to come: as many, or a quarter of the pages in use. */
+    /** The free pages that are left for future rows: this many, or a quarter of the pages in use if that is more. */
     private static final int MIN_SPARE_PAGES = 1024;
 
     private static final int SPARE_DIVISOR = 4;
 
     private Vacuum() {}
 
-    /** Brings a store that was made without it to {@code auto_vacuum}, once: that writes the whole file anew. */
+    /** Enables {@code auto_vacuum} on a store that was created without it. This rewrites the whole file once. */
     static void enable(SqlConnection db, Path file, Settings settings) throws SQLException {
         if (db.number("PRAGMA auto_vacuum") != 0) {
             return;
@@ -34,7 +34,7 @@ final class Vacuum {
             try {
                 db.exec("VACUUM");
             } catch (SQLException e) {
-                // It needs room for a copy. The next start tries again.
+                // VACUUM needs space for a copy. The next start retries.
                 LOG.warn("{} cannot be compacted: {}. It works, but keeps its size", file, e.getMessage());
             }
         } else if (free > pages / SPARE_DIVISOR) {
@@ -45,7 +45,7 @@ final class Vacuum {
         }
     }
 
-    /** Within a transaction: gives back some pages; answers how many. */
+    /** Reclaims some pages within a transaction, and returns how many. */
     static long reclaim(SqlConnection db) throws SQLException {
         long free = db.number("PRAGMA freelist_count");
         long used = db.number("PRAGMA page_count") - free;

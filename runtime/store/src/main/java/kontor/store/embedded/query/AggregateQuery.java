@@ -16,8 +16,8 @@ import kontor.kernel.where.Tally;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Figures over the rows that match. SQL counts, by index where there is one; sums and the least and greatest are made here,
- * row by row, because SQLite adds and compares numbers as 64-bit floats.
+ * Aggregates the rows that match a filter. SQL does the counting, by index where there is one. Sums, minimums and maximums are computed
+ * here, row by row, because SQLite adds and compares numbers as 64-bit floats.
  */
 public final class AggregateQuery {
     private AggregateQuery() {}

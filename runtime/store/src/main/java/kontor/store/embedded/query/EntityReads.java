@@ -30,7 +30,7 @@ import kontor.sdk.words.Sort;
 import kontor.store.journal.JournalStore.EntityId;
 import org.jspecify.annotations.Nullable;
 
-/** Reads entities: as they stand, their history, their rows. */
+/** Reads the current state of entities, their histories, and lists of their rows. */
 public final class EntityReads {
     private static final String EVENT = "SELECT " + RowMappers.EVENT + " FROM k_event WHERE event = ?";
 
@@ -40,7 +40,7 @@ public final class EntityReads {
         return db.first(table.select() + " WHERE id = ?", table::entity, id);
     }
 
-    /** An event and where the one before it is; 0 when it is the first. */
+    /** An event and the number of the previous one, which is 0 for the first event. */
     public record Link(EntityEvent event, long previous) {}
 
     public static Optional<Link> link(SqlConnection db, long event) throws SQLException {
@@ -71,19 +71,19 @@ public final class EntityReads {
             return page.items();
         }
         long last = Math.min(head.get().version(), after + limit);
-        // From mark to mark: the way back to the first event would hold all of them.
+        // From one row of k_mark to the next: walking back to the first event would hold all events in memory.
         for (long from = after; from < last && !page.isFull(); ) {
             long until = Math.min(last, (from / SqliteSchema.MARK_INTERVAL + 1) * SqliteSchema.MARK_INTERVAL);
             var events = walk(db, start(db, table, head.get(), until), from, until);
             for (int i = 0; i < events.size() && page.add(events.get(i)); i++) {
-                // Goes on.
+                // The condition adds.
             }
             from = until;
         }
         return page.items();
     }
 
-    // The nearest marked event at or after a version; the last event when none is marked.
+    // The nearest event in k_mark at or after a version, or else the last event.
     private static long start(SqlConnection db, NounTable table, Head head, long version) throws SQLException {
         return db.first(
                         "SELECT event FROM k_mark WHERE noun = ? AND entity = ? AND version >= ? ORDER BY version LIMIT 1",
@@ -137,7 +137,7 @@ public final class EntityReads {
             var some = found.subList(from, Math.min(found.size(), from + page.room()));
             var rows = rows(db, table, some.stream().map(SortedRow::row).toList());
             for (var place : some) {
-                // It is there: both reads are of one transaction.
+                // The row exists, because both reads are in one transaction.
                 if (!page.add(Objects.requireNonNull(rows.get(place.row())))) {
                     break;
                 }
@@ -150,7 +150,7 @@ public final class EntityReads {
                 page.isFull() && size > 0 ? PageCursor.of(found.get(size - 1).keys()) : null);
     }
 
-    /** Rows by their numbers; those that are not there are left out. */
+    /** Returns rows by their numbers. Missing and deleted rows are omitted. */
     public static Map<Long, EntityRow> rows(SqlConnection db, NounTable table, List<Long> numbers) throws SQLException {
         var rows = new HashMap<Long, EntityRow>();
         db.list(
@@ -160,7 +160,7 @@ public final class EntityReads {
         return rows;
     }
 
-    /** Where a row is in a sorted list: its number, and the keys of the sorts with its id. */
+    /** A row of a sorted list: its number, and its sort keys followed by its id. */
     private record SortedRow(long row, List<@Nullable Object> keys) {
         static SortedRow of(ResultSet row, int sorts) throws SQLException {
             var keys = new ArrayList<@Nullable Object>();

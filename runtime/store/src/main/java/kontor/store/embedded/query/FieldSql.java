@@ -8,11 +8,11 @@ import kontor.kernel.where.Matching;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A field in a list of what is selected: its column, or what the kernel finds in it for a field inside of a record.
+ * A field in a select list: its column or, for a field inside a record, a callback that extracts it.
  *
  * @param sql the expression
- * @param values the values it needs
- * @param column the column that its values are read as, null for JSON
+ * @param values its parameters
+ * @param column the column as which its values are read; null for JSON
  */
 record FieldSql(
         String sql, List<@Nullable Object> values, @Nullable FieldColumn column) {

@@ -18,8 +18,8 @@ import kontor.kernel.where.Matching;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What SQL cannot compare as the kernel does (fields of any JSON, lists, decimals inside of records): a function of SQL
- * that asks the kernel. One for each connection; it holds what the query that is running asks for.
+ * The callbacks of one query, for values that SQL cannot compare as the kernel does: fields of any JSON, lists, and decimals inside
+ * records. SQLite calls them for each row, through the connection's {@link CallbackFunction}.
  */
 public final class KernelCallbacks {
 
@@ -35,7 +35,7 @@ public final class KernelCallbacks {
         return CallbackFunction.NAME + "(?, " + column.quoted() + ")";
     }
 
-    /** Adds a comparison; answers its number. */
+    /** Adds a callback that evaluates a comparison, and returns its number. */
     int test(NounTable table, FieldColumn column, Filter.Compare compare) {
         return add(column, field -> {
             var state = Json.object();
@@ -45,7 +45,7 @@ public final class KernelCallbacks {
         });
     }
 
-    /** Adds a key to sort by; answers its number. */
+    /** Adds a callback that computes a sort key, and returns its number. */
     int key(NounTable table, FieldColumn column, String path) {
         var shape = Filters.shape(table.noun(), path);
         var rest =
@@ -55,14 +55,14 @@ public final class KernelCallbacks {
             if (shape != null && FieldColumn.kind(shape) != FieldColumn.Kind.JSON) {
                 return new FieldColumn(path, shape, FieldColumn.kind(shape), path, false).key(value);
             }
-            // Any JSON: numbers before text, nothing else has an order.
+            // Any JSON: numbers sort before text, and other values have no order.
             return value.isNumber()
                     ? "n" + DecimalKey.of(value.decimalValue())
                     : value.isTextual() ? "t" + value.textValue() : null;
         });
     }
 
-    /** Adds a question for what a field inside of a column holds, as JSON; answers its number. */
+    /** Adds a callback that extracts a nested field from a column as JSON, and returns its number. */
     int inside(FieldColumn column, String path) {
         var rest = path.substring(column.field().length() + 1);
         return add(column, field -> {

@@ -39,7 +39,7 @@ public final class MessageAndRunReads {
 
     private MessageAndRunReads() {}
 
-    /** A message, its position and where its runs are. */
+    /** A message, its position, and the row numbers of its runs. */
     private record MessageRow(Message message, long position, long firstRun, long runs) {}
 
     private static MessageRow messageRow(ResultSet row) throws SQLException {
@@ -62,7 +62,7 @@ public final class MessageAndRunReads {
         return new LoggedMessage(found.position(), found.message(), runs);
     }
 
-    /** Messages with their runs, as many as a page has room for. */
+    /** Reads as many messages, with their runs, as fit on a page. */
     private static PageItems<LoggedMessage> page(SqlConnection db, String sql, List<@Nullable Object> values, int limit)
             throws SQLException {
         var page = PageItems.ofMessages(limit);
@@ -185,7 +185,7 @@ public final class MessageAndRunReads {
         return new Page<>(page.items(), page.isFull() && last[0] > 0 ? PageCursor.of(last[0]) : null);
     }
 
-    // The index is named, because SQLite would rather walk all runs in their order than sort a few.
+    // The index is named, because SQLite would rather scan all runs in order than sort a few.
     private static String index(@Nullable RunState state) {
         return switch (state) {
             case null -> "";
@@ -196,7 +196,7 @@ public final class MessageAndRunReads {
         };
     }
 
-    // Says the condition of the partial index once more: SQLite does not conclude it from the state.
+    // Repeats the condition of the partial index, because SQLite does not infer it from the state.
     private static String isIn(RunState state) {
         var is = "r.state = '" + state.word() + "'";
         return switch (state) {
@@ -222,7 +222,7 @@ public final class MessageAndRunReads {
         return new Counted(Math.min(count, max), count > max);
     }
 
-    /** How far the open each of a run is. */
+    /** Returns the progress of a run's open {@code each}. */
     public static Optional<EachState> openEach(SqlConnection db, String run) throws SQLException {
         return db.first(
                 "SELECT e.state FROM k_each e JOIN k_run r ON r.run = e.run WHERE r.id = ?",

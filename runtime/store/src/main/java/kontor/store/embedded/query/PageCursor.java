@@ -8,7 +8,7 @@ import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** Where a page ended, opaque to whoever passes it back: the keys of its last row, never a number of rows. */
+/** The end of a page, opaque to the client. It holds the keys of the page's last row, never an offset. */
 final class PageCursor {
     private PageCursor() {}
 
@@ -24,11 +24,11 @@ final class PageCursor {
         }
     }
 
-    /** A cursor from the keys of the sorts and the id. */
+    /** Returns the cursor of a row's sort keys and id. */
     static String of(List<? extends @Nullable Object> keys) {
         var array = new ArrayList<@Nullable Object>();
         for (var key : keys) {
-            // Numbers of different kinds must come back as what they were.
+            // A double is wrapped, so that it is not decoded as a long.
             array.add(key instanceof Double number ? List.of(number.toString()) : key);
         }
         return encode(Json.text(Json.of(array)));

@@ -16,7 +16,7 @@ import kontor.sdk.KontorException;
 import kontor.store.StoredNames;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a noun's rows by the store's own list of columns, without a record that describes them. */
+/** Reads a noun's rows by the store's own list of columns, without the noun's Java record. */
 public final class RawRows {
     private static final int PAGE = 1_000;
 

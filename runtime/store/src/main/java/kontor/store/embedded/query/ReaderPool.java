@@ -19,11 +19,11 @@ import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
-/** Threads that read, each on its own connection. Platform threads, because SQLite would pin a carrier. */
+/** The reader threads, each with its own connection. They are platform threads, because SQLite would pin a virtual thread's carrier. */
 public final class ReaderPool {
     private static final Logger LOG = LoggerFactory.getLogger(ReaderPool.class);
     private static final int MAX_WAITING = 20_000;
-    /** How long reads may still take when the store is closed. */
+    /** How long reads may continue after the store is closed. */
     private static final int CLOSE_TIMEOUT_SECONDS = 2;
 
     private final List<SqlConnection> connections = new ArrayList<>();
@@ -51,13 +51,12 @@ public final class ReaderPool {
                 Thread.ofPlatform().daemon().name("kontor-store-reader-", 0).factory());
     }
 
-    /** Opens a connection. */
     @FunctionalInterface
     public interface ConnectionFactory {
         SqlConnection open() throws SQLException;
     }
 
-    /** A question to the database. */
+    /** A read on one connection. */
     @FunctionalInterface
     public interface Query<T> {
         T run(SqlConnection db) throws SQLException;
@@ -67,22 +66,22 @@ public final class ReaderPool {
         return threads.getQueue().size();
     }
 
-    /** Asks outside of the caller's thread, once the tables show every write that is acknowledged now. */
+    /** Runs a query on the pool, once the tables contain every write that has been acknowledged so far. */
     public <T> CompletableFuture<T> read(Query<T> query) {
         return submit(query, false, true);
     }
 
-    /** Asks the tables as they are, for rows that the {@link TableLag} does not touch. */
+    /** Runs a query on the tables as they are. This is for rows that the {@link TableLag} does not touch. */
     public <T> CompletableFuture<T> readWithoutWaiting(Query<T> query) {
         return submit(query, false, false);
     }
 
-    /** Like {@link #readInTransaction}, but waits only where the tables lack a change of the row with this id. */
+    /** Like {@link #readInTransaction}, but waits only if the tables lack a change of the row with this id. */
     public <T> CompletableFuture<T> readById(String id, Query<T> query) {
         return submit(query, true, lag.touches(id));
     }
 
-    /** Like {@link #read}, with one state of the database for all statements. */
+    /** Like {@link #read}, but all statements see the same snapshot of the database. */
     public <T> CompletableFuture<T> readInTransaction(Query<T> query) {
         return submit(query, true, true);
     }
@@ -145,7 +144,7 @@ public final class ReaderPool {
                         metrics.read(System.nanoTime() - begun);
                         result.complete(value);
                     } catch (Throwable e) {
-                        // Errors too: whoever asked must learn of it.
+                        // Errors too: the caller must not wait forever.
                         fail(e);
                     }
                 });

@@ -9,9 +9,8 @@ import kontor.sdk.words.Sort;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows in an order, page by page. A row without a value is smaller than any with one, in both directions; ties are
- * ordered by id. A page goes on after the keys of the last row before it, so that its cost does not grow with its
- * number.
+ * The query for one page of sorted rows. A missing value is smaller than any other, in both directions, and ties are ordered by id. A
+ * page begins after the keys of the previous page's last row, so that later pages cost no more than the first.
  */
 final class RowQuery {
     private final NounTable table;
@@ -40,8 +39,8 @@ final class RowQuery {
     }
 
     /**
-     * Selects the row numbers, the ids and the keys of the sorts. The rows are read afterwards: to sort them whole would take
-     * seconds in a large table, and as much memory as they have.
+     * Returns the SQL that selects the row numbers, ids and sort keys. The rows are read afterwards: in a large table, sorting whole rows
+     * would take seconds, and as much memory as their size.
      */
     String select(int limit) {
         var keyed = keys.stream().map(key -> ", " + key).collect(Collectors.joining());
@@ -92,7 +91,7 @@ final class RowQuery {
         condition.add(last.getLast());
     }
 
-    // Says again, in a form that an index can begin at, that nothing before the last row counts.
+    // Repeats the lower bound in a form that an index can seek to.
     private void bound(WhereSql.Key key, @Nullable Object value, boolean down) {
         if (value != null && !down) {
             where.append(key.sql()).append(" >= ? AND ");

@@ -32,7 +32,7 @@ public final class ShardReads {
             + " FROM k_run r JOIN k_message m ON m.position = r.message ";
     private static final String DUE = "shard = ? AND " + SqliteSchema.ASLEEP + " AND wake <= ?";
 
-    /** A sleeper that nobody has operated needs only its timer; one that is being cancelled ends at the recovery. */
+    /** A sleeping run on which no operator has acted needs only its timer. One that is being cancelled ends during recovery. */
     private static final String ONLY_SLEEPING = "(state = 'sleeping' AND operations IS NULL)";
 
     private static final int RUN_AT = 2;
@@ -96,7 +96,7 @@ public final class ShardReads {
         return result;
     }
 
-    /** A run without its steps, and its row. */
+    /** A run without its steps, and its row number. */
     private record RunRow(long row, ActiveRun run) {}
 
     private static RunRow runRow(ResultSet row) throws SQLException {
@@ -156,7 +156,7 @@ public final class ShardReads {
                 shard);
     }
 
-    // Pages of an each: their runs are one message's, so their numbers are found by the message.
+    // The open pages of an each. A page's runs belong to one message, so they are counted through that message.
     private static List<OpenPage> pages(SqlConnection db, int shard) throws SQLException {
         return db.list(
                 "SELECT " + RowMappers.MESSAGE + ", sum(r.ended IS NULL), sum(r.state = 'completed'),"

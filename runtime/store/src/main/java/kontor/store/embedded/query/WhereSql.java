@@ -18,14 +18,14 @@ import kontor.sdk.words.Condition.Operator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A filter as a condition of SQL that is 0 or 1, never NULL, so that NOT means what it says. Plain fields become plain
- * comparisons, which indexes answer; the rest asks the kernel for each row ({@link KernelCallbacks}).
+ * Translates a filter into a SQL condition that is 0 or 1, never NULL, so that NOT negates it exactly. Plain fields become plain
+ * comparisons, which can use indexes. Everything else calls the kernel for each row ({@link KernelCallbacks}).
  */
 public final class WhereSql {
     private static final int MAX_BOUND_VALUES = 100;
     private static final int MAX_VALUES = 10_000;
-    // With the rest of a statement, within SQLite's 1,000,000 bytes and 250,000 values (each takes three bytes or
-    // more).
+    // Keeps the whole statement within SQLite's limits of 1,000,000 bytes and 250,000 parameters, each of which takes
+    // at least three bytes.
     private static final int MAX_BYTES = 600_000;
     private static final BigDecimal MIN_LONG = BigDecimal.valueOf(Long.MIN_VALUE);
     private static final BigDecimal MAX_LONG = BigDecimal.valueOf(Long.MAX_VALUE);
@@ -39,15 +39,15 @@ public final class WhereSql {
         this.callbacks = callbacks;
     }
 
-    /** An expression and the values it needs. */
+    /** A sort expression and its parameters. */
     record Key(String sql, List<@Nullable Object> values) {}
 
-    /** The values of all conditions so far, in order. */
+    /** Returns the parameters of all conditions so far, in order. */
     public List<@Nullable Object> values() {
         return values;
     }
 
-    /** The condition. Refused with KON-3413 when it is longer than SQLite takes. */
+    /** Returns the condition. Refused with KON-3413 when it is too long for SQLite. */
     public String of(Filter filter) {
         var sql = sql(filter);
         int bytes = sql.getBytes(StandardCharsets.UTF_8).length;
@@ -69,7 +69,7 @@ public final class WhereSql {
         };
     }
 
-    // In halves: SQLite nests a chain one level for each member, and allows 1,000 levels.
+    // A balanced tree: SQLite nests a chain one level deeper for each member, and allows 1,000 levels.
     private String joined(List<Filter> filters, String word, String none) {
         if (filters.size() <= 1) {
             return filters.isEmpty() ? none : "(" + sql(filters.getFirst()) + ")";
@@ -107,7 +107,7 @@ public final class WhereSql {
         return new FieldColumn(field, new Shape.Time(java.time.Instant.class), FieldColumn.Kind.INSTANT, name, false);
     }
 
-    /** The column of a field, or the one that a field inside of a record is in. */
+    /** Returns the column of a field or, for a field inside a record, the column of that record. */
     static FieldColumn column(NounTable table, String path) {
         var system = systemColumn(path);
         if (system != null) {
@@ -126,7 +126,7 @@ public final class WhereSql {
         return KernelCallbacks.call(column);
     }
 
-    /** What rows are ordered by for a field. */
+    /** Returns the expression that sorts rows by a field. */
     Key key(String field) {
         var column = column(table, field);
         if (column.field().equals(field) && column.kind() != FieldColumn.Kind.JSON) {
@@ -167,7 +167,7 @@ public final class WhereSql {
         return "(" + column.comparable() + (same ? " IS ?)" : " IS NOT ?)");
     }
 
-    // 5.0 is the whole number 5; 5.5 and what is too large are none.
+    // 5.0 is the whole number 5. Null for 5.5, and for numbers that do not fit a long.
     private static @Nullable Long whole(JsonNode value) {
         if (!value.isNumber()) {
             return null;
@@ -201,7 +201,7 @@ public final class WhereSql {
         };
     }
 
-    // Whole numbers against any number: 1.5 lies between 1 and 2.
+    // Compares a column of whole numbers with any number: 1.5 lies between 1 and 2.
     private String orderedWhole(String sql, Operator operator, BigDecimal value) {
         boolean upwards = operator == Operator.GT || operator == Operator.GTE;
         if (value.compareTo(MAX_LONG) > 0 || value.compareTo(MIN_LONG) < 0) {
@@ -257,7 +257,7 @@ public final class WhereSql {
         return "(" + sql + " IS NOT NULL AND " + sql + " >= ? AND " + sql + " < ?)";
     }
 
-    // The least text after all that begin with the prefix; null when there is none. An index answers the range.
+    // The smallest text after all texts with the prefix, or null if there is none. The range can use an index.
     private static @Nullable String successor(String prefix) {
         int end = prefix.length();
         while (end > 0) {

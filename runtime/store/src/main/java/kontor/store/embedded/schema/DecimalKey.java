@@ -3,16 +3,16 @@ package kontor.store.embedded.schema;
 import java.math.BigDecimal;
 
 /**
- * Decimals as text whose order as text is their order as numbers, exactly; equal numbers have equal keys whatever
- * their scale. SQLite compares numbers as 64-bit floats, which would confuse large amounts of money.
+ * Encodes decimals as text that sorts exactly as the numbers do. Equal numbers have equal keys, whatever their scale. SQLite compares
+ * numbers as 64-bit floats, which cannot tell large amounts of money apart.
  *
- * <p>A positive number is {@code 2}, then its exponent (the power of ten of its first digit) as a sortable number, then
- * its digits; zero is {@code 1}; a negative one is {@code 0} and the complement of its absolute value's key, closed by
- * {@code ~} so that a longer one comes first.
+ * <p>A positive number is {@code 2}, then its exponent (the power of ten of its first digit) as a sortable number, then its digits. Zero
+ * is {@code 1}. A negative number is {@code 0}, then the complement of its absolute value's key, then {@code ~} so that a longer key
+ * sorts first.
  */
 public final class DecimalKey {
     private static final String ZERO = "1";
-    // Exponents within ±999 take four characters; the rest of BigDecimal's range is marked by its first.
+    // Exponents within ±999 take four characters. Any other exponent of a BigDecimal is told by its first character.
     private static final int SMALL = 999;
     private static final long WIDE = 10_000_000_000L;
 

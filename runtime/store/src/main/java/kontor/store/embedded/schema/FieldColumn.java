@@ -23,20 +23,20 @@ import kontor.kernel.text.TimeText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A field of a noun in its table.
+ * The column of a field in its noun's table.
  *
- * @param field the field
- * @param shape what it holds
- * @param kind how it is kept
+ * @param field the field's name
+ * @param shape the field's type
+ * @param kind how its values are stored
  * @param name the column's name
- * @param indexed whether it has an index
+ * @param indexed whether the column has an index
  */
 public record FieldColumn(String field, Shape shape, Kind kind, String name, boolean indexed) {
-    /** How a field is kept. */
+    /** How a field's values are stored. */
     public enum Kind {
-        /** As it is. */
+        /** Unchanged. */
         TEXT("TEXT"),
-        /** As it is. */
+        /** Unchanged. */
         WHOLE("INTEGER"),
         /** 0 or 1. */
         BOOL("INTEGER"),
@@ -44,7 +44,7 @@ public record FieldColumn(String field, Shape shape, Kind kind, String name, boo
         INSTANT("INTEGER"),
         /** Local dates and times, see {@link SortableYear}. */
         LOCAL("TEXT"),
-        /** To the letter, with a second column by which it is compared. */
+        /** As exact text, with a second column that holds the sort key. */
         KEYED("TEXT"),
         /** Everything that SQL does not compare. */
         JSON("TEXT");
@@ -55,13 +55,13 @@ public record FieldColumn(String field, Shape shape, Kind kind, String name, boo
             this.type = type;
         }
 
-        /** The column's type in SQL. */
+        /** Returns the column's SQL type. */
         String type() {
             return type;
         }
     }
 
-    /** How a shape is kept. */
+    /** Returns how values of a shape are stored. */
     public static Kind kind(Shape shape) {
         return switch (shape) {
             case Shape.Text _, Shape.Choice _ -> Kind.TEXT;
@@ -86,7 +86,7 @@ public record FieldColumn(String field, Shape shape, Kind kind, String name, boo
         return quoted(name);
     }
 
-    /** The column by which rows are compared, quoted. */
+    /** Returns the quoted name of the column by which rows are compared. */
     public String comparable() {
         return kind == Kind.KEYED ? quoted(keyName()) : quoted();
     }
@@ -99,7 +99,7 @@ public record FieldColumn(String field, Shape shape, Kind kind, String name, boo
         return "\"" + name.replace("\"", "\"\"") + "\"";
     }
 
-    /** The value for the column. What does not fit (written when the field had another type) is left out. */
+    /** Returns the value to store. A value that does not fit, because it was written when the field had another type, becomes null. */
     @Nullable
     Object value(@Nullable JsonNode node) {
         if (node == null || node.isNull()) {
@@ -115,7 +115,7 @@ public record FieldColumn(String field, Shape shape, Kind kind, String name, boo
         };
     }
 
-    /** What the value is compared by; null where it has no order in this column. */
+    /** Returns the key by which a value is compared, or null if the value has no order in this column. */
     @Nullable
     public Object key(@Nullable JsonNode node) {
         if (node == null || node.isNull()) {
@@ -147,7 +147,7 @@ public record FieldColumn(String field, Shape shape, Kind kind, String name, boo
         }
     }
 
-    /** The JSON of a column's value, as a parser would have read it. */
+    /** Returns a stored value as JSON, with the node types that a parser would produce. */
     public JsonNode json(@Nullable Object value) {
         if (value == null) {
             return NullNode.getInstance();

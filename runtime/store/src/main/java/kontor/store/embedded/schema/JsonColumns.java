@@ -18,7 +18,7 @@ import kontor.kernel.schedule.ScheduleChange;
 import kontor.kernel.shard.EachState;
 import org.jspecify.annotations.Nullable;
 
-/** JSON text of what is kept whole in a column: readable with any SQLite tool. */
+/** Converts values that are stored whole in one column to and from JSON text, which any SQLite tool can show. */
 public final class JsonColumns {
     private JsonColumns() {}
 
@@ -64,7 +64,7 @@ public final class JsonColumns {
 
     public static @Nullable String outcome(@Nullable Outcome outcome) {
         if (outcome instanceof Outcome.Done(var value)) {
-            // Nearly every step ends so.
+            // A fast path: nearly every step ends this way.
             return "{\"kind\":\"done\",\"value\":" + Json.text(value) + "}";
         }
         return outcome == null ? null : write(outcome, Outcome.class);
@@ -86,7 +86,7 @@ public final class JsonColumns {
         return text == null ? List.of() : List.of(read(text, OperationRecord[].class));
     }
 
-    /** The id alone, as long as there is no more to say. */
+    /** Returns only the release's id if all other components have their defaults. */
     public static String release(RunRelease release) {
         var plain = release.moves().isEmpty() && release.stays() == null && release.forced() == 0;
         return plain ? release.id() : write(release, RunRelease.class);

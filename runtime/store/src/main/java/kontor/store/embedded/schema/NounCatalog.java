@@ -18,7 +18,7 @@ import kontor.kernel.model.Shape.FieldShape;
 import kontor.sdk.KontorException;
 import kontor.store.StoredNames;
 
-/** The nouns' tables, brought to today's records when the store is opened. */
+/** The tables of the nouns. They are migrated to the nouns' current records when the store is opened. */
 public final class NounCatalog {
     private final Map<String, NounTable> byName = new ConcurrentHashMap<>();
     private volatile List<NounTable> tables = List.of();
@@ -27,7 +27,7 @@ public final class NounCatalog {
 
     private NounCatalog() {}
 
-    /** Finds or makes the tables; adds what is new, keeps what is gone. */
+    /** Finds or creates the tables. New fields get columns; the columns and tables of removed fields and nouns are retained. */
     public static NounCatalog prepare(SqlConnection db, Collection<NounModel> models) throws SQLException {
         var nouns = new NounCatalog();
         var tables = new ArrayList<NounTable>();
@@ -38,23 +38,23 @@ public final class NounCatalog {
         return nouns;
     }
 
-    /** Goes on with these tables. Those before stay within reach of the writes that are under way. */
+    /** Switches to these tables. Previous ones can still be looked up by writes that are in flight. */
     public void use(List<NounTable> next) {
         next.forEach(table -> table.noun().names().forEach(name -> byName.put(name, table)));
         tables = List.copyOf(next);
     }
 
-    /** Tables in which a field has another type than before: their rows must be made anew from the events. */
+    /** Returns the tables in which a field's type has changed: their rows must be rebuilt from the events. */
     public List<NounTable> stale() {
         return stale;
     }
 
-    /** Tables with a field that has become unique: what their rows have must be claimed. */
+    /** Returns the tables with a field that has become unique: their existing values must be claimed. */
     public List<NounTable> unclaimed() {
         return unclaimed;
     }
 
-    /** By name. */
+    /** Returns the tables in the order of their nouns' names. */
     public List<NounTable> inOrder() {
         return tables.stream()
                 .sorted(Comparator.comparing(table -> table.noun().name()))
@@ -110,7 +110,7 @@ public final class NounCatalog {
         return table;
     }
 
-    // SQLite's names do not distinguish cases; ours do, and some are SQLite's own.
+    // Names are case-insensitive in SQLite but not in Kontor, and some prefixes are reserved.
     private static String relation(SqlConnection db, String name) throws SQLException {
         var lower = name.toLowerCase(Locale.ROOT);
         var base = lower.startsWith("k_") || lower.startsWith("sqlite") ? "n_" + name : name;
@@ -135,7 +135,7 @@ public final class NounCatalog {
                 + "(_created) WHERE _deleted = 0");
     }
 
-    /** The columns of a noun's fields; the definitions of those that its table lacks go to {@code added}. */
+    /** Returns the columns of a noun's fields, and adds the definitions of those that its table lacks to {@code added}. */
     private List<FieldColumn> columns(SqlConnection db, int number, NounModel model, Set<String> taken, List<String> added)
             throws SQLException {
         var stored = new HashMap<String, String[]>();
@@ -177,7 +177,7 @@ public final class NounCatalog {
     private static Set<String> takenNames(SqlConnection db, String relation) throws SQLException {
         var taken = new HashSet<>(
                 db.list("SELECT lower(name) FROM pragma_table_info(?)", row -> row.getString(1), relation));
-        // SQLite's own names of a row's number.
+        // SQLite's own names for a row's number.
         taken.addAll(List.of("rowid", "oid", "_rowid_"));
         taken.addAll(List.of(NounTable.SYSTEM_COLUMNS.split(", ")));
         return taken;
@@ -198,9 +198,9 @@ public final class NounCatalog {
     }
 
     private static void index(SqlConnection db, String relation, FieldColumn column) throws SQLException {
-        // Earlier releases made this one, without the id.
+        // Stores of earlier releases have this index, which lacks the id.
         db.exec("DROP INDEX IF EXISTS " + FieldColumn.quoted("k_by " + relation + " " + column.name()));
-        // Lists are ordered by id last. Without it in the index, each page would sort all rows that have the value.
+        // Lists are ordered by id last. Without the id in the index, each page would sort all rows that have the value.
         var index = FieldColumn.quoted("k_by_then_id " + relation + " " + column.name());
         if (column.indexed() && column.kind() != FieldColumn.Kind.JSON) {
             db.exec("CREATE INDEX IF NOT EXISTS " + index + " ON " + FieldColumn.quoted(relation) + "(" + column.comparable()

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class NounTable {
     /** The columns that every table has. */
     static final String SYSTEM_COLUMNS = "_row, id, _version, _head, _created, _updated, _deleted, _hash";
-    /** Where the fields begin in {@link #select()}. */
+    /** The index of the first field's column in {@link #select()}. */
     private static final int FIRST_FIELD = 9;
 
     private final int number;
@@ -62,7 +62,7 @@ public final class NounTable {
         return noun;
     }
 
-    /** The table's name, quoted. */
+    /** Returns the table's name, quoted. */
     public String relation() {
         return relation;
     }
@@ -81,17 +81,17 @@ public final class NounTable {
         return null;
     }
 
-    /** Selects whole rows; a WHERE follows. */
+    /** Returns the SQL that selects whole rows, without a WHERE clause. */
     public String select() {
         return select;
     }
 
-    /** Inserts a row: the kept columns, then {@link #values} of all columns. */
+    /** Returns the SQL that inserts a row: the system columns, then the {@link #values} of all columns. */
     public String insert() {
         return insert;
     }
 
-    /** Updates version, head, time, deleted and hash of a row, and these columns. */
+    /** Returns the SQL that updates these columns of a row, and its version, head, time, deleted flag and hash. */
     public String update(List<FieldColumn> changed) {
         // Consecutive updates mostly change the same columns.
         var last = lastUpdate;
@@ -119,7 +119,7 @@ public final class NounTable {
         return sql.append(" WHERE _row = ?").toString();
     }
 
-    /** Sets all of a row but its key: created, and {@link #update} of all columns. */
+    /** Returns the SQL that sets everything but a row's key: the time of creation, then an {@link #update} of all columns. */
     public String replace() {
         return "UPDATE " + relation
                 + " SET _created = ?, _version = ?, _head = ?, _updated = ?, _deleted = ?, _hash = ?"
@@ -127,21 +127,21 @@ public final class NounTable {
                 + " WHERE _row = ?";
     }
 
-    /** Sets all fields of a row that is at a version. */
+    /** Returns the SQL that sets all fields of a row, if the row is at a given version. */
     public String refill() {
         return "UPDATE " + relation + " SET "
                 + names(columns).stream().map(name -> name + " = ?").collect(Collectors.joining(", "))
                 + " WHERE _row = ? AND _version = ?";
     }
 
-    /** The columns of the fields that a change names. */
+    /** Returns the columns of the fields that a change names. */
     public List<FieldColumn> changed(ObjectNode change) {
         var changed = new ArrayList<>(columns);
         changed.removeIf(column -> !change.has(column.field()));
         return changed;
     }
 
-    /** The values of columns, with their keys. */
+    /** Adds the values of these columns, with their sort keys, to a list of parameters. */
     public static void values(List<FieldColumn> columns, @Nullable ObjectNode state, List<@Nullable Object> into) {
         for (var column : columns) {
             var node = state == null ? null : state.get(column.field());
@@ -152,7 +152,7 @@ public final class NounTable {
         }
     }
 
-    /** An entity from a row of {@link #select()}. */
+    /** Reads an entity from a row of {@link #select()}. */
     public EntityState entity(ResultSet row) throws SQLException {
         var state = Json.object();
         state.put("id", row.getString(2));

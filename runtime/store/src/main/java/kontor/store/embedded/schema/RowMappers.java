@@ -12,7 +12,7 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
 
-/** Makes the kernel's values of rows. */
+/** Maps result rows to the kernel's records. */
 public final class RowMappers {
     /** The columns of {@link #message}. */
     public static final String MESSAGE =

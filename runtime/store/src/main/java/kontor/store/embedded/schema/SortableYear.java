@@ -1,8 +1,8 @@
 package kontor.store.embedded.schema;
 
 /**
- * ISO 8601 text whose order as text is its order in time, for any year. Years 0 to 9999 are as always; later ones are
- * written after ':' (which follows '9'), earlier ones after '-' with their digits complemented.
+ * Encodes ISO 8601 text so that it sorts chronologically for any year. Years 0 to 9999 are unchanged. Later years are written after ':'
+ * (which follows '9'), and earlier ones after '-' with their digits complemented.
  */
 final class SortableYear {
     private static final long COMPLEMENT = 9_999_999_999L;

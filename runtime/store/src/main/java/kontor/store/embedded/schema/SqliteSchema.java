@@ -8,30 +8,30 @@ import kontor.sdk.KontorException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The tables. Names of the store's own begin with {@code k_}; a noun's table is called like the noun. */
+/** The store's own tables and their migrations. Their names begin with {@code k_}; a noun's table is named after the noun. */
 public final class SqliteSchema {
     private static final Logger LOG = LoggerFactory.getLogger(SqliteSchema.class);
-    /** The format of the tables. A store in a newer format is not opened.  */
+    /** The version of the tables' format. A store in a newer format is not opened. */
     static final int FORMAT = 6;
     /** How many positions one row of {@code k_block} covers. */
     public static final int BLOCK_SIZE = 4096;
-    /** Every how many versions an entity's history is marked. */
+    /** The number of versions between two rows of {@code k_mark}, the sparse index of an entity's history. */
     public static final int MARK_INTERVAL = 64;
 
-    /** The states of runs that are at work or could be. */
+    /** The states of runs that are executing or could be. */
     public static final String AWAKE = "('running', 'blocked')";
-    /** The states in which somebody looks for runs, and few are. */
+    /** The states that people filter runs by, and that few runs are in. */
     public static final String NOTABLE = anyState("sleeping", "waiting", "blocked", "retrying", "failed", "cancelled");
 
-    /** The states of runs that are out of memory until a time or a message. */
+    /** The states of runs that are unloaded until a time or a message. */
     public static final String ASLEEP = anyState("sleeping", "waiting", "retrying");
 
-    /** What format 2 has beside format 1: claimed values of unique fields, vectors of meaning. */
+    /** Format 2 adds the claims of unique values, and embeddings. */
     private static final List<String> SINCE_2 = List.of(
             """
             CREATE TABLE k_unique(noun INTEGER NOT NULL, field TEXT NOT NULL, value TEXT NOT NULL, id TEXT NOT NULL,
               version INTEGER NOT NULL, PRIMARY KEY(noun, field, value)) WITHOUT ROWID""",
-            // Little-endian floats. Not without rowid: rows this long would make a deep tree.
+            // Little-endian floats. The table has a rowid, because rows this long would otherwise make a deep tree.
             """
             CREATE TABLE k_vector(noun INTEGER NOT NULL, entity INTEGER NOT NULL, version INTEGER NOT NULL,
               vector BLOB NOT NULL, PRIMARY KEY(noun, entity))""");
@@ -47,7 +47,7 @@ public final class SqliteSchema {
             "CREATE UNIQUE INDEX k_message_identity ON k_message(id, source)",
             "CREATE INDEX k_message_type ON k_message(type)",
             "CREATE INDEX k_message_pending ON k_message(shard) WHERE pending IS NOT NULL",
-            // The newest time of each block of positions: a search by time skips the blocks before it.
+            // The latest time in each block of positions, so that a search by time can skip earlier blocks.
             "CREATE TABLE k_block(block INTEGER PRIMARY KEY, latest INTEGER NOT NULL)",
             """
             CREATE TABLE k_run(run INTEGER PRIMARY KEY, id TEXT NOT NULL, shard INTEGER NOT NULL, rule TEXT NOT NULL,
@@ -93,7 +93,7 @@ public final class SqliteSchema {
             """
             CREATE TABLE k_column(noun INTEGER NOT NULL, field TEXT NOT NULL, kind TEXT NOT NULL, name TEXT NOT NULL,
               PRIMARY KEY(noun, field)) WITHOUT ROWID""",
-            // An entity's events are chained by the event before; no index grows with the history.
+            // Each event points to its entity's previous event, so no index grows with the history.
             """
             CREATE TABLE k_event(event INTEGER PRIMARY KEY, noun INTEGER NOT NULL, entity INTEGER NOT NULL,
               version INTEGER NOT NULL, time INTEGER NOT NULL, kind TEXT NOT NULL, change TEXT NOT NULL, cause TEXT,
@@ -103,7 +103,7 @@ public final class SqliteSchema {
             """
             CREATE TABLE k_mark(noun INTEGER NOT NULL, entity INTEGER NOT NULL, version INTEGER NOT NULL,
               event INTEGER NOT NULL, PRIMARY KEY(noun, entity, version)) WITHOUT ROWID""",
-            // What other persistent actors keep.
+            // The plain journal.
             """
             CREATE TABLE k_journal(actor TEXT NOT NULL, sequence INTEGER NOT NULL, time INTEGER NOT NULL,
               writer TEXT NOT NULL, manifest TEXT NOT NULL, serializer INTEGER NOT NULL, type TEXT NOT NULL,
@@ -117,7 +117,7 @@ public final class SqliteSchema {
 
     private SqliteSchema() {}
 
-    /** Makes the tables of a new store, or brings an older one to today's format. */
+    /** Creates the tables of a new store, or migrates an older store to the current format. */
     public static void prepare(SqlConnection db, int shards, String file) throws SQLException {
         if (db.number("SELECT count(*) FROM sqlite_schema WHERE name = 'k_meta'") == 0) {
             createAll(db, TABLES);
@@ -159,7 +159,7 @@ public final class SqliteSchema {
         }
     }
 
-    /** What format 3 has beside format 2: what people did with runs and schedules, refused runs, a schedule's times. */
+    /** Format 3 adds operators' actions on runs and schedules, the index of refused runs, and a schedule's times. */
     private static void since3(SqlConnection db) throws SQLException {
         addColumn(db, "k_run", "operations", "TEXT");
         addColumn(db, "k_schedule", "operations", "TEXT");
@@ -168,12 +168,12 @@ public final class SqliteSchema {
         db.exec("CREATE INDEX IF NOT EXISTS k_run_refused ON k_run(run) WHERE state = 'refused'");
     }
 
-    /** What format 4 has beside format 3: a run's release, and suffixes in the kinds of columns. */
+    /** Format 4 adds a run's release, and suffixes in the kinds of columns. */
     private static void since4(SqlConnection db) throws SQLException {
         addColumn(db, "k_run", "follows", "TEXT");
     }
 
-    /** What format 5 has beside format 4: a {@link LogFile}, and cheaper conditions of two indexes. */
+    /** Format 5 adds the store's own log, and cheaper conditions for two indexes. */
     private static void since5(SqlConnection db) throws SQLException {
         createAll(
                 db,
@@ -184,13 +184,13 @@ public final class SqliteSchema {
                         "CREATE INDEX k_run_state ON k_run(state) WHERE " + NOTABLE));
     }
 
-    /** What format 6 has beside format 5: the queues of flow control. Statements in a log of format 5 still apply. */
+    /** Format 6 adds the queues of flow control. Statements in a log of format 5 still apply. */
     private static void since6(SqlConnection db) throws SQLException {
         db.exec(
                 "CREATE TABLE IF NOT EXISTS k_flow(shard INTEGER NOT NULL, name TEXT NOT NULL, row TEXT NOT NULL, PRIMARY KEY(shard, name))");
     }
 
-    // For an IN with more than two values SQLite builds a table, at each write of a row.
+    // For an IN with more than two values, SQLite would build a table at each write of a row.
     private static String anyState(String... states) {
         return "(state = '" + String.join("' OR state = '", states) + "')";
     }

@@ -6,9 +6,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Instants as the database keeps them: whole nanoseconds since 1970, so that SQL compares them. What 64 bits cannot
- * hold is text after 2262 and a floating-point number before 1677; SQLite orders numbers before text, so the order
- * stays right.
+ * Stores instants as nanoseconds since 1970, so that SQL can compare them. An instant that does not fit in 64 bits is stored as text
+ * (after 2262) or as a floating-point number (before 1677). SQLite sorts numbers before text, so the order is preserved.
  */
 public final class TimeColumns {
     private static final Instant LAST = Instant.ofEpochSecond(0, Long.MAX_VALUE);
@@ -17,7 +16,7 @@ public final class TimeColumns {
 
     private TimeColumns() {}
 
-    /** The value to bind; null for null. */
+    /** Returns the value to bind, or null for null. */
     public static @Nullable Object of(@Nullable Instant time) {
         if (time == null) {
             return null;
@@ -31,25 +30,25 @@ public final class TimeColumns {
         return nanos(time);
     }
 
-    /** Nanoseconds since 1970 of a time between 1677 and 2262. */
+    /** Returns the nanoseconds since 1970 of a time between 1677 and 2262. */
     static long nanos(Instant time) {
-        // Seconds towards zero first: the last second before the limit would overflow otherwise.
+        // The seconds are rounded towards zero first; otherwise the last second before the limit would overflow.
         return time.getEpochSecond() < 0 && time.getNano() > 0
                 ? (time.getEpochSecond() + 1) * BILLION + (time.getNano() - BILLION)
                 : time.getEpochSecond() * BILLION + time.getNano();
     }
 
-    /** Nanoseconds since 1970, or the nearest that there are. */
+    /** Returns the nanoseconds since 1970, clamped to the range of a long. */
     public static long clampedNanos(Instant time) {
         return time.isAfter(LAST) ? Long.MAX_VALUE : time.isBefore(FIRST) ? Long.MIN_VALUE : nanos(time);
     }
 
-    /** The time in a column; null for null. */
+    /** Reads the time in a column that may be null. */
     public static @Nullable Instant read(ResultSet row, int column) throws SQLException {
         return read(row.getObject(column));
     }
 
-    /** The time in a column that is never null. */
+    /** Reads the time in a column that is never null. */
     public static Instant readRequired(ResultSet row, int column) throws SQLException {
         var time = read(row.getObject(column));
         return time == null ? Instant.EPOCH : time;

@@ -9,14 +9,14 @@ import java.util.Map;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Shape.FieldShape;
 
-/** Follows which fields are unique: values that were there before a field became so are claimed, too. */
+/** Tracks which fields are unique, so that existing values are claimed when a field becomes unique. */
 public final class UniqueFields {
-    /** Noted of a field whose values are claimed; another word where their text was another: they are claimed again. */
+    /** Recorded for a field whose values are claimed. Any other word means that the claims have another spelling, and are made again. */
     private static final String CLAIMED = "addresses";
 
     private UniqueFields() {}
 
-    /** Drops the claims of fields that are unique no more; answers whether there are new ones, to be claimed. */
+    /** Drops the claims of fields that are no longer unique. Returns whether the values of any field have yet to be claimed. */
     static boolean prepare(SqlConnection db, NounTable table) throws SQLException {
         var prefix = prefix(table);
         var marked = db.list(
@@ -45,7 +45,7 @@ public final class UniqueFields {
         return table.noun().shape().fields().stream().filter(FieldShape::unique).toList();
     }
 
-    /** Notes that all values are claimed. */
+    /** Records that all values are claimed. */
     public static void markClaimed(SqlConnection db, NounTable table) throws SQLException {
         for (var field : unique(table)) {
             SqliteSchema.putMeta(db, prefix(table) + field.name(), CLAIMED);

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The vectors of all nouns that have been searched. They are read from the store at the first search, about 1.5 KB for one
- * of 384 numbers, and stay in memory; from then on writes keep them up to date.
+ * The embeddings of all nouns that have been searched. A noun's vectors are loaded at its first search and stay in memory, about 1.5 KB
+ * each at 384 dimensions. From then on, writes keep them up to date.
  */
 public final class EmbeddingIndex {
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddingIndex.class);
@@ -41,7 +41,7 @@ public final class EmbeddingIndex {
         this.metrics = metrics;
     }
 
-    /** What the writer has made durable. */
+    /** Applies changes that the writer has committed. */
     public void changed(List<VectorChange> changes) {
         for (var change : changes) {
             var noun = nouns.get(change.noun());
@@ -51,14 +51,14 @@ public final class EmbeddingIndex {
         }
     }
 
-    // Loaded when they are not yet.
+    // Loads the noun's vectors unless they are loaded or being loaded.
     private CompletableFuture<NounVectors> vectorsOf(NounTable table) {
         var fresh = new Loading(new NounVectors(table.noun().name()), new CompletableFuture<>());
         var known = nouns.putIfAbsent(table.number(), fresh);
         if (known != null) {
             return known.done;
         }
-        // Changes are taken note of from here on, so none is missed between two pieces.
+        // Changes are queued from here on, so none is missed between two pages.
         readers.read(db -> load(db, table, fresh.vectors)).whenComplete((vectors, failure) -> {
             if (failure == null) {
                 fresh.done.complete(vectors);
@@ -98,7 +98,7 @@ public final class EmbeddingIndex {
         return (System.nanoTime() - begun) / 1_000_000;
     }
 
-    /** The rows that match and are nearest, read by these threads. */
+    /** Returns the nearest rows that match a filter. The rows are read on {@code pool}. */
     public CompletionStage<List<Scored>> nearest(ReaderPool pool, NounTable table, float[] vector, Filter where, int limit) {
         Vectors.check(vector);
         if (!Vectors.says(vector)) {

@@ -16,15 +16,14 @@ import kontor.store.SearchSize;
 import kontor.store.embedded.search.ScoreHeap.Candidate;
 
 /**
- * The nearest rows that match a filter. Candidates are looked at best first; when few of them match, the store is asked
- * once for all rows that do, and only those are looked at further.
+ * Finds the nearest rows that match a filter. Candidates are checked best first. If few of them match, one query finds all matching rows,
+ * and only those remain candidates.
  */
 final class NearestRows {
     private static final int MIN_CANDIDATES = 64;
-    /** How many rows are read at once. */
     private static final int ROWS_PER_READ = 16;
 
-    /** Past so many candidates looked at, a filter is taken to let few rows pass. */
+    /** After this many candidates beyond the limit, the filter is assumed to match few rows. */
     private static final int SELECTIVE_AFTER = 256;
 
     private final SqlConnection db;

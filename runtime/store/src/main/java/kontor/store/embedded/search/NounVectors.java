@@ -11,31 +11,28 @@ import kontor.sdk.KontorException;
 import kontor.store.embedded.table.VectorTable.VectorChange;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The vectors of a noun in memory. Changes wait in a queue, so that the writer never waits for a search; a search takes
- * them in first.
- */
+/** The vectors of one noun in memory. Changes are queued, so that the writer never waits for a search; each search applies them first. */
 final class NounVectors {
-    /** Past this many the writer takes changes in itself, if nobody searches. */
+    /** Beyond this many queued changes the writer applies them itself, unless a search is running. */
     private static final int MAX_WAITING = 1_000;
 
     private final String noun;
     private final ConcurrentLinkedQueue<VectorChange> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger count = new AtomicInteger();
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
-    // By length: vectors of another length were made by another model.
+    // By number of dimensions: vectors of another length come from another model.
     private final Map<Integer, VectorMatrix> matrices = new HashMap<>();
     private final Map<Long, Location> locations = new HashMap<>();
     private volatile boolean loaded;
 
-    /** A row's version, and where its vector is; nowhere when it says nothing. */
+    /** A row's version, and the matrix that holds its vector; null if the vector is empty. */
     private record Location(long version, @Nullable VectorMatrix matrix) {}
 
     NounVectors(String noun) {
         this.noun = noun;
     }
 
-    /** Takes note of a change that is durable. */
+    /** Queues a change that is durable. */
     void changed(VectorChange change) {
         waiting.add(change);
         if (count.incrementAndGet() > MAX_WAITING && loaded && lock.writeLock().tryLock()) {
@@ -47,12 +44,12 @@ final class NounVectors {
         }
     }
 
-    /** Adds what was read from the store, where a change may wait already that is as new. */
+    /** Adds vectors that were read from the store. A change that is just as new may already be queued. */
     void load(List<VectorChange> read) {
         read.forEach(this::apply);
     }
 
-    /** Everything has been read. */
+    /** Called when all vectors have been read. */
     void loaded() {
         loaded = true;
     }
@@ -64,8 +61,8 @@ final class NounVectors {
         }
     }
 
-    // Reading may have seen later changes than the first that waits: a version never goes back, and in the end all have
-    // been taken in, in their order.
+    // Loading may have seen changes that are newer than the first queued one. A row's version never decreases, and in
+    // the end all changes have been applied in order.
     private void apply(VectorChange change) {
         var before = locations.get(change.row());
         if (before != null && before.version > change.version()) {
@@ -93,7 +90,7 @@ final class NounVectors {
     /** How many vectors there are, and how many of them have another length. */
     record Size(int all, int others) {}
 
-    /** The scores of all rows that have a vector of this length, and how many have another; refused when all have. */
+    /** Scores all rows whose vector has this length, and counts the others. Refused with KON-3012 if there are only others. */
     Result scores(float[] vector) {
         VectorMatrix matrix;
         lock.writeLock().lock();
@@ -115,7 +112,7 @@ final class NounVectors {
         }
     }
 
-    /** What was found, and among how many. */
+    /** The scores of a search, and the numbers of vectors. */
     record Result(ScoreHeap scores, Size size) {}
 
     private KontorException wrongModel(int all, int length) {

@@ -2,7 +2,7 @@ package kontor.store.embedded.search;
 
 import java.util.function.LongPredicate;
 
-/** Rows with their scores, taken out best first: a heap, because mostly only a few of many are wanted. */
+/** Rows with their scores, removed best first. It is a heap, because usually only a few of many rows are needed. */
 final class ScoreHeap {
     private final long[] rows;
     private final float[] scores;
@@ -21,7 +21,7 @@ final class ScoreHeap {
         }
     }
 
-    /** Keeps only some of the rows that are left. */
+    /** Removes the remaining rows that are not wanted. */
     void retain(LongPredicate wanted) {
         int kept = 0;
         for (int i = 0; i < size; i++) {
@@ -34,14 +34,13 @@ final class ScoreHeap {
         heapify();
     }
 
-    /** A row and its score. */
     record Candidate(long row, float score) {}
 
     boolean isEmpty() {
         return size == 0;
     }
 
-    /** Takes out the best of those that are left. */
+    /** Removes and returns the best remaining row. */
     Candidate next() {
         var best = new Candidate(rows[0], scores[0]);
         size--;

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Vectors of one length in memory, each of length 1, so that the cosine of two is their product. A block has one array
- * for each dimension: the compiler vectorizes a loop over many rows' sums, but not one over a single sum. Not safe for several threads.
+ * Unit vectors with the same number of dimensions, so that the cosine of two is their dot product. A block has one array for each
+ * dimension, because the JIT compiler vectorizes a loop over many rows' sums, but not a loop over a single sum. Not thread-safe.
  */
 final class VectorMatrix {
-    /** Vectors of a block: 6 MiB at 384 numbers. */
+    /** The number of vectors in a block: 6 MiB at 384 dimensions. */
     private static final int BLOCK = 4096;
 
     private final int length;
@@ -28,7 +28,7 @@ final class VectorMatrix {
         return size;
     }
 
-    /** Puts a row's vector, in place of the one before. */
+    /** Adds or replaces a row's vector. */
     void put(long row, float[] unit) {
         var known = places.get(row);
         int place = known == null ? size : known;
@@ -68,7 +68,7 @@ final class VectorMatrix {
         }
     }
 
-    /** How near each row is to a vector of length 1. */
+    /** Returns the cosine similarity of each row to a unit vector. */
     ScoreHeap scores(float[] unit) {
         var scores = new float[size];
         var sums = new float[BLOCK];

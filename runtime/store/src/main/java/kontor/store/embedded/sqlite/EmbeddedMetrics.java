@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import kontor.kernel.port.Meters;
 
-/** What the store counts of its own work. */
+/** The counters and gauges of the embedded store. */
 public final class EmbeddedMetrics {
     private final LongAdder writes = new LongAdder();
     private final LongAdder commits = new LongAdder();
@@ -60,7 +60,7 @@ public final class EmbeddedMetrics {
         walPages.set(pages);
     }
 
-    /** Notes among how many vectors was searched, and how many had another length; whether that is news. */
+    /** Records how many vectors a noun has, and how many a search skipped for their length. Returns whether skipping has just begun. */
     public boolean searched(String noun, long all, long others) {
         vectors.put(noun, all);
         var before = skippedVectors.put(noun, others);
@@ -71,7 +71,7 @@ public final class EmbeddedMetrics {
         return byNoun.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Names as Prometheus has them: totals grow, the rest is as it is now. */
+    /** Returns the metrics under their Prometheus names: those that end in {@code _total} are counters, the others gauges. */
     public Map<String, Double> snapshot(int queuedWrites, long queuedBytes, int readsWaiting) {
         var result = new LinkedHashMap<String, Double>();
         result.put("store_writes_total", (double) writes.sum());

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a log entry: statements that change rows, with their values. They can be repeated without the nouns or the code that
- * decided them. Each text is written once, and then named by its number.
+ * The content of a log entry: the statements that changed rows, with their parameters. They can be replayed without the nouns or the code
+ * that produced them. Each SQL text is written once per entry, and then referred to by number.
  */
 public final class LoggedStatements {
     private static final byte NULL = 0;
@@ -62,7 +62,7 @@ public final class LoggedStatements {
         return buffer.slice(0, size());
     }
 
-    /** Repeats the statements of an entry. */
+    /** Executes the statements of an entry. */
     public static void replay(ByteBuffer entry, SqlConnection db) throws SQLException {
         var in = entry.duplicate();
         var texts = new ArrayList<String>();

@@ -17,12 +17,12 @@ import org.sqlite.ProgressHandler;
 /** A connection with its prepared statements, used by one thread at a time. */
 public final class SqlConnection implements AutoCloseable {
     private static final int MAX_DYNAMIC_STATEMENTS = 256;
-    /** Steps of SQLite's machine between two looks at the clock: some milliseconds. */
+    /** Steps of SQLite's virtual machine: this many take a few milliseconds. */
     private static final int STEPS_PER_DEADLINE_CHECK = 100_000;
 
     private final Connection connection;
     private final Map<String, PreparedStatement> fixed = new HashMap<>();
-    // Statements whose text depends on what users ask for: bounded, the one used longest ago goes.
+    // Statements whose text depends on a user's query. The least recently used one is evicted.
     private final LinkedHashMap<String, PreparedStatement> dynamic = new LinkedHashMap<>(64, 0.75f, true);
 
     private @Nullable CallbackFunction callbacks;
@@ -33,13 +33,13 @@ public final class SqlConnection implements AutoCloseable {
         this.connection = connection;
     }
 
-    /** Makes a value of a row. */
+    /** Maps a row to a value. */
     @FunctionalInterface
     public interface RowReader<T> {
         T read(ResultSet row) throws SQLException;
     }
 
-    /** Gives up, with SQLITE_INTERRUPT, whatever runs past the deadline of {@link #setDeadline}. */
+    /** Aborts any statement with SQLITE_INTERRUPT that runs past the time given to {@link #setDeadline}. */
     void enforceDeadline() throws SQLException {
         ProgressHandler.setHandler(connection, STEPS_PER_DEADLINE_CHECK, new ProgressHandler() {
             @Override
@@ -49,12 +49,12 @@ public final class SqlConnection implements AutoCloseable {
         });
     }
 
-    /** How many milliseconds it waits for a lock before it gives up with SQLITE_BUSY. */
+    /** Sets how long a statement waits for a lock before it fails with SQLITE_BUSY. */
     public void setBusyTimeout(int millis) throws SQLException {
         exec("PRAGMA busy_timeout = " + millis);
     }
 
-    /** When what is asked now must be answered, as {@link System#nanoTime}. */
+    /** Sets the deadline of the current read, as a value of {@link System#nanoTime}. */
     public void setDeadline(long nanos) {
         deadline = nanos;
     }
@@ -93,7 +93,7 @@ public final class SqlConnection implements AutoCloseable {
         return statement;
     }
 
-    /** Changes rows; answers how many. */
+    /** Changes rows, and returns how many. */
     public long update(String sql, @Nullable Object... values) throws SQLException {
         var statement = prepared(sql);
         bind(statement, values);
@@ -104,47 +104,46 @@ public final class SqlConnection implements AutoCloseable {
         return changed;
     }
 
-    /** From now on {@link #update} notes its statements there; null ends that. */
+    /** Makes {@link #update} record its statements, until this is called with null. */
     public void recordInto(@Nullable LoggedStatements into) {
         recording = into;
     }
 
-    /** Rows of one of the store's own queries. */
+    /** Returns the rows of one of the store's fixed queries. */
     public <T> List<T> list(String sql, RowReader<T> reader, @Nullable Object... values) throws SQLException {
         return list(prepared(sql), reader, values);
     }
 
-    /** Rows of a query that somebody composed. */
+    /** Returns the rows of a dynamic query: one whose text depends on a user's request. */
     public <T> List<T> listDynamic(String sql, RowReader<T> reader, List<? extends @Nullable Object> values) throws SQLException {
         return list(dynamic(sql), reader, values.toArray());
     }
 
-    /** Takes values one after the other. */
+    /** Accepts values one at a time. */
     @FunctionalInterface
     public interface RowSink<T> {
-        /** Whether it takes more. */
+        /** Returns whether to continue. */
         boolean add(T value);
     }
 
-    /** Reads the rows of a query that somebody composed until no more are taken. */
+    /** Reads the rows of a dynamic query for as long as the sink accepts them. */
     public <T> void readWhile(String sql, RowReader<T> reader, RowSink<T> sink, List<? extends @Nullable Object> values)
             throws SQLException {
         var statement = dynamic(sql);
         bind(statement, values.toArray());
         try (var rows = statement.executeQuery()) {
             while (rows.next() && sink.add(reader.read(rows))) {
-                // Goes on.
+                // The condition reads.
             }
         }
     }
 
-    /** Does something with each row. */
     @FunctionalInterface
     public interface RowVisitor {
         void visit(ResultSet row) throws SQLException;
     }
 
-    /** Visits the rows of a query that somebody composed, one after the other. */
+    /** Visits each row of a dynamic query. */
     public void forEachRow(String sql, RowVisitor visitor, List<? extends @Nullable Object> values) throws SQLException {
         var statement = dynamic(sql);
         bind(statement, values.toArray());
@@ -167,7 +166,7 @@ public final class SqlConnection implements AutoCloseable {
         }
     }
 
-    /** The first row, if there is one. */
+    /** Returns the first row, if there is one. */
     public <T> Optional<T> first(String sql, RowReader<T> reader, @Nullable Object... values) throws SQLException {
         var statement = prepared(sql);
         bind(statement, values);
@@ -176,7 +175,7 @@ public final class SqlConnection implements AutoCloseable {
         }
     }
 
-    /** A number, 0 when there is no row. */
+    /** Returns the number in the first column of the first row, or 0 if there is no row. */
     public long number(String sql, @Nullable Object... values) throws SQLException {
         return first(sql, row -> row.getLong(1), values).orElse(0L);
     }
@@ -196,26 +195,26 @@ public final class SqlConnection implements AutoCloseable {
         }
     }
 
-    /** Runs SQL that is run again and again and answers nothing: begin, commit. */
+    /** Executes a frequent statement without a result, such as BEGIN or COMMIT. */
     public void execPrepared(String sql) throws SQLException {
         prepared(sql).execute();
     }
 
-    /** Runs SQL that answers nothing. */
+    /** Executes a statement without a result. */
     public void exec(String sql) throws SQLException {
         try (var statement = connection.createStatement()) {
             statement.execute(sql);
         }
     }
 
-    /** Runs SQL to its end that works row by row, although it answers nothing. */
+    /** Executes a statement that has no result but works row by row, and steps it to its end. */
     public void execToCompletion(String sql) throws SQLException {
         try (var statement = connection.createStatement()) {
             statement.executeUpdate(sql);
         }
     }
 
-    /** Prepares all statements again: the driver closes one that has failed. */
+    /** Closes all statements, so that they are prepared again. This is needed because the driver closes a statement that has failed. */
     public void closeStatements() throws SQLException {
         for (var statement : fixed.values()) {
             statement.close();

@@ -8,17 +8,17 @@ import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteOpenMode;
 
-/** Opens connections. */
+/** Opens and configures the connections of the writer, the readers and the checkpointer. */
 public final class Sqlite {
-    /** Bytes of a page: measured, larger ones cost more in the log for rows of some hundred bytes. */
+    /** In measurements with rows of a few hundred bytes, larger pages cost more in the WAL. */
     public static final int PAGE_BYTES = 4096;
 
-    /** Milliseconds that a reader waits for a lock before it gives up with SQLITE_BUSY; the writer then asks again. */
+    /** How long a reader waits for a lock before it fails with SQLITE_BUSY. The writer has its own timeout, after which it retries. */
     private static final int BUSY_TIMEOUT_MILLIS = 10_000;
 
     public static final int WRITER_BUSY_TIMEOUT_MILLIS = 2_000;
 
-    /** Has the database give back space, see {@code Vacuum}; for a file without tables, or the next VACUUM. */
+    /** Lets the database return space to the file system. It takes effect on a file without tables, or at the next VACUUM. */
     public static final String AUTO_VACUUM = "PRAGMA auto_vacuum = INCREMENTAL";
 
     private Sqlite() {}
@@ -30,9 +30,9 @@ public final class Sqlite {
         db.exec(AUTO_VACUUM);
         db.exec("PRAGMA journal_mode = WAL");
         db.exec("PRAGMA synchronous = FULL");
-        // The writer begins the log anew between batches itself; SQLite's own way lets it grow.
+        // The writer restarts the WAL itself, between batches. SQLite's automatic checkpoints would let it grow.
         db.exec("PRAGMA wal_autocheckpoint = 0");
-        // What a long read has made of the log is given back once that has ended.
+        // A WAL that has grown during a long read shrinks again afterwards.
         db.exec("PRAGMA journal_size_limit = " + 2L * settings.checkpointPages() * PAGE_BYTES);
         db.exec("PRAGMA temp_store = MEMORY");
         db.exec("PRAGMA foreign_keys = OFF");
@@ -51,7 +51,7 @@ public final class Sqlite {
         return db;
     }
 
-    /** For checkpoints beside the writer. */
+    /** Opens the connection for background checkpoints. */
     public static SqlConnection checkpointer(Path file) throws SQLException {
         var db = open(file);
         db.exec("PRAGMA synchronous = FULL");
@@ -60,15 +60,16 @@ public final class Sqlite {
 
     private static SqlConnection open(Path file) throws SQLException {
         var properties = new Properties();
-        // A reader may not be opened read-only: it takes part in the shared memory of the log.
+        // A reader must not be opened read-only, because it takes part in the WAL's shared memory.
         properties.setProperty("busy_timeout", Integer.toString(BUSY_TIMEOUT_MILLIS));
-        // Else the driver follows each INSERT with a query for its row's number.
+        // Otherwise the driver follows each INSERT with a query for the new row's number.
         properties.setProperty("jdbc.get_generated_keys", "false");
         var config = new SQLiteConfig(properties);
         // One thread at a time uses a connection.
         config.setOpenMode(SQLiteOpenMode.NOMUTEX);
         var connection = (SQLiteConnection) config.createConnection("jdbc:sqlite:" + file.toAbsolutePath());
-        // SQLite commits by itself outside a transaction. The driver would try a BEGIN after each statement.
+        // Outside a transaction SQLite commits by itself. The driver's auto-commit would try a BEGIN after each
+        // statement.
         connection.getConnectionConfig().setAutoCommit(false);
         return new SqlConnection(connection);
     }

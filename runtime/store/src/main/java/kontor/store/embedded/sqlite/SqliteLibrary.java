@@ -10,20 +10,20 @@ import org.sqlite.SQLiteJDBCLoader;
 import org.sqlite.util.OSInfo;
 
 /**
- * SQLite itself: a native library inside the driver's jar, which has to be a file to be loaded. It is unpacked beside the data, once a
- * version. The driver alone would unpack it at each start to the temporary folder, which may be full, missing or mounted
- * {@code noexec}; that stays the second choice.
+ * Loads SQLite's native library, which is inside the driver's jar and must be a file to be loaded. It is unpacked into the data folder,
+ * once per version. The driver would unpack it at each start into the temporary folder, which may be full, missing or mounted
+ * {@code noexec}; that remains the fallback.
  */
 public final class SqliteLibrary {
     private static final String PATH = "org.sqlite.lib.path";
-    /** Where the driver unpacks the library itself, and looks for what it has left there. */
+    /** The folder into which the driver itself unpacks the library, and in which it looks for its leftovers. */
     private static final String UNPACKED = "org.sqlite.tmpdir";
 
     private static boolean loaded;
 
     private SqliteLibrary() {}
 
-    /** Loads the library, from where an operator has put it or from this data folder. Refused with KON-3021. */
+    /** Loads the library from the path that an operator has configured, or else from this data folder. Refused with KON-3021. */
     public static synchronized void load(Path data) {
         if (!loaded) {
             loaded = System.getProperty(PATH) == null && loadFrom(data.resolve("native")) || loadByDriver(data);
@@ -53,7 +53,7 @@ public final class SqliteLibrary {
             System.setProperty(UNPACKED, folder.toString());
             return SQLiteJDBCLoader.initialize();
         } catch (Exception e) {
-            // The temporary folder is next; what is wrong with both is told then.
+            // The temporary folder is tried next. If that fails too, the error names both.
             System.clearProperty(PATH);
             if (temporary == null) {
                 System.clearProperty(UNPACKED);
@@ -82,7 +82,7 @@ public final class SqliteLibrary {
                     Files.write(part, content);
                     Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
                 } finally {
-                    // Where the disk is full, each start would leave one more.
+                    // On a full disk, each start would otherwise leave another partial file.
                     Files.deleteIfExists(part);
                 }
             }

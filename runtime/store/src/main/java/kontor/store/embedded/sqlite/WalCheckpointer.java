@@ -10,16 +10,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts the write-ahead log back into the database. Half way to its limit, a thread beside the writer copies what is
- * there so far; at the limit the writer, between two batches, copies the little that is left and begins the log anew.
- * Only copying beside the writer would never catch up, and the log would grow without end; only copying between
- * batches would make everybody wait for all of it.
+ * Checkpoints SQLite's write-ahead log (WAL) into the database file. From half of the WAL's limit on, a background thread copies its
+ * pages. At the limit the writer, between two batches, copies the few that remain and restarts the WAL. Background copying alone would
+ * never catch up, and the WAL would grow without bound; copying only between batches would make all writes wait for the whole copy.
  */
 public final class WalCheckpointer {
     private static final Logger LOG = LoggerFactory.getLogger(WalCheckpointer.class);
-    /** Asking for the log's length costs some microseconds, so not after every small batch. */
+    /** Querying the WAL's length takes a few microseconds, so it is not done after every small commit. */
     private static final int COMMITS_PER_CHECK = 4;
-    /** At how many times its limit, and each double of that, the log's length is warned of. */
+    /** A warning is logged when the WAL reaches this multiple of its limit, and again at each doubling. */
     private static final long WARNING_FACTOR = 8;
 
     private final SqlConnection db;
@@ -29,7 +28,7 @@ public final class WalCheckpointer {
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("kontor-store-checkpoint").factory());
     private Future<?> copying = CompletableFuture.completedFuture(true);
-    /** Counts the beginnings and ends of copies: odd while the log is being copied. */
+    /** Counts the beginnings and ends of copies: odd while the WAL is being copied. */
     private final AtomicInteger copies = new AtomicInteger(2);
 
     private int marked;
@@ -49,14 +48,14 @@ public final class WalCheckpointer {
         this.warnAt = WARNING_FACTOR * pages;
     }
 
-    /** Copies the log soon, however short it is. */
+    /** Schedules a background copy, however short the WAL is. */
     public void copySoon() {
         thread.execute(this::copy);
     }
 
     /**
-     * Within a transaction of the writer: marks the log where this may be its first transaction. SQLite begins a new log once
-     * all of the old one is copied.
+     * Writes a {@link WalMarker} if the writer's current transaction may be the first of a WAL. SQLite begins a new WAL once all of the
+     * old one is copied.
      */
     public void writeMarkerIfNeeded() throws SQLException {
         marking = copies.get();
@@ -65,7 +64,7 @@ public final class WalCheckpointer {
         }
     }
 
-    /** After a batch. */
+    /** Starts a background copy or restarts the WAL if either is due. Called after each commit of the tables. */
     public void afterCommit() throws SQLException {
         marked = marking;
         if (++commits % COMMITS_PER_CHECK != 0) {
@@ -73,7 +72,7 @@ public final class WalCheckpointer {
         }
         long walPages = checkpoint(db, "NOOP")[1];
         metrics.walPages(walPages);
-        // While it is being copied the log cannot be begun anew: the batches after this one will see.
+        // The WAL cannot be restarted during a copy. A later commit checks again.
         if (!copying.isDone()) {
             return;
         }
@@ -90,7 +89,7 @@ public final class WalCheckpointer {
         try {
             checkpoint(background, "PASSIVE");
         } catch (SQLException e) {
-            // The writer copies it all the same, and takes what fails there seriously.
+            // The writer's own checkpoint copies these pages anyway, and a failure there is handled.
             LOG.warn("a checkpoint beside the writer failed", e);
         } finally {
             copies.incrementAndGet();
@@ -100,7 +99,7 @@ public final class WalCheckpointer {
     private void restartWal() throws SQLException {
         long begun = System.nanoTime();
         copies.addAndGet(2);
-        // A reader that is still in the old log would hold up everything if waited for; the next time will do.
+        // Waiting for a reader of the old WAL would block all writes, so the restart is retried later instead.
         db.setBusyTimeout(0);
         var outcome = checkpoint(db, "RESTART");
         db.setBusyTimeout(Sqlite.WRITER_BUSY_TIMEOUT_MILLIS);
@@ -118,13 +117,13 @@ public final class WalCheckpointer {
         }
     }
 
-    /** When the store is closed: nothing is copied beside the writer any more. */
+    /** Stops background copying, when the store is closed. */
     public void close() throws SQLException {
         thread.close();
         background.close();
     }
 
-    /** At the very end: everything into the database file, the log emptied. */
+    /** Copies everything into the database file and empties the WAL. This is the last step of closing the store. */
     public void truncateWal() throws SQLException {
         checkpoint(db, "TRUNCATE");
     }

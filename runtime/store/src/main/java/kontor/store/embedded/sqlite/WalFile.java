@@ -11,12 +11,12 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Reads a write-ahead log as SQLite would, and looks past the place where SQLite would stop
+ * Reads a write-ahead log (WAL) as SQLite would, and continues past the point where SQLite would stop
  * (<a href="https://www.sqlite.org/fileformat2.html#walformat">file format, section 4</a>).
  *
- * <p>SQLite ends at the first frame whose checksum does not fit and drops the rest without a word. After a crash that is
- * right: what follows belongs to the one transaction that was being written. But each commit is synced before the next
- * begins, so when two commits lie behind the place, one of them had been acknowledged, and the log was damaged.
+ * <p>SQLite stops at the first frame with a wrong checksum, and silently drops the rest. After a crash that is correct: the rest belongs
+ * to the one transaction that was being written. But each commit is synced before the next begins. So if two commits follow that frame,
+ * one of them was acknowledged, and the WAL is damaged.
  */
 public final class WalFile {
     private static final int HEADER = 32;
@@ -35,18 +35,18 @@ public final class WalFile {
     private final Set<Integer> markers = new HashSet<>();
 
     /**
-     * What was found.
+     * The result of reading a WAL.
      *
-     * @param frames frames up to the last whole commit
-     * @param dropped frames of this log behind it
-     * @param lostCommits commits among them
-     * @param offset where in the file the first frame is that does not fit; -1 when all do
-     * @param markers which states of a database file it fits, see {@link WalMarker}
+     * @param frames the number of frames up to the last complete commit
+     * @param dropped the number of this WAL's frames after that commit
+     * @param lostCommits the number of commits among the dropped frames
+     * @param offset the file offset of the first invalid frame; -1 if all are valid
+     * @param markers the states of a database file that the WAL belongs to; see {@link WalMarker}
      */
     public record Summary(long frames, long dropped, long lostCommits, long offset, Set<Integer> markers) {
         static final Summary NOTHING = new Summary(0, 0, 0, -1, Set.of());
 
-        /** Whether something is gone that had been acknowledged. */
+        /** Returns whether an acknowledged commit is lost. */
         public boolean lost() {
             return lostCommits > 1;
         }
@@ -54,7 +54,7 @@ public final class WalFile {
 
     private WalFile(FileChannel channel, ByteBuffer header, int pageSize) {
         this.channel = channel;
-        // The lowest bit of the magic number says how checksums read their words.
+        // The lowest bit of the magic number gives the byte order of the checksums' words.
         this.order = (header.getInt(0) & 1) == 1 ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN;
         this.pageSize = pageSize;
         this.frame = ByteBuffer.allocate(FRAME_HEADER + pageSize);
@@ -64,7 +64,7 @@ public final class WalFile {
         this.headerIsValid = (header.getInt(0) & ~1) == MAGIC && sum1 == header.getInt(24) && sum2 == header.getInt(28);
     }
 
-    /** Reads the log of a database; nothing when there is none. */
+    /** Reads a WAL. A missing one counts as empty. */
     public static Summary read(Path file) throws IOException {
         if (!Files.exists(file) || Files.size(file) < HEADER) {
             return Summary.NOTHING;
@@ -73,7 +73,7 @@ public final class WalFile {
             var header = ByteBuffer.allocate(HEADER);
             fill(channel, header, 0);
             int page = header.getInt(8);
-            // A damaged page size would make nonsense of all frames: look at them with the size that we always use.
+            // A damaged page size would garble all frames, so they are read with the size that the store always uses.
             boolean possible = page >= 512 && page <= 65536 && Integer.bitCount(page) == 1;
             return new WalFile(channel, header, possible ? page : Sqlite.PAGE_BYTES).scan();
         }
@@ -102,13 +102,13 @@ public final class WalFile {
 
     private record Tail(long frames, long commits) {}
 
-    /** Frames from one that does not fit on that carry this log's salts: older ones were left by a log before it. */
+    /** Counts the frames from the first invalid one on that have this WAL's salts. Any others are left over from an earlier WAL. */
     private Tail tail(long from, long count) throws IOException {
         long frames = 0;
         long commits = 0;
         for (long i = from; i < count && load(i); i++) {
             if (!headerIsValid && i == from) {
-                // Without the header, the first frame says which log this is.
+                // Without a valid header, the first frame's salts identify the WAL.
                 salt1 = frame.getInt(8);
                 salt2 = frame.getInt(12);
             }
@@ -139,7 +139,7 @@ public final class WalFile {
         return frame.getInt(8) == salt1 && frame.getInt(12) == salt2;
     }
 
-    // The checksum of a frame goes on from that of the frame before it.
+    // A frame's checksum continues from that of the previous frame.
     private boolean continuesChecksum() {
         addToChecksum(frame, 0, 8);
         addToChecksum(frame, FRAME_HEADER, pageSize);

@@ -12,12 +12,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ties a write-ahead log to its database file. SQLite replays any log that lies beside a database, also one that another file
- * has left there: a backup copied over the file of a killed node would be undone, or mixed with newer pages.
+ * Ties a write-ahead log (WAL) to its database file. SQLite replays any WAL next to a database, even one that another file has left
+ * there. A backup that is copied over the file of a killed node would thus be undone, or mixed with newer pages.
  *
- * <p>So each log begins with a transaction that writes two numbers into the header of the database, which SQLite leaves to
- * applications: a new random mark, and the one before it. The database file then has one of the marks in its log: the one
- * before, or a newer one that a checkpoint has copied.
+ * <p>So each WAL begins with a transaction that writes two numbers into fields of the database header that SQLite leaves to applications:
+ * a new random marker, and the previous one. The database file then has one of its WAL's markers: the previous one, or a newer one that a
+ * checkpoint has copied.
  */
 public final class WalMarker {
     private static final Logger LOG = LoggerFactory.getLogger(WalMarker.class);
@@ -25,19 +25,19 @@ public final class WalMarker {
     private static final int READ_VERSION = 19;
     private static final int USER_VERSION = 60;
     private static final int APPLICATION_ID = 68;
-    /** The read version of a database that has a log. A copy made by VACUUM INTO has none until a node opens it. */
+    /** The read version of a database in WAL mode. A copy made by VACUUM INTO is not in that mode until a node opens it. */
     private static final int WAL_MODE = 2;
 
     private WalMarker() {}
 
-    /** Within a transaction: the next mark. */
+    /** Writes the next marker, within a transaction. */
     public static void writeNext(SqlConnection db) throws SQLException {
         long before = db.number("PRAGMA user_version");
         db.exec("PRAGMA application_id = " + before);
         db.exec("PRAGMA user_version = " + ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE));
     }
 
-    /** Takes the marks from a log's frame of the first page. */
+    /** Collects the markers from a WAL frame that holds the database's first page. */
     static void collect(ByteBuffer frame, int page, Set<Integer> markers) {
         if (markers.isEmpty()) {
             markers.add(frame.getInt(page + APPLICATION_ID));
@@ -46,9 +46,9 @@ public final class WalMarker {
     }
 
     /**
-     * Whether a log was written for another database file than the one it lies beside.
+     * Returns whether a WAL was written for another database file than the one next to it.
      *
-     * @param header how the database file begins, null where there is none
+     * @param header the header of the database file; null if there is no such file
      */
     public static boolean isForeign(@Nullable ByteBuffer header, WalFile.Summary log) {
         if (log.frames() + log.dropped() == 0) {
@@ -56,11 +56,11 @@ public final class WalMarker {
         }
         return header == null
                 || header.get(READ_VERSION) != WAL_MODE
-                // Releases before the marks, and other programs, leave logs without any.
+                // The WALs of earlier releases and of other programs have no markers.
                 || !log.markers().isEmpty() && !log.markers().contains(header.getInt(USER_VERSION));
     }
 
-    /** Keeps a log that belongs to another file under another name, where it is not replayed. */
+    /** Renames a log that belongs to another database file, so that it is retained but not replayed. */
     public static void setAside(Path log) throws IOException {
         var target = log.resolveSibling(log.getFileName() + ".set-aside");
         for (int i = 2; Files.exists(target); i++) {

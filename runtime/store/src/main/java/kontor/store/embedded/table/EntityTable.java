@@ -40,7 +40,7 @@ public final class EntityTable {
 
     private record Key(int noun, String id) {}
 
-    /** Where an entity stands: its row, its version, the row of its last event. */
+    /** An entity's row number, its version, and the number of its last event. */
     public record Head(long row, long version, long event) {
         static final Head NONE = new Head(0, 0, 0);
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Wire;
 
-/** The rows of flow control. */
+/** Reads and writes the rows of flow control. */
 public final class FlowTable {
     private FlowTable() {}
 

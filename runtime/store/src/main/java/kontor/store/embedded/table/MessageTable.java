@@ -24,7 +24,7 @@ final class MessageTable {
         load();
     }
 
-    /** Reads where the log ends: at the start, and after a batch was taken back. */
+    /** Reads the end of the message log, at startup and after a rollback. */
     void load() throws SQLException {
 
         last = db.number("SELECT coalesce(max(position), 0) FROM k_message");
@@ -35,12 +35,12 @@ final class MessageTable {
                 .orElse(Long.MIN_VALUE);
     }
 
-    /** Appends what an entity's write caused: it belongs to its subject's shard, whoever wrote it. */
+    /** Appends a message that an entity's write caused. It belongs to its subject's shard, whichever shard wrote it. */
     void appendCaused(Message message, boolean pending) throws SQLException {
         append(message, Ids.shard(message.subject(), shards), pending, 0, 0);
     }
 
-    /** Appends a message; answers its position. */
+    /** Appends a message, and returns its position. */
     long append(Message message, int shard, boolean pending, long firstRun, int runs) throws SQLException {
         long position = last + 1;
         db.update(
@@ -76,12 +76,12 @@ final class MessageTable {
         latest = Math.max(latest, accepted);
     }
 
-    /** The position of a message; 0 where it is not there. */
+    /** Returns the position of a message, or 0 if it is not stored. */
     long position(String source, String id) throws SQLException {
         return db.number("SELECT position FROM k_message WHERE id = ? AND source = ?", id, source);
     }
 
-    /** The message has got its runs. */
+    /** Links a pending message to its runs. */
     void markDispatched(long position, long firstRun, int runs) throws SQLException {
         db.update(
                 "UPDATE k_message SET pending = NULL, first_run = ?, runs = ? WHERE position = ?",

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes runs and their steps. */
 public final class RunTable {
-    /** The runs of a second or two: more would only outlive the young generation. */
+    /** The runs of a second or two. More entries would only survive the young generation. */
     private static final int MAX_CACHED = 8_192;
 
     private final SqlConnection db;
@@ -38,7 +38,7 @@ public final class RunTable {
     private final Map<String, Integer> openRunDeltas = new HashMap<>();
     private long last;
 
-    /** Every run with a greater id is in {@code recent}. Ids begin with their time, so a new run needs no look-up. */
+    /** Every run with a greater id is in {@code recent}. Ids begin with their time, so a new run needs no lookup. */
     private String allKnownAfter = "";
 
     RunTable(SqlConnection db) throws SQLException {
@@ -46,10 +46,9 @@ public final class RunTable {
         load();
     }
 
-    /** What the writer remembers of a run. */
     private record CachedRun(long row, String rule, RunState state) {}
 
-    /** What a run says of its message; null where the message says the same. */
+    /** Returns the run's own source, message id, type and subject as JSON, or null if they equal those of its message. */
     private static @Nullable String origin(RunRecord run, @Nullable Message message) {
         var same = message == null
                 || (run.source().equals(message.source())
@@ -71,14 +70,14 @@ public final class RunTable {
         last = db.number("SELECT coalesce(max(run), 0) FROM k_run");
     }
 
-    /** Forgets where runs are, after some were deleted. */
+    /** Clears the cache of runs, after some were deleted. */
     public void clearCache() throws SQLException {
         recent.clear();
         allKnownAfter = db.first("SELECT coalesce(max(id), '') FROM k_run", row -> row.getString(1))
                 .orElseThrow();
     }
 
-    /** The row that the next run will have. */
+    /** Returns the row number of the next run. */
     long nextRow() {
         return last + 1;
     }
@@ -129,7 +128,7 @@ public final class RunTable {
         count(cached.rule(), cached.state(), run.state());
     }
 
-    /** A run's row. */
+    /** Returns a run's row number. */
     long row(String run) throws SQLException {
         return require(run).row();
     }
@@ -181,7 +180,7 @@ public final class RunTable {
         }
     }
 
-    /** Writes how the numbers of open runs have changed: once a batch. */
+    /** Writes the changes in the numbers of open runs, once per batch. */
     public void flush() throws SQLException {
         for (var entry : openRunDeltas.entrySet()) {
             if (entry.getValue() != 0) {

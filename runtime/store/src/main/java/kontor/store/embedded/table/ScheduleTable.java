@@ -6,7 +6,7 @@ import kontor.store.embedded.sqlite.SqlConnection;
 import java.sql.SQLException;
 import kontor.kernel.rows.StoredSchedule;
 
-/** A schedule's row, and the rows of its last ticks. */
+/** Reads and writes a schedule's row and the rows of its last ticks. */
 final class ScheduleTable {
     private ScheduleTable() {}
 

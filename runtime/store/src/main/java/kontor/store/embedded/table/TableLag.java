@@ -12,11 +12,11 @@ import kontor.kernel.entity.Stored;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the log has and the tables do not show yet, and the reads that wait for it. The writer notes the ids that it touches, so that a read
- * of one other row need not wait.
+ * Tracks the writes that are in the log but not yet committed to the tables, and the reads that wait for them. The writer records the ids
+ * that it touches, so that a read of any other single row need not wait.
  */
 public final class TableLag {
-    /** Stands for the id of any wait. */
+    /** The id that is touched whenever a row of {@code k_wait} changes. */
     public static final String WAITS = "\0waits";
 
     private final Set<String> touched = ConcurrentHashMap.newKeySet();
@@ -33,10 +33,10 @@ public final class TableLag {
 
     /** A read that waits for the tables. */
     public interface WaitingRead {
-        /** The tables have caught up. */
+        /** Starts the read, because the tables have caught up. */
         void start();
 
-        /** They cannot catch up now, and the writer lends its own transaction. */
+        /** Runs the read in the writer's own transaction, because the tables cannot catch up now. */
         void runOn(SqlConnection writer);
 
         void fail(Throwable cause);
@@ -48,18 +48,18 @@ public final class TableLag {
 
     // --- for readers
 
-    /** Whether the tables may lack a change of the message or run with this id. */
+    /** Returns whether the tables may lack a change of the message or run with this id. */
     public boolean touches(String id) {
         return touched.contains(id);
     }
 
-    /** The last durable write of an entity, where the tables may lack it. */
+    /** Returns the last durable write of an entity if the tables may lack it, or else null. */
     @Nullable
     public Stored entity(NounTable table, String id) {
         return entities.get(new Key(table.number(), id));
     }
 
-    /** Starts a read when the tables show every write that is acknowledged now. */
+    /** Starts a read once the tables contain every write that has been acknowledged so far. */
     public void await(WaitingRead read) {
         if (hold(read)) {
             wakeWriter.run();
@@ -86,7 +86,7 @@ public final class TableLag {
         unlogged.clear();
     }
 
-    /** The batch is durable, and is about to be acknowledged. */
+    /** Called when the batch is durable, just before it is acknowledged. */
     public synchronized void logged() {
         behind = true;
         entities.putAll(unlogged);
@@ -103,7 +103,7 @@ public final class TableLag {
         return taken;
     }
 
-    /** The tables show everything. */
+    /** Called when the tables have committed all writes. */
     public void caughtUp() {
         synchronized (this) {
             behind = false;

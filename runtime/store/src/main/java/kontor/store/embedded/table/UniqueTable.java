@@ -11,24 +11,24 @@ import kontor.kernel.entity.UniqueValues;
 import kontor.kernel.port.Store.Claim;
 import org.jspecify.annotations.Nullable;
 
-/** Writes claims of values that only one entity of a noun may have. */
+/** Reads and writes the claims of unique values. */
 public final class UniqueTable {
     private static final String OWNER = "SELECT id FROM k_unique WHERE noun = ? AND field = ? AND value = ?";
 
     private UniqueTable() {}
 
-    /** What is done about a claim, where nobody else writes. */
+    /** A change of a claim, which is applied on the writer's thread. */
     @FunctionalInterface
     public interface ClaimChange {
         void apply(SqlConnection db, NounTable table) throws SQLException;
     }
 
-    /** Whose a value is. */
+    /** Returns the id of the entity that has claimed a value. */
     static Optional<String> owner(SqlConnection db, NounTable table, String field, String value) throws SQLException {
         return db.first(OWNER, row -> row.getString(1), table.number(), field, value);
     }
 
-    /** Claims a value; answers whose it is when it is another's. */
+    /** Claims a value. Returns the owner's id if another entity has claimed it, or else null. */
     public static @Nullable String claim(SqlConnection db, NounTable table, Claim claim) throws SQLException {
         var owner = owner(db, table, claim.field(), claim.value());
         if (owner.isEmpty()) {
@@ -63,10 +63,10 @@ public final class UniqueTable {
                 claim.version());
     }
 
-    /** An entity as it stands, and the number of its row. */
+    /** An entity's current state, with its row number. */
     public record ExistingEntity(long row, String id, EntityState entity) {}
 
-    /** Entities after a row up to another, in the order of rows: of several that share a value, the first one keeps it. */
+    /** Returns the entities in a range of rows, in row order: if several share a value, the first one keeps it. */
     public static List<ExistingEntity> existing(SqlConnection db, NounTable table, long after, long until, int limit) throws SQLException {
         return db.list(
                 table.select() + " WHERE _row > ? AND _row <= ? AND _deleted = 0 ORDER BY _row LIMIT ?",
@@ -76,7 +76,7 @@ public final class UniqueTable {
                 limit);
     }
 
-    /** Claims what they have; answers what several have at once, a sentence each. */
+    /** Claims the unique values of these entities. Returns a sentence for each entity that shares a value with another. */
     public static List<String> claimExisting(SqlConnection db, NounTable table, List<ExistingEntity> entities) throws SQLException {
         var problems = new ArrayList<String>();
         for (var one : entities) {
@@ -88,7 +88,7 @@ public final class UniqueTable {
         return problems;
     }
 
-    /** Claims what an entity has; answers a sentence when another has something of it, too. */
+    /** Claims the unique values of an entity. Returns a sentence if another entity owns one of them. */
     private static @Nullable String claimAll(SqlConnection db, NounTable table, String id, EntityState entity) throws SQLException {
         String problem = null;
         for (var value : UniqueValues.held(table.noun(), entity)) {
@@ -98,7 +98,7 @@ public final class UniqueTable {
         return problem;
     }
 
-    /** What is wrong with the claims of an entity, null when nothing is. */
+    /** Returns the problem with an entity's claims, or null if there is none. */
     public static @Nullable String check(SqlConnection db, NounTable table, String id, EntityState entity) throws SQLException {
         for (var value : UniqueValues.held(table.noun(), entity)) {
             var owner = owner(db, table, value.field(), value.text());

@@ -11,10 +11,7 @@ import java.util.function.Consumer;
 import kontor.kernel.port.Vectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes vectors of meaning. What it changes is told to the vectors in memory once it is durable, in the order of the
- * writes.
- */
+/** Writes embeddings. A listener, which updates the vectors in memory, receives the changes in order once they are committed. */
 public final class VectorTable {
     private final SqlConnection db;
     private final Consumer<List<VectorChange>> listener;
@@ -26,12 +23,12 @@ public final class VectorTable {
     }
 
     /**
-     * A vector that was written, or was dropped with its entity.
+     * A vector that was written, or was deleted with its entity.
      *
      * @param noun the number of the noun's table
      * @param row the number of the entity's row
-     * @param version as of which version
-     * @param vector the vector, empty when the entity says nothing; null when it was dropped
+     * @param version the entity's version that the vector belongs to
+     * @param vector the vector; empty if it was all zeros, null if it was deleted
      */
     public record VectorChange(int noun, long row, long version, float @Nullable [] vector) {}
 
@@ -47,9 +44,9 @@ public final class VectorTable {
         return vector;
     }
 
-    /** A vector made ready, as the database takes it and as memory does. */
+    /** A vector in both forms: floats for memory, and a blob for the database. */
     public record EncodedVector(NounTable table, String id, long version, float[] vector, byte[] blob) {
-        /** Refused with KON-3013 when it is no vector. */
+        /** Encodes a vector. Refused with KON-3013 when it is invalid. */
         public static EncodedVector of(NounTable table, String id, long version, float[] vector) {
             Vectors.check(vector);
             var stored = Vectors.says(vector) ? vector.clone() : new float[0];
@@ -80,7 +77,7 @@ public final class VectorTable {
         }
     }
 
-    /** Ids in order of entities without a vector, or with one of another length. */
+    /** Returns the ids, in order, of entities that have no vector or one of another length. */
     public static List<String> notEmbedded(SqlConnection db, NounTable table, int length, @Nullable String after, int limit)
             throws SQLException {
         return db.list(
@@ -101,17 +98,17 @@ public final class VectorTable {
         }
     }
 
-    /** How much the transaction has changed so far. */
+    /** Returns the number of changes in the transaction so far. */
     int savepoint() {
         return uncommitted.size();
     }
 
-    /** Forgets what was taken back since a mark. */
+    /** Discards the changes since a savepoint, after a rollback. */
     void rollBackTo(int savepoint) {
         uncommitted.subList(savepoint, uncommitted.size()).clear();
     }
 
-    /** What the transaction has changed is durable. */
+    /** Passes the transaction's changes to the listener, once they are committed. */
     public void committed() {
         if (!uncommitted.isEmpty()) {
             listener.accept(List.copyOf(uncommitted));

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import kontor.kernel.rows.RowAccess;
 
-/** What the writer writes to: all tables on its one connection. */
+/** All tables on the writer's connection, with their caches. */
 public final class WriterTables {
     public final SqlConnection db;
     final MessageTable messages;
@@ -27,12 +27,12 @@ public final class WriterTables {
         this.vectors = new VectorTable(db, vectorListener);
     }
 
-    /** Where the transaction is, to be taken back to. */
+    /** Returns the current point of the transaction, for {@link #rollBackTo}. */
     public int savepoint() {
         return vectors.savepoint();
     }
 
-    /** Forgets what was remembered of rows, after what was written since a mark was taken back. */
+    /** Resets the caches, after the writes since a savepoint were rolled back. */
     public void rollBackTo(int savepoint) throws SQLException {
         vectors.rollBackTo(savepoint);
         messages.load();

@@ -25,7 +25,7 @@ import kontor.kernel.where.Filter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is deleted comes back to the disk. */
+/** The disk space of deleted rows is reclaimed. */
 final class VacuumTest {
     private static final int MIB = 1 << 20;
 
@@ -44,7 +44,7 @@ final class VacuumTest {
         return Files.size(folder.resolve("kontor.db"));
     }
 
-    /** Messages of 100 KB each, which nothing needs any more once they are old. */
+    /** Writes messages of 100 KB each, which can be pruned once they are old. */
     private static void messages(EmbeddedStore store, int count) {
         var data = Json.object().put("text", "x".repeat(100_000));
         for (int i = 0; i < count; i++) {
@@ -59,7 +59,7 @@ final class VacuumTest {
             messages(store, 300);
             got(store.write(created("kept", "{'id':'kept','views':1}", 1)));
             assertThat(got(store.prune(at(1000)))).isEqualTo(299);
-            // The log is copied into the file beside the writer.
+            // The checkpoint runs in the background.
             await(() -> size() < 6 * MIB);
             assertThat(got(store.count("Thing", Filter.EVERY))).isEqualTo(1);
         }
@@ -69,7 +69,7 @@ final class VacuumTest {
         }
     }
 
-    /** As a store was made before it was asked to give back space. */
+    /** Turns auto_vacuum off, as in a store of an earlier release. */
     private void madeByAnEarlierRelease() throws SQLException {
         try (var connection = DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("kontor.db"));
                 var statement = connection.createStatement()) {
@@ -112,7 +112,7 @@ final class VacuumTest {
                 0,
                 usual.checkpointPages(),
                 usual.readLimit(),
-                // Everything is large.
+                // Every file counts as large.
                 0,
                 false);
         try (var store = EmbeddedStore.open(folder, List.of(THING), SHARDS, small)) {

@@ -16,19 +16,19 @@ import kontor.kernel.where.Filter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** People ask what takes long, and the business goes on. */
+/** Slow queries from people do not delay the reads of the business. */
 final class SlowReadsTest {
     @TempDir
     Path folder;
 
-    /** Keeps one thread that reads busy until the latch opens: what follows an answer is done by that thread. */
+    /** Blocks one reader thread until the latch opens: the callback of a read runs on that thread. */
     private static void occupy(Store store, CountDownLatch open) throws InterruptedException {
         var taken = new CountDownLatch(1);
         while (taken.getCount() > 0) {
             var answered = new CountDownLatch(1);
             var test = Thread.currentThread();
             store.count("Thing", Filter.EVERY).thenAccept(_ -> {
-                // Where the answer was there before this was added, the test's own thread comes here.
+                // If the read completed before this callback was added, the test's own thread runs it.
                 boolean reads = Thread.currentThread() != test;
                 if (reads) {
                     taken.countDown();

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Claims follow which fields are unique, also in stores that were made before there were any. */
+/** Claims follow changes in which fields are unique, also in stores that were created before any field was. */
 final class UniqueFieldsTest {
     /** Before anything was unique. */
     record Old(String id, @Nullable String email, @Nullable Long code) {}
@@ -118,7 +118,7 @@ final class UniqueFieldsTest {
         }
         open(OLD).close();
         try (var store = open(NEW)) {
-            // Claimed anew from the rows, both fields.
+            // Both fields are claimed again from the rows.
             assertThat(claimed(store, "email", "a@example.com", "x")).contains("a");
             assertThat(claimed(store, "code", "1", "x")).contains("a");
         }
@@ -134,7 +134,7 @@ final class UniqueFieldsTest {
             got(store.write(member(NEW, "a", "Ada@Example.com", 1)));
             assertThat(claimed(store, "email", "Ada@Example.com", "a")).isEmpty();
         }
-        // As releases noted it that told the spellings apart.
+        // The word that earlier releases recorded, which distinguished the spellings.
         sql("UPDATE k_meta SET value = 'yes' WHERE name LIKE 'unique %'");
         try (var store = open(NEW)) {
             assertThat(claimed(store, "email", "ada@example.com", "x")).contains("a");

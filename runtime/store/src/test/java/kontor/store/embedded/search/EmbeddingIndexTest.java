@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Vectors in memory are those of the store, whatever is written while they are read and searched. */
+/** The vectors in memory match those in the store, whatever is written while they are loaded and searched. */
 final class EmbeddingIndexTest {
     @TempDir
     Path folder = Path.of("");
@@ -177,7 +177,7 @@ final class EmbeddingIndexTest {
         assertThat(matrix.scores(wanted).isEmpty()).isTrue();
     }
 
-    /** Writes, refused writes and deletes go on while searches read the vectors for the first time and later. */
+    /** Writes, refused writes and deletes continue during the first search, which loads the vectors, and during later ones. */
     @Test
     void searchesDuringWritesEndWithTheStoredVectors() {
         long seed = Long.getLong("kontor.seed", System.nanoTime());
