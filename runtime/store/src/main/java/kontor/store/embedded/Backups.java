@@ -52,7 +52,7 @@ public final class Backups {
                 throw new KontorException(
                         "KON-3071",
                         source
-                                + " was replaced while the write-ahead log of the file before it was left there: a copy would"
+                                + " was replaced, but the write-ahead log of the previous file is still there: a copy would"
                                 + " mix the two. Start the node once, which sets that log aside, or delete " + source
                                 + "-wal");
             }
@@ -61,7 +61,7 @@ public final class Backups {
             throw new KontorException(
                     "KON-3006",
                     "the backup " + target.toAbsolutePath() + " cannot be written: " + e + "; is the folder"
-                            + " there, and is there room?",
+                            + " there, and does it have space?",
                     e);
         } catch (SQLException e) {
             throw new KontorException("KON-3006", "the store " + source + " could not be copied: " + e.getMessage(), e);
@@ -154,7 +154,7 @@ public final class Backups {
                 throw new KontorException(
                         "KON-3004",
                         "the copy of " + source + " is damaged (" + found + "), so the store may be too; keep the"
-                                + " backups that there are, and check it with ./kontor doctor");
+                                + " existing backups, and check the store with ./kontor doctor");
             }
         }
     }
@@ -174,7 +174,7 @@ public final class Backups {
     }
 
     private static KontorException exists(Path target) {
-        return refused(target.toAbsolutePath() + " exists already; a backup goes into a new file, name another");
+        return refused(target.toAbsolutePath() + " exists already; a backup needs a new file, so choose another name");
     }
 
     private static KontorException refused(String message) {

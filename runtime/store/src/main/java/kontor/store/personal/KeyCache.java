@@ -106,7 +106,7 @@ final class KeyCache implements AutoCloseable {
             // The node that began an erasure may have died.
             finishDestroying();
         } catch (RuntimeException e) {
-            LOG.debug("the list of destroyed keys could not be followed; tried again", e);
+            LOG.debug("the list of destroyed keys could not be read or applied; this is retried", e);
         }
     }
 

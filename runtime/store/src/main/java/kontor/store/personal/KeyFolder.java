@@ -75,7 +75,7 @@ final class KeyFolder {
         return new KontorException(
                 "KON-3603",
                 "the store has encrypted personal data, but " + folder + " " + problem
-                        + ". Nobody is forgotten by that: restore or mount the key folder, or name it in KONTOR_PERSONAL_KEYS or"
+                        + ". This does not count as forgetting anyone: restore or mount the key folder, or name it in KONTOR_PERSONAL_KEYS or"
                         + " personal.keys. A backup of the store does not contain it");
     }
 

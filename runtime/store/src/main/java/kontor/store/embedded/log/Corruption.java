@@ -12,7 +12,7 @@ public final class Corruption {
         return new KontorException(
                 "KON-3004",
                 file + " is damaged at byte " + offset + ": " + problem
-                        + ". Keep a copy of the folder, then restore the last backup; to go on with what can still be read and"
+                        + ". Keep a copy of the folder, then restore the last backup; to continue with what can still be read and"
                         + " lose the rest, set kontor.store.accept-loss = true");
     }
 }

@@ -65,7 +65,7 @@ public final class LogReplay {
         var entries = LogFile.entries(content);
         if (!id.isEmpty() && !Files.exists(path)) {
             LOG.warn(
-                    "{} is missing, and the store was not closed in order: the writes of its last moments may be lost. Copy a store with ./kontor backup",
+                    "{} is missing, and the store was not closed cleanly: its last writes may be lost. Copy a store with ./kontor backup",
                     path);
         } else if (!entries.isEmpty() && entries.stream().noneMatch(entry -> isOf(id, entry))) {
             WalMarker.setAside(path);
@@ -75,7 +75,7 @@ public final class LogReplay {
             if (!settings.acceptLoss()) {
                 throw damage;
             }
-            LOG.warn("entries of {} are given up, as configured: {}", path, damage.getMessage());
+            LOG.warn("entries of {} are discarded, as configured: {}", path, damage.getMessage());
         }
     }
 

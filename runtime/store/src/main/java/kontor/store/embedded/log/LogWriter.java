@@ -114,7 +114,7 @@ public final class LogWriter {
         return new KontorException(
                 "KON-3500",
                 "the store takes no writes since " + trouble
-                        + ". Mend the cause and start the node again; nothing that was acknowledged is lost");
+                        + ". Fix the cause and restart the node; nothing that was acknowledged is lost");
     }
 
     private void run() {
@@ -268,7 +268,7 @@ public final class LogWriter {
             thread.join();
             completions.shutdown();
             if (!completions.awaitTermination(10, TimeUnit.SECONDS)) {
-                LOG.warn("what follows the last writes is still running after 10 seconds");
+                LOG.warn("the callbacks of the last writes are still running after 10 seconds");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

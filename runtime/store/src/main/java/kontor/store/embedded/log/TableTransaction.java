@@ -100,7 +100,7 @@ final class TableTransaction {
                 if ((e.getResultCode().code & 0xff) != SQLiteErrorCode.SQLITE_BUSY.code || closing.getAsBoolean()) {
                     throw e;
                 }
-                blockedReason = "another connection holds the write lock of kontor.db; what waits is written once it lets go";
+                blockedReason = "another connection holds the write lock of kontor.db; pending writes continue once it releases the lock";
                 LOG.warn("nothing can be written for {} ms: {}", Sqlite.WRITER_BUSY_TIMEOUT_MILLIS, blockedReason);
             }
         }
@@ -151,7 +151,7 @@ final class TableTransaction {
             db.exec("ROLLBACK");
         } catch (SQLException e) {
             // After most errors SQLite has already rolled back.
-            LOG.debug("nothing to take back", e);
+            LOG.debug("nothing to roll back", e);
         }
     }
 }

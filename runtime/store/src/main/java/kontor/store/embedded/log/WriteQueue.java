@@ -32,7 +32,7 @@ public final class WriteQueue {
                 throw new KontorException(
                         "KON-3503",
                         "the store has " + bytes + " bytes of writes waiting; at most " + maxBytes
-                                + " may. Try again later");
+                                + " are allowed. Try again later");
             }
             writes.add(write);
             bytes += write.bytes();

@@ -102,7 +102,7 @@ final class HistoryFold {
         var folded = Entities.fold(table.noun(), EntityState.NONE, events);
         if (row.isPresent() && !row.get().equals(folded)) {
             return name + ": its row differs from its history; `kontor rebuild "
-                    + table.noun().name() + "` makes it anew";
+                    + table.noun().name() + "` rebuilds it";
         }
         return UniqueTable.check(db, table, root.id(), folded);
     }

@@ -106,7 +106,7 @@ public final class Housekeeping {
         } while (pages.get() > 0);
         if (all > 0) {
             writer.checkpointSoon();
-            LOG.info("{} MiB of disk space were given back", all * Sqlite.PAGE_BYTES >> 20);
+            LOG.info("{} MiB of disk space were reclaimed", all * Sqlite.PAGE_BYTES >> 20);
         }
     }
 
@@ -143,7 +143,7 @@ public final class Housekeeping {
     public void rebuildStale(List<NounTable> stale) {
         for (var table : stale) {
             LOG.info(
-                    "a field of {} has another type or default than before: its rows are made anew from its events",
+                    "a field of {} has a new type or default: its rows are rebuilt from its events",
                     table.noun().name());
             rebuild(table, rows -> {
                         if (rows % (PAGE * 20) == 0) {

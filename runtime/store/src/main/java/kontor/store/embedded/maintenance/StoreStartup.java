@@ -83,10 +83,10 @@ public final class StoreStartup {
             int page = header.getShort(16) & 0xffff;
             int size = page == 1 ? 65536 : page;
             if (!java.util.Arrays.equals(magic, MAGIC)) {
-                throw Corruption.at(file, 0, "it does not begin as a SQLite database");
+                throw Corruption.at(file, 0, "it does not begin with a SQLite header");
             }
             if (size < 512 || Integer.bitCount(size) != 1 || channel.size() < size) {
-                throw Corruption.at(file, 16, "its page size of " + size + " bytes cannot be");
+                throw Corruption.at(file, 16, "its page size of " + size + " bytes is invalid");
             }
             return header;
         }
@@ -97,10 +97,10 @@ public final class StoreStartup {
             throw Corruption.at(
                     wal,
                     found.offset(),
-                    found.lostCommits() + " commits behind it cannot be read, and all but the last were acknowledged");
+                    found.lostCommits() + " commits after it cannot be read, and all but the last were acknowledged");
         }
         if (found.lost()) {
-            LOG.warn("{} commits in {} are given up, as configured", found.lostCommits(), wal);
+            LOG.warn("{} commits in {} are discarded, as configured", found.lostCommits(), wal);
         } else if (found.dropped() > 0) {
             LOG.info("{} frames of an unfinished write in {} were dropped", found.dropped(), wal);
         }

@@ -39,7 +39,7 @@ final class Vacuum {
             }
         } else if (free > pages / SPARE_DIVISOR) {
             LOG.warn(
-                    "{} MiB of {} are free and stay on the disk: restore a backup of this store to give them back",
+                    "{} MiB of {} are free and stay on the disk: restore a backup of this store to reclaim them",
                     free * Sqlite.PAGE_BYTES >> 20,
                     file);
         }

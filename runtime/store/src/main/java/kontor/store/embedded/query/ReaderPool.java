@@ -162,9 +162,9 @@ public final class ReaderPool {
         if (e instanceof SQLiteException given && given.getResultCode() == SQLiteErrorCode.SQLITE_INTERRUPT) {
             return new KontorException(
                     "KON-3504",
-                    "a read was given up after " + settings.readLimit()
-                            + ", so that the log can be begun anew; ask for less"
-                            + " at a time, or by a field that has an index");
+                    "a read timed out after " + settings.readLimit()
+                            + ", because it keeps the write-ahead log from being restarted; request less"
+                            + " at a time, or filter by a field that has an index");
         }
         LOG.warn("a read failed", e);
         return new KontorException("KON-3501", "the store could not be read: " + e.getMessage(), e);
@@ -186,7 +186,7 @@ public final class ReaderPool {
             if (!threads.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 connections.forEach(db -> db.setDeadline(System.nanoTime()));
                 if (!threads.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                    LOG.warn("reads are still running, although they were told to give up");
+                    LOG.warn("reads are still running, although they were aborted");
                 }
             }
         } catch (InterruptedException e) {

@@ -145,7 +145,7 @@ public final class SqliteSchema {
                             + "; the number is fixed for a store's life. Set kontor.shards = " + stored);
         }
         if (format < FORMAT) {
-            LOG.info("{} is brought from format {} to format {}", file, format, FORMAT);
+            LOG.info("{} is migrated from format {} to format {}", file, format, FORMAT);
             if (format < 2) {
                 createAll(db, SINCE_2);
             }

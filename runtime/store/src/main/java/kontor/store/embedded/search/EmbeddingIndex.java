@@ -115,8 +115,8 @@ public final class EmbeddingIndex {
     private void reportSkipped(NounTable table, NounVectors.Size size) {
         if (metrics.searched(table.noun().name(), size.all(), size.others())) {
             LOG.warn(
-                    "{} of {} vectors of {} have another length than what is searched for, and are passed over: another"
-                            + " model made them. ./kontor rebuild {} embeds these entities anew",
+                    "{} of {} vectors of {} have another length than the query, and are skipped: another"
+                            + " model made them. ./kontor rebuild {} embeds these entities again",
                     size.others(),
                     size.all(),
                     table.noun().name(),

@@ -90,7 +90,7 @@ public final class WalCheckpointer {
             checkpoint(background, "PASSIVE");
         } catch (SQLException e) {
             // The writer's own checkpoint copies these pages anyway, and a failure there is handled.
-            LOG.warn("a checkpoint beside the writer failed", e);
+            LOG.warn("a background checkpoint failed", e);
         } finally {
             copies.incrementAndGet();
         }
@@ -112,7 +112,7 @@ public final class WalCheckpointer {
         } else if (outcome[1] > warnAt) {
             warnAt *= 2;
             LOG.warn(
-                    "the log has {} pages because a read takes long; it cannot be begun anew until that ends",
+                    "the write-ahead log has {} pages because of a long read; it cannot be restarted until that read ends",
                     outcome[1]);
         }
     }

@@ -68,8 +68,8 @@ public final class WalMarker {
         }
         Files.move(log, target);
         LOG.warn(
-                "kontor.db was replaced, for example by a backup: {} belongs to the file that was there"
-                        + " before. The store is opened as the new file has it; the log is kept as {} and may be deleted",
+                "kontor.db was replaced, for example by a backup: {} belongs to the previous"
+                        + " file. The store is opened with the content of the new file; the log is kept as {} and may be deleted",
                 log,
                 target.getFileName());
     }

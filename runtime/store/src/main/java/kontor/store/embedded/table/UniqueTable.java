@@ -103,8 +103,8 @@ public final class UniqueTable {
         for (var value : UniqueValues.held(table.noun(), entity)) {
             var owner = owner(db, table, value.field(), value.text());
             if (owner.isEmpty()) {
-                return name(table, id) + ": nobody has claimed its " + value.field() + " '" + value.text()
-                        + "'; `kontor rebuild " + table.noun().name() + "` claims it";
+                return name(table, id) + ": its " + value.field() + " '" + value.text()
+                        + "' is not claimed; `kontor rebuild " + table.noun().name() + "` claims it";
             }
             if (!owner.get().equals(id)) {
                 return duplicateProblem(table, id, value, owner.get());
