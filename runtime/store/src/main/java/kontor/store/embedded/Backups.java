@@ -1,10 +1,5 @@
 package kontor.store.embedded;
 
-import kontor.store.embedded.log.LogReplay;
-import kontor.store.embedded.maintenance.StoreStartup;
-import kontor.store.embedded.sqlite.SqlConnection;
-import kontor.store.embedded.sqlite.Sqlite;
-import kontor.store.embedded.sqlite.SqliteLibrary;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -18,6 +13,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import kontor.sdk.KontorException;
+import kontor.store.embedded.log.LogReplay;
+import kontor.store.embedded.maintenance.StoreStartup;
+import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.embedded.sqlite.Sqlite;
+import kontor.store.embedded.sqlite.SqliteLibrary;
 
 /** Copies a store from outside its node, whether or not that node is running. */
 public final class Backups {

@@ -1,9 +1,5 @@
 package kontor.store.embedded;
 
-import kontor.store.embedded.log.LogWriter;
-import kontor.store.embedded.log.TableChange;
-import kontor.store.embedded.query.ReaderPool;
-import kontor.store.embedded.sqlite.SqlConnection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -11,6 +7,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import kontor.sdk.KontorException;
 import kontor.store.Conflicts;
+import kontor.store.embedded.log.LogWriter;
+import kontor.store.embedded.log.TableChange;
+import kontor.store.embedded.query.ReaderPool;
+import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.journal.PlainJournal;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteErrorCode;

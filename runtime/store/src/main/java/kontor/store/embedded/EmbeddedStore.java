@@ -1,29 +1,5 @@
 package kontor.store.embedded;
 
-import kontor.store.embedded.log.LogFile;
-import kontor.store.embedded.log.LogWriter;
-import kontor.store.embedded.log.WriteQueue;
-import kontor.store.embedded.maintenance.FolderLock;
-import kontor.store.embedded.maintenance.Housekeeping;
-import kontor.store.embedded.maintenance.StoreStartup;
-import kontor.store.embedded.query.AggregateQuery;
-import kontor.store.embedded.query.EntityReads;
-import kontor.store.embedded.query.MessageAndRunReads;
-import kontor.store.embedded.query.RawRows;
-import kontor.store.embedded.query.ReaderPool;
-import kontor.store.embedded.query.ShardReads;
-import kontor.store.embedded.schema.NounCatalog;
-import kontor.store.embedded.schema.NounTable;
-import kontor.store.embedded.search.EmbeddingIndex;
-import kontor.store.embedded.sqlite.EmbeddedMetrics;
-import kontor.store.embedded.sqlite.SqlConnection;
-import kontor.store.embedded.sqlite.Sqlite;
-import kontor.store.embedded.sqlite.SqliteLibrary;
-import kontor.store.embedded.table.SqliteRowAccess;
-import kontor.store.embedded.table.TableLag;
-import kontor.store.embedded.table.UniqueTable;
-import kontor.store.embedded.table.VectorTable;
-import kontor.store.embedded.table.WriterTables;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -61,6 +37,30 @@ import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
 import kontor.sdk.words.Sort;
+import kontor.store.embedded.log.LogFile;
+import kontor.store.embedded.log.LogWriter;
+import kontor.store.embedded.log.WriteQueue;
+import kontor.store.embedded.maintenance.FolderLock;
+import kontor.store.embedded.maintenance.Housekeeping;
+import kontor.store.embedded.maintenance.StoreStartup;
+import kontor.store.embedded.query.AggregateQuery;
+import kontor.store.embedded.query.EntityQueries;
+import kontor.store.embedded.query.MessageAndRunQueries;
+import kontor.store.embedded.query.RawRows;
+import kontor.store.embedded.query.ReaderPool;
+import kontor.store.embedded.query.ShardQueries;
+import kontor.store.embedded.schema.NounCatalog;
+import kontor.store.embedded.schema.SqliteNounTable;
+import kontor.store.embedded.search.EmbeddingIndex;
+import kontor.store.embedded.sqlite.EmbeddedMetrics;
+import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.embedded.sqlite.Sqlite;
+import kontor.store.embedded.sqlite.SqliteLibrary;
+import kontor.store.embedded.table.ClaimTable;
+import kontor.store.embedded.table.SqliteRowAccess;
+import kontor.store.embedded.table.TableLag;
+import kontor.store.embedded.table.VectorTable;
+import kontor.store.embedded.table.WriterTables;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +88,14 @@ public final class EmbeddedStore implements JournalStore {
     private final PlainJournal plain;
 
     private EmbeddedStore(
-            FolderLock lock, Path folder, LogFile log, SqlConnection db, NounCatalog nouns, int shards, Settings settings, Meters meters)
+            FolderLock lock,
+            Path folder,
+            LogFile log,
+            SqlConnection db,
+            NounCatalog nouns,
+            int shards,
+            Settings settings,
+            Meters meters)
             throws SQLException {
         var file = file(folder);
         var queue = new WriteQueue(settings.queueBytes());
@@ -103,7 +110,8 @@ public final class EmbeddedStore implements JournalStore {
         this.writer = new LogWriter(tables, log, Sqlite.checkpointer(file), queue, settings, metrics);
         this.housekeeping = new Housekeeping(folder, nouns, writer, readers);
         this.plain = new EmbeddedJournal(writer, readers);
-        this.forPeople = new EmbeddedStore(this, new ReaderPool(() -> Sqlite.reader(file, settings), lag, settings, metrics));
+        this.forPeople =
+                new EmbeddedStore(this, new ReaderPool(() -> Sqlite.reader(file, settings), lag, settings, metrics));
         fill(nouns);
     }
 
@@ -236,7 +244,8 @@ public final class EmbeddedStore implements JournalStore {
             default -> throw new IllegalArgumentException("not a write of this store: " + write.getClass());
         };
         return writer.submit(
-                List.of(tables -> RowChanges.apply(write, new SqliteRowAccess(tables, nouns, shard))), WriteSizes.of(write));
+                List.of(tables -> RowChanges.apply(write, new SqliteRowAccess(tables, nouns, shard))),
+                WriteSizes.of(write));
     }
 
     @Override
@@ -248,32 +257,32 @@ public final class EmbeddedStore implements JournalStore {
 
     @Override
     public CompletionStage<ShardSnapshot> shard(int shard, Instant horizon) {
-        return readers.readInTransaction(db -> ShardReads.shard(db, shard, horizon));
+        return readers.readInTransaction(db -> ShardQueries.shard(db, shard, horizon));
     }
 
     @Override
     public CompletionStage<Optional<ActiveRun>> parked(String run) {
-        return readers.readById(run, db -> ShardReads.run(db, run));
+        return readers.readById(run, db -> ShardQueries.run(db, run));
     }
 
     @Override
     public CompletionStage<List<Due>> due(int shard, Instant after, Instant until) {
-        return readers.read(db -> ShardReads.due(db, shard, after, until));
+        return readers.read(db -> ShardQueries.due(db, shard, after, until));
     }
 
     @Override
     public CompletionStage<List<Waiting>> waiting(String type) {
-        return readers.readById(TableLag.WAITS, db -> ShardReads.waiting(db, type));
+        return readers.readById(TableLag.WAITS, db -> ShardQueries.waiting(db, type));
     }
 
     @Override
     public CompletionStage<List<Message>> arrived(String type, Map<String, String> equals, Instant since, int limit) {
-        return readers.read(db -> MessageAndRunReads.arrived(db, type, equals, since, limit));
+        return readers.read(db -> MessageAndRunQueries.arrived(db, type, equals, since, limit));
     }
 
     @Override
     public CompletionStage<Map<String, Long>> openRuns() {
-        return readers.read(ShardReads::openRuns);
+        return readers.read(ShardQueries::openRuns);
     }
 
     // --- entities
@@ -283,40 +292,46 @@ public final class EmbeddedStore implements JournalStore {
         return withTable(noun, table -> {
             var last = lag.entity(table, id);
             return last == null
-                    ? readers.readWithoutWaiting(db -> EntityReads.entity(db, table, id))
+                    ? readers.readWithoutWaiting(db -> EntityQueries.entity(db, table, id))
                     : CompletableFuture.completedStage(Optional.of(last.afterIn(table.noun())));
         });
     }
 
     @Override
     public CompletionStage<Optional<EntityEvent>> applied(String noun, String id, StepKey key, Instant since) {
-        return withTable(noun, table -> readers.readInTransaction(db -> EntityReads.applied(db, table, id, key, since)));
+        return withTable(
+                noun, table -> readers.readInTransaction(db -> EntityQueries.applied(db, table, id, key, since)));
     }
 
     @Override
     public CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit) {
-        return withTable(noun, table -> readers.readInTransaction(db -> EntityReads.history(db, table, id, after, limit)));
+        return withTable(
+                noun, table -> readers.readInTransaction(db -> EntityQueries.history(db, table, id, after, limit)));
     }
 
     @Override
     public CompletionStage<Page<EntityRow>> rows(
             String noun, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
-        return withTable(noun, table -> listReaders.readInTransaction(db -> EntityReads.rows(db, table, where, sort, limit, cursor)));
+        return withTable(
+                noun,
+                table ->
+                        listReaders.readInTransaction(db -> EntityQueries.rows(db, table, where, sort, limit, cursor)));
     }
 
     @Override
     public CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit) {
-        return withTable(noun, table -> readers.read(db -> EntityReads.ids(db, table, where, after, limit)));
+        return withTable(noun, table -> readers.read(db -> EntityQueries.ids(db, table, where, after, limit)));
     }
 
     @Override
     public CompletionStage<Long> count(String noun, Filter where) {
-        return withTable(noun, table -> listReaders.read(db -> EntityReads.count(db, table, where)));
+        return withTable(noun, table -> listReaders.read(db -> EntityQueries.count(db, table, where)));
     }
 
     @Override
     public CompletionStage<List<Figure>> aggregate(String noun, Filter where, Aggregation aggregation, int limit) {
-        return withTable(noun, table -> listReaders.read(db -> AggregateQuery.run(db, table, where, aggregation, limit)));
+        return withTable(
+                noun, table -> listReaders.read(db -> AggregateQuery.run(db, table, where, aggregation, limit)));
     }
 
     // --- unique values
@@ -324,18 +339,19 @@ public final class EmbeddedStore implements JournalStore {
     @Override
     public CompletionStage<Optional<String>> claim(Claim claim) {
         var owner = new AtomicReference<@Nullable String>();
-        return changeClaim(claim, (db, table) -> owner.set(UniqueTable.claim(db, table, claim)))
+        return changeClaim(claim, (db, table) -> owner.set(ClaimTable.claim(db, table, claim)))
                 .thenApply(_ -> Optional.ofNullable(owner.get()));
     }
 
     @Override
     public CompletionStage<Void> release(Claim claim) {
-        return changeClaim(claim, (db, table) -> UniqueTable.release(db, table, claim));
+        return changeClaim(claim, (db, table) -> ClaimTable.release(db, table, claim));
     }
 
-    private CompletionStage<Void> changeClaim(Claim claim, UniqueTable.ClaimChange change) {
+    private CompletionStage<Void> changeClaim(Claim claim, ClaimTable.ClaimChange change) {
         long bytes = 200L + claim.value().length() + claim.id().length();
-        return withTable(claim.noun(), table -> writer.submit(List.of(tables -> change.apply(tables.db, table)), bytes));
+        return withTable(
+                claim.noun(), table -> writer.submit(List.of(tables -> change.apply(tables.db, table)), bytes));
     }
 
     // --- embeddings
@@ -355,11 +371,11 @@ public final class EmbeddedStore implements JournalStore {
 
     @Override
     public CompletionStage<List<EntityId>> entities(@Nullable EntityId after, int limit) {
-        return readers.read(db -> EntityReads.entities(db, nouns, after, limit));
+        return readers.read(db -> EntityQueries.entities(db, nouns, after, limit));
     }
 
     private <T> CompletionStage<T> withTable(
-            String noun, java.util.function.Function<NounTable, CompletionStage<T>> operation) {
+            String noun, java.util.function.Function<SqliteNounTable, CompletionStage<T>> operation) {
         try {
             return operation.apply(nouns.get(noun));
         } catch (KontorException e) {
@@ -376,7 +392,7 @@ public final class EmbeddedStore implements JournalStore {
 
     @Override
     public CompletionStage<Optional<LoggedMessage>> message(String source, String id) {
-        ReaderPool.Query<Optional<LoggedMessage>> query = db -> MessageAndRunReads.message(db, source, id);
+        ReaderPool.Query<Optional<LoggedMessage>> query = db -> MessageAndRunQueries.message(db, source, id);
         // Most ids are new and need not wait for the tables. A message that exists is read again, because its runs may
         // have changed.
         return lag.touches(id)
@@ -388,18 +404,18 @@ public final class EmbeddedStore implements JournalStore {
 
     @Override
     public CompletionStage<Optional<LoggedMessage>> message(String id) {
-        return readers.read(db -> MessageAndRunReads.message(db, id));
+        return readers.read(db -> MessageAndRunQueries.message(db, id));
     }
 
     @Override
     public CompletionStage<Page<LoggedMessage>> messages(
             @Nullable String type, @Nullable Instant since, int limit, @Nullable String cursor) {
-        return listReaders.read(db -> MessageAndRunReads.messages(db, type, since, limit, cursor));
+        return listReaders.read(db -> MessageAndRunQueries.messages(db, type, since, limit, cursor));
     }
 
     @Override
     public CompletionStage<List<LoggedMessage>> messagesAfter(long position, int limit) {
-        return listReaders.read(db -> MessageAndRunReads.after(db, position, limit));
+        return listReaders.read(db -> MessageAndRunQueries.after(db, position, limit));
     }
 
     @Override
@@ -410,27 +426,27 @@ public final class EmbeddedStore implements JournalStore {
     @Override
     public CompletionStage<Page<RunRecord>> runs(
             @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {
-        return listReaders.read(db -> MessageAndRunReads.runs(db, state, rule, limit, cursor));
+        return listReaders.read(db -> MessageAndRunQueries.runs(db, state, rule, limit, cursor));
     }
 
     @Override
     public CompletionStage<Counted> countRuns(RunState state, @Nullable String rule, int max) {
-        return listReaders.read(db -> MessageAndRunReads.countRuns(db, state, rule, max));
+        return listReaders.read(db -> MessageAndRunQueries.countRuns(db, state, rule, max));
     }
 
     @Override
     public CompletionStage<Optional<RunWithSteps>> run(String id) {
-        return readers.readById(id, db -> MessageAndRunReads.run(db, id));
+        return readers.readById(id, db -> MessageAndRunQueries.run(db, id));
     }
 
     @Override
     public CompletionStage<Optional<EachState>> openEach(String run) {
-        return readers.read(db -> MessageAndRunReads.openEach(db, run));
+        return readers.read(db -> MessageAndRunQueries.openEach(db, run));
     }
 
     @Override
     public CompletionStage<List<ScheduleRow>> schedules() {
-        return readers.readInTransaction(MessageAndRunReads::schedules);
+        return readers.readInTransaction(MessageAndRunQueries::schedules);
     }
 
     @Override
@@ -519,7 +535,10 @@ public final class EmbeddedStore implements JournalStore {
     @Override
     public Map<String, Double> figures() {
         var queue = writer.queue();
-        return metrics.snapshot(queue.depth(), queue.bytes(), readers.waiting() + (forPeople == null ? 0 : forPeople.listReaders.waiting()));
+        return metrics.snapshot(
+                queue.depth(),
+                queue.bytes(),
+                readers.waiting() + (forPeople == null ? 0 : forPeople.listReaders.waiting()));
     }
 
     /** Finishes the pending writes, checkpoints everything into the database file, and releases the folder. */

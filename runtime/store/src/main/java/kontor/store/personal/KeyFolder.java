@@ -130,8 +130,7 @@ final class KeyFolder {
                 ? null
                 : access(
                         folder,
-                        () -> RootKeys.aead(
-                                TinkProtoKeysetFormat.parseEncryptedKeyset(stored, wrapping, bytes(name))));
+                        () -> RootKeys.aead(TinkProtoKeysetFormat.parseEncryptedKeyset(stored, wrapping, bytes(name))));
     }
 
     /** Returns a key that is on disk, creating it if there is none, or null if it is destroyed. */

@@ -219,7 +219,8 @@ final class PersonalRows {
     }
 
     boolean isPersonal(Aggregation aggregation) {
-        return (aggregation.field() != null && layout.covers(aggregation.field())) || (aggregation.by() != null && layout.covers(aggregation.by()));
+        return (aggregation.field() != null && layout.covers(aggregation.field()))
+                || (aggregation.by() != null && layout.covers(aggregation.by()));
     }
 
     List<Figure> aggregate(Filter where, Aggregation aggregation, int limit) {

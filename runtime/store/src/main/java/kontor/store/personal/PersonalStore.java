@@ -247,12 +247,14 @@ public final class PersonalStore extends ForwardingStore {
     @Override
     public CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit) {
         return list(
-                inner.history(noun, id, after, limit), (unsealer, stored) -> unsealer.event(personalNoun(noun), stored));
+                inner.history(noun, id, after, limit),
+                (unsealer, stored) -> unsealer.event(personalNoun(noun), stored));
     }
 
     @Override
     public CompletionStage<Optional<EntityEvent>> applied(String noun, String id, StepKey key, Instant since) {
-        return one(inner.applied(noun, id, key, since), (unsealer, stored) -> unsealer.event(personalNoun(noun), stored));
+        return one(
+                inner.applied(noun, id, key, since), (unsealer, stored) -> unsealer.event(personalNoun(noun), stored));
     }
 
     @Override

@@ -97,8 +97,7 @@ record RootKeys(String id, KeysetHandle wrapping, KeysetHandle index) {
                         + "; give it in KONTOR_PERSONAL_MASTER_KEY or personal.master-key-file");
     }
 
-    private static RootKeys of(JsonNode stored, @Nullable String secret)
-            throws IOException, GeneralSecurityException {
+    private static RootKeys of(JsonNode stored, @Nullable String secret) throws IOException, GeneralSecurityException {
         return new RootKeys(
                 stored.path("id").asText(),
                 keyset(stored.path("wrapping"), secret),

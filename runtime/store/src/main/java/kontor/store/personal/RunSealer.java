@@ -180,7 +180,9 @@ final class RunSealer {
         result.properties()
                 .forEach(member -> sealed.set(
                         member.getKey(),
-                        PLAIN_WRITE_MEMBERS.contains(member.getKey()) ? member.getValue() : copy(member.getValue(), entities)));
+                        PLAIN_WRITE_MEMBERS.contains(member.getKey())
+                                ? member.getValue()
+                                : copy(member.getValue(), entities)));
         return sealed;
     }
 

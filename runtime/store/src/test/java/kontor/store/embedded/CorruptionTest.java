@@ -1,6 +1,5 @@
 package kontor.store.embedded;
 
-import kontor.store.embedded.sqlite.Sqlite;
 import static kontor.testkit.contract.StoreFixtures.SHARDS;
 import static kontor.testkit.contract.StoreFixtures.THING;
 import static kontor.testkit.contract.StoreFixtures.created;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
+import kontor.store.embedded.sqlite.Sqlite;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

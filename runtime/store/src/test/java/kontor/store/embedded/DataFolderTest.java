@@ -1,12 +1,12 @@
 package kontor.store.embedded;
 
-import kontor.store.embedded.maintenance.FolderLock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import kontor.store.embedded.maintenance.FolderLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;

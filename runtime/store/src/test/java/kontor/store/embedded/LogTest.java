@@ -1,7 +1,5 @@
 package kontor.store.embedded;
 
-import kontor.store.embedded.log.LogFile;
-import kontor.store.embedded.sqlite.SqlConnection;
 import static kontor.testkit.contract.StoreFixtures.SHARDS;
 import static kontor.testkit.contract.StoreFixtures.THING;
 import static kontor.testkit.contract.StoreFixtures.created;
@@ -20,6 +18,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.port.Meters;
+import kontor.store.embedded.log.LogFile;
+import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.journal.PlainJournal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;

@@ -1,7 +1,5 @@
 package kontor.store.embedded.log;
 
-import kontor.store.embedded.sqlite.LoggedStatements;
-import kontor.store.embedded.sqlite.Sqlite;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -10,6 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
+import kontor.store.embedded.sqlite.LoggedStatements;
+import kontor.store.embedded.sqlite.Sqlite;
 
 /**
  * The store's own log, and the source of truth: a write is durable when its entry is in this file. Entries are appended; once the tables

@@ -1,11 +1,5 @@
 package kontor.store.embedded.log;
 
-import kontor.store.embedded.DataFolder;
-import kontor.store.embedded.Settings;
-import kontor.store.embedded.schema.SqliteSchema;
-import kontor.store.embedded.sqlite.LoggedStatements;
-import kontor.store.embedded.sqlite.SqlConnection;
-import kontor.store.embedded.sqlite.WalMarker;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -19,6 +13,12 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import kontor.sdk.KontorException;
+import kontor.store.embedded.DataFolder;
+import kontor.store.embedded.Settings;
+import kontor.store.embedded.schema.SqliteSchema;
+import kontor.store.embedded.sqlite.LoggedStatements;
+import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.embedded.sqlite.WalMarker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -104,7 +104,8 @@ public final class LogReplay {
         entries.stream().filter(entry -> isOf(id, entry)).forEach(entry -> bySequence.put(entry.sequence(), entry));
         long sequence = from;
         while (bySequence.containsKey(sequence + 1)) {
-            LoggedStatements.replay(Objects.requireNonNull(bySequence.get(sequence + 1)).statements(), db);
+            LoggedStatements.replay(
+                    Objects.requireNonNull(bySequence.get(sequence + 1)).statements(), db);
             sequence++;
         }
         putSequence(db, sequence);
@@ -121,7 +122,8 @@ public final class LogReplay {
     }
 
     /** Begins an empty log. The tables must have committed all of the previous one. */
-    public static LogFile begin(SqlConnection db, Path database, UnaryOperator<FileChannel> disk) throws SQLException, IOException {
+    public static LogFile begin(SqlConnection db, Path database, UnaryOperator<FileChannel> disk)
+            throws SQLException, IOException {
         var path = LogFile.of(database);
         // The id is unguessable, so that stored bytes cannot pass for an entry.
         long id = new SecureRandom().nextLong();

@@ -1,12 +1,5 @@
 package kontor.store.embedded.log;
 
-import kontor.store.embedded.Settings;
-import kontor.store.embedded.schema.SqliteSchema;
-import kontor.store.embedded.sqlite.EmbeddedMetrics;
-import kontor.store.embedded.sqlite.LoggedStatements;
-import kontor.store.embedded.sqlite.SqlConnection;
-import kontor.store.embedded.sqlite.WalCheckpointer;
-import kontor.store.embedded.table.WriterTables;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.IdentityHashMap;
@@ -18,6 +11,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import kontor.sdk.KontorException;
+import kontor.store.embedded.Settings;
+import kontor.store.embedded.schema.SqliteSchema;
+import kontor.store.embedded.sqlite.EmbeddedMetrics;
+import kontor.store.embedded.sqlite.LoggedStatements;
+import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.embedded.sqlite.WalCheckpointer;
+import kontor.store.embedded.table.WriterTables;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +50,13 @@ public final class LogWriter {
     /** Set if the last commit of the tables failed: the log accepts no entries until the tables have caught up. */
     private @Nullable KontorException stalled;
 
-    public LogWriter(WriterTables tables, LogFile log, SqlConnection checkpointDb, WriteQueue queue, Settings settings, EmbeddedMetrics metrics) {
+    public LogWriter(
+            WriterTables tables,
+            LogFile log,
+            SqlConnection checkpointDb,
+            WriteQueue queue,
+            Settings settings,
+            EmbeddedMetrics metrics) {
         this.db = tables.db;
         this.log = log;
         this.tables = tables;
@@ -146,7 +152,8 @@ public final class LogWriter {
         var refusal = reason == null ? stalled : refused(reason);
         var refusals = new IdentityHashMap<PendingWrite, RuntimeException>(2);
         try {
-            if (refusal == null && batch.stream().anyMatch(write -> !write.changes().isEmpty())) {
+            if (refusal == null
+                    && batch.stream().anyMatch(write -> !write.changes().isEmpty())) {
                 commit(batch, refusals);
             }
         } catch (Throwable e) {
@@ -156,7 +163,8 @@ public final class LogWriter {
         complete(batch, refusal, refusals);
     }
 
-    private void commit(List<PendingWrite> batch, Map<PendingWrite, RuntimeException> refusals) throws SQLException, IOException {
+    private void commit(List<PendingWrite> batch, Map<PendingWrite, RuntimeException> refusals)
+            throws SQLException, IOException {
         long begun = System.nanoTime();
         var statements = apply(batch, refusals);
         while (statements == null) {
@@ -173,7 +181,8 @@ public final class LogWriter {
     }
 
     /** Applies the writes that are not refused. Returns null if one was refused halfway, so that the batch must be applied again. */
-    private @Nullable LoggedStatements apply(List<PendingWrite> batch, Map<PendingWrite, RuntimeException> refusals) throws SQLException {
+    private @Nullable LoggedStatements apply(List<PendingWrite> batch, Map<PendingWrite, RuntimeException> refusals)
+            throws SQLException {
         transaction.open();
         var statements = new LoggedStatements();
         db.recordInto(statements);
@@ -248,7 +257,8 @@ public final class LogWriter {
         return refused(problem);
     }
 
-    private void complete(List<PendingWrite> batch, @Nullable KontorException ofAll, Map<PendingWrite, RuntimeException> refusals) {
+    private void complete(
+            List<PendingWrite> batch, @Nullable KontorException ofAll, Map<PendingWrite, RuntimeException> refusals) {
         completions.execute(() -> {
             for (var write : batch) {
                 var problem = ofAll == null ? refusals.get(write) : ofAll;

@@ -1,8 +1,8 @@
 package kontor.store.embedded.log;
 
-import kontor.store.embedded.table.WriterTables;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import kontor.store.embedded.table.WriterTables;
 
 /**
  * A write that waits for the writer. One without changes is a barrier: it completes when all earlier writes are durable.

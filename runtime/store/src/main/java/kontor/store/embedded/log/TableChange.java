@@ -1,7 +1,7 @@
 package kontor.store.embedded.log;
 
-import kontor.store.embedded.table.WriterTables;
 import java.sql.SQLException;
+import kontor.store.embedded.table.WriterTables;
 
 /** A part of a write, which is applied on the writer's thread. */
 @FunctionalInterface

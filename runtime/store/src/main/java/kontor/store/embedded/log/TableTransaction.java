@@ -1,10 +1,5 @@
 package kontor.store.embedded.log;
 
-import kontor.store.embedded.sqlite.LoggedStatements;
-import kontor.store.embedded.sqlite.SqlConnection;
-import kontor.store.embedded.sqlite.Sqlite;
-import kontor.store.embedded.sqlite.WalCheckpointer;
-import kontor.store.embedded.table.WriterTables;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
@@ -12,6 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import kontor.store.embedded.sqlite.LoggedStatements;
+import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.embedded.sqlite.Sqlite;
+import kontor.store.embedded.sqlite.WalCheckpointer;
+import kontor.store.embedded.table.WriterTables;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -100,7 +100,8 @@ final class TableTransaction {
                 if ((e.getResultCode().code & 0xff) != SQLiteErrorCode.SQLITE_BUSY.code || closing.getAsBoolean()) {
                     throw e;
                 }
-                blockedReason = "another connection holds the write lock of kontor.db; pending writes continue once it releases the lock";
+                blockedReason =
+                        "another connection holds the write lock of kontor.db; pending writes continue once it releases the lock";
                 LOG.warn("nothing can be written for {} ms: {}", Sqlite.WRITER_BUSY_TIMEOUT_MILLIS, blockedReason);
             }
         }

@@ -1,6 +1,5 @@
 package kontor.store.embedded.maintenance;
 
-import kontor.store.embedded.DataFolder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -10,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import kontor.sdk.KontorException;
+import kontor.store.embedded.DataFolder;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,15 +1,5 @@
 package kontor.store.embedded.maintenance;
 
-import kontor.store.embedded.Backups;
-import kontor.store.embedded.log.LogWriter;
-import kontor.store.embedded.log.TableChange;
-import kontor.store.embedded.query.ReaderPool;
-import kontor.store.embedded.schema.NounCatalog;
-import kontor.store.embedded.schema.NounTable;
-import kontor.store.embedded.schema.SqliteSchema;
-import kontor.store.embedded.schema.UniqueFields;
-import kontor.store.embedded.sqlite.Sqlite;
-import kontor.store.embedded.table.UniqueTable;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,6 +14,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import kontor.kernel.entity.UniqueValues;
 import kontor.sdk.KontorException;
+import kontor.store.embedded.Backups;
+import kontor.store.embedded.log.LogWriter;
+import kontor.store.embedded.log.TableChange;
+import kontor.store.embedded.query.ReaderPool;
+import kontor.store.embedded.schema.NounCatalog;
+import kontor.store.embedded.schema.SqliteNounTable;
+import kontor.store.embedded.schema.SqliteSchema;
+import kontor.store.embedded.schema.UniqueFields;
+import kontor.store.embedded.sqlite.Sqlite;
+import kontor.store.embedded.table.ClaimTable;
 import kontor.store.journal.JournalStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,7 +82,7 @@ public final class Housekeeping {
             long position = 0;
             while (true) {
                 long from = position;
-                var page = readers.read(db -> Pruning.candidates(db, from, before, PAGE))
+                var page = readers.read(db -> MessagePruning.candidates(db, from, before, PAGE))
                         .get();
                 if (page.isEmpty()) {
                     reclaimSpace();
@@ -90,7 +90,7 @@ public final class Housekeeping {
                 }
                 position = page.getLast().position();
                 var deleted = new AtomicLong();
-                write(tables -> deleted.set(Pruning.delete(tables, page, before)));
+                write(tables -> deleted.set(MessagePruning.delete(tables, page, before)));
                 pruned += deleted.get();
             }
         });
@@ -112,17 +112,18 @@ public final class Housekeeping {
 
     // --- rebuild
 
-    public CompletionStage<Long> rebuild(NounTable table, LongConsumer progress) {
+    public CompletionStage<Long> rebuild(SqliteNounTable table, LongConsumer progress) {
         return inBackground(() -> rebuildRows(table, progress));
     }
 
-    private long rebuildRows(NounTable table, LongConsumer progress) throws InterruptedException, ExecutionException {
+    private long rebuildRows(SqliteNounTable table, LongConsumer progress)
+            throws InterruptedException, ExecutionException {
         long done = 0;
         long row = 0;
         while (true) {
             long from = row;
-            var page =
-                    readers.readInTransaction(db -> HistoryFold.fold(db, table, from, PAGE)).get();
+            var page = readers.readInTransaction(db -> HistoryFold.fold(db, table, from, PAGE))
+                    .get();
             if (page.isEmpty()) {
                 write(tables -> SqliteSchema.putMeta(tables.db, "stale " + table.number(), "no"));
                 return done;
@@ -140,7 +141,7 @@ public final class Housekeeping {
     }
 
     /** Rebuilds the rows of these tables, before the store is used. */
-    public void rebuildStale(List<NounTable> stale) {
+    public void rebuildStale(List<SqliteNounTable> stale) {
         for (var table : stale) {
             LOG.info(
                     "a field of {} has a new type or default: its rows are rebuilt from its events",
@@ -158,7 +159,7 @@ public final class Housekeeping {
     // --- unique values
 
     /** Claims the unique values of the existing entities in these tables, before the store is used. */
-    public void claim(List<NounTable> unclaimed) {
+    public void claim(List<SqliteNounTable> unclaimed) {
         for (var table : unclaimed) {
             inBackground(() -> {
                         claim(table, 0, Long.MAX_VALUE);
@@ -170,17 +171,17 @@ public final class Housekeeping {
         }
     }
 
-    private void claim(NounTable table, long after, long until) throws InterruptedException, ExecutionException {
+    private void claim(SqliteNounTable table, long after, long until) throws InterruptedException, ExecutionException {
         long row = after;
         while (UniqueValues.any(table.noun())) {
             long from = row;
-            var page = readers.read(db -> UniqueTable.existing(db, table, from, until, PAGE))
+            var page = readers.read(db -> ClaimTable.existing(db, table, from, until, PAGE))
                     .get();
             if (page.isEmpty()) {
                 return;
             }
             var problems = new ArrayList<String>();
-            write(tables -> problems.addAll(UniqueTable.claimExisting(tables.db, table, page)));
+            write(tables -> problems.addAll(ClaimTable.claimExisting(tables.db, table, page)));
             problems.forEach(LOG::warn);
             row = page.getLast().row();
         }

@@ -1,15 +1,5 @@
 package kontor.store.embedded.maintenance;
 
-import kontor.store.embedded.Settings;
-import kontor.store.embedded.log.Corruption;
-import kontor.store.embedded.log.LogFile;
-import kontor.store.embedded.log.LogReplay;
-import kontor.store.embedded.schema.NounCatalog;
-import kontor.store.embedded.schema.SqliteSchema;
-import kontor.store.embedded.sqlite.SqlConnection;
-import kontor.store.embedded.sqlite.Sqlite;
-import kontor.store.embedded.sqlite.WalFile;
-import kontor.store.embedded.sqlite.WalMarker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -22,6 +12,16 @@ import java.util.Collection;
 import java.util.function.UnaryOperator;
 import kontor.kernel.model.NounModel;
 import kontor.sdk.KontorException;
+import kontor.store.embedded.Settings;
+import kontor.store.embedded.log.Corruption;
+import kontor.store.embedded.log.LogFile;
+import kontor.store.embedded.log.LogReplay;
+import kontor.store.embedded.schema.NounCatalog;
+import kontor.store.embedded.schema.SqliteSchema;
+import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.embedded.sqlite.Sqlite;
+import kontor.store.embedded.sqlite.WalFile;
+import kontor.store.embedded.sqlite.WalMarker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -107,7 +107,8 @@ public final class StoreStartup {
     }
 
     /** Checks and migrates the database and replays the log, once SQLite has opened the file. */
-    public static NounCatalog prepare(SqlConnection db, Path file, Collection<NounModel> models, int shards, Settings settings)
+    public static NounCatalog prepare(
+            SqlConnection db, Path file, Collection<NounModel> models, int shards, Settings settings)
             throws SQLException, IOException {
         checkIntegrity(db, file, settings);
         Vacuum.enable(db, file, settings);
@@ -125,7 +126,8 @@ public final class StoreStartup {
     }
 
     /** Begins the log, after {@link #prepare}. */
-    public static LogFile beginLog(SqlConnection db, Path file, UnaryOperator<FileChannel> disk) throws SQLException, IOException {
+    public static LogFile beginLog(SqlConnection db, Path file, UnaryOperator<FileChannel> disk)
+            throws SQLException, IOException {
         var log = LogReplay.begin(db, file, disk);
         // The marker reaches the database file at once, so that any earlier copy now counts as another file.
         db.list("PRAGMA wal_checkpoint(TRUNCATE)", row -> row.getLong(1));

@@ -1,10 +1,10 @@
 package kontor.store.embedded.maintenance;
 
+import java.nio.file.Path;
+import java.sql.SQLException;
 import kontor.store.embedded.Settings;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.embedded.sqlite.Sqlite;
-import java.nio.file.Path;
-import java.sql.SQLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,7 +1,5 @@
 package kontor.store.embedded.query;
 
-import kontor.store.embedded.schema.NounTable;
-import kontor.store.embedded.sqlite.SqlConnection;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
@@ -13,6 +11,8 @@ import kontor.kernel.port.Store.Aggregation.Function;
 import kontor.kernel.port.Store.Figure;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Tally;
+import kontor.store.embedded.schema.SqliteNounTable;
+import kontor.store.embedded.sqlite.SqlConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +22,9 @@ import org.jspecify.annotations.Nullable;
 public final class AggregateQuery {
     private AggregateQuery() {}
 
-    public static List<Figure> run(SqlConnection db, NounTable table, Filter where, Aggregation aggregation, int limit) throws SQLException {
+    public static List<Figure> run(
+            SqlConnection db, SqliteNounTable table, Filter where, Aggregation aggregation, int limit)
+            throws SQLException {
         var tally = new Tally(table.noun(), aggregation);
         var callbacks = new KernelCallbacks(db);
         var sql = new WhereSql(table, callbacks);
@@ -35,7 +37,8 @@ public final class AggregateQuery {
         values.addAll(sql.values());
         if (aggregation.function() == Function.COUNT) {
             var counted = group == null ? select : select + " GROUP BY 1";
-            db.forEachRow(counted, row -> tally.put(name(tally, group, row), BigDecimal.valueOf(row.getLong(2))), values);
+            db.forEachRow(
+                    counted, row -> tally.put(name(tally, group, row), BigDecimal.valueOf(row.getLong(2))), values);
         } else {
             db.forEachRow(select, row -> tally.add(name(tally, group, row), json(value, row, 2)), values);
         }

@@ -1,10 +1,10 @@
 package kontor.store.embedded.query;
 
-import kontor.store.embedded.schema.FieldColumn;
-import kontor.store.embedded.schema.NounTable;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import kontor.kernel.where.Matching;
+import kontor.store.embedded.schema.NounColumn;
+import kontor.store.embedded.schema.SqliteNounTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,13 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param column the column as which its values are read; null for JSON
  */
 record FieldSql(
-        String sql, List<@Nullable Object> values, @Nullable FieldColumn column) {
-    static FieldSql of(NounTable table, KernelCallbacks callbacks, String field) {
+        String sql, List<@Nullable Object> values, @Nullable NounColumn column) {
+    static FieldSql of(SqliteNounTable table, KernelCallbacks callbacks, String field) {
         var column = WhereSql.column(table, field);
         return column.field().equals(field)
                 ? new FieldSql(column.quoted(), List.of(), column)
-                : new FieldSql(
-                        KernelCallbacks.call(column), List.of(callbacks.inside(column, field)), null);
+                : new FieldSql(KernelCallbacks.call(column), List.of(callbacks.inside(column, field)), null);
     }
 
     JsonNode json(@Nullable Object value) {

@@ -1,20 +1,18 @@
 package kontor.store.embedded.query;
 
-import kontor.store.embedded.schema.DecimalKey;
-import kontor.store.embedded.schema.FieldColumn;
-import kontor.store.embedded.schema.NounTable;
-import kontor.store.embedded.sqlite.CallbackFunction;
-import kontor.store.embedded.sqlite.SqlConnection;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Function;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Json;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
+import kontor.store.embedded.schema.DecimalKey;
+import kontor.store.embedded.schema.NounColumn;
+import kontor.store.embedded.schema.SqliteNounTable;
+import kontor.store.embedded.sqlite.CallbackFunction;
+import kontor.store.embedded.sqlite.SqlConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,12 +29,12 @@ public final class KernelCallbacks {
     }
 
     /** Returns the SQL that applies a callback to a column. The callback's number is its one parameter. */
-    static String call(FieldColumn column) {
+    static String call(NounColumn column) {
         return CallbackFunction.NAME + "(?, " + column.quoted() + ")";
     }
 
     /** Adds a callback that evaluates a comparison, and returns its number. */
-    int test(NounTable table, FieldColumn column, Filter.Compare compare) {
+    int test(SqliteNounTable table, NounColumn column, Filter.Compare compare) {
         return add(column, field -> {
             var state = Json.object();
             state.set(column.field(), field);
@@ -46,14 +44,14 @@ public final class KernelCallbacks {
     }
 
     /** Adds a callback that computes a sort key, and returns its number. */
-    int key(NounTable table, FieldColumn column, String path) {
+    int key(SqliteNounTable table, NounColumn column, String path) {
         var shape = Filters.shape(table.noun(), path);
         var rest =
                 path.equals(column.field()) ? "" : path.substring(column.field().length() + 1);
         return add(column, field -> {
             var value = rest.isEmpty() ? field : Matching.at(field, rest);
-            if (shape != null && FieldColumn.kind(shape) != FieldColumn.Kind.JSON) {
-                return new FieldColumn(path, shape, FieldColumn.kind(shape), path, false).key(value);
+            if (shape != null && NounColumn.kind(shape) != NounColumn.Kind.JSON) {
+                return new NounColumn(path, shape, NounColumn.kind(shape), path, false).key(value);
             }
             // Any JSON: numbers sort before text, and other values have no order.
             return value.isNumber()
@@ -63,7 +61,7 @@ public final class KernelCallbacks {
     }
 
     /** Adds a callback that extracts a nested field from a column as JSON, and returns its number. */
-    int inside(FieldColumn column, String path) {
+    int inside(NounColumn column, String path) {
         var rest = path.substring(column.field().length() + 1);
         return add(column, field -> {
             var value = Matching.at(field, rest);
@@ -71,7 +69,7 @@ public final class KernelCallbacks {
         });
     }
 
-    private int add(FieldColumn column, Function<JsonNode, @Nullable Object> callback) {
+    private int add(NounColumn column, Function<JsonNode, @Nullable Object> callback) {
         return function.add(value -> callback.apply(column.json(value)));
     }
 }

@@ -1,7 +1,5 @@
 package kontor.store.embedded.query;
 
-import kontor.store.embedded.schema.FieldColumn;
-import kontor.store.embedded.sqlite.SqlConnection;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -14,6 +12,8 @@ import kontor.kernel.port.PageItems;
 import kontor.kernel.port.Store.Page;
 import kontor.sdk.KontorException;
 import kontor.store.StoredNames;
+import kontor.store.embedded.schema.NounColumn;
+import kontor.store.embedded.sqlite.SqlConnection;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a noun's rows by the store's own list of columns, without the noun's Java record. */
@@ -27,30 +27,30 @@ public final class RawRows {
                 .orElseThrow(() -> new KontorException("KON-3404", "the store has no noun '" + noun + "'"));
         var columns = db.list(
                 "SELECT c.field, c.kind, c.name FROM k_column c JOIN k_noun n USING(noun) WHERE n.name = ?",
-                row -> new FieldColumn(
+                row -> new NounColumn(
                         row.getString(1),
                         new Shape.Any(),
-                        FieldColumn.Kind.valueOf(StoredNames.plainKind(row.getString(2))),
+                        NounColumn.Kind.valueOf(StoredNames.plainKind(row.getString(2))),
                         row.getString(3),
                         false),
                 noun);
         var select = "SELECT id"
                 + columns.stream().map(column -> ", " + column.quoted()).collect(Collectors.joining()) + " FROM "
-                + FieldColumn.quoted(relation) + " WHERE id > ? AND _deleted = 0 ORDER BY id LIMIT ?";
+                + NounColumn.quoted(relation) + " WHERE id > ? AND _deleted = 0 ORDER BY id LIMIT ?";
         var page = new PageItems<JsonNode>(PAGE, Sizes::of);
         db.list(select, row -> !page.isFull() && page.add(state(columns, row)), after == null ? "" : after, PAGE + 1);
         return new Page<>(
                 page.items(), page.isFull() ? page.items().getLast().get("id").asText() : null);
     }
 
-    private static JsonNode state(List<FieldColumn> columns, ResultSet row) throws SQLException {
+    private static JsonNode state(List<NounColumn> columns, ResultSet row) throws SQLException {
         var state = Json.object().put("id", row.getString(1));
         for (int i = 0; i < columns.size(); i++) {
             var column = columns.get(i);
             var value = row.getObject(i + 2);
             // Decimals share their kind with zoned times and durations, all of which have a T.
-            var isTime =
-                    column.kind() == FieldColumn.Kind.KEYED && String.valueOf(value).contains("T");
+            var isTime = column.kind() == NounColumn.Kind.KEYED
+                    && String.valueOf(value).contains("T");
             state.set(column.field(), isTime ? Json.of(value) : column.json(value));
         }
         return state;

@@ -1,9 +1,5 @@
 package kontor.store.embedded.query;
 
-import kontor.store.embedded.Settings;
-import kontor.store.embedded.sqlite.EmbeddedMetrics;
-import kontor.store.embedded.sqlite.SqlConnection;
-import kontor.store.embedded.table.TableLag;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +10,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import kontor.sdk.KontorException;
+import kontor.store.embedded.Settings;
+import kontor.store.embedded.sqlite.EmbeddedMetrics;
+import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.embedded.table.TableLag;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteErrorCode;
@@ -33,7 +33,8 @@ public final class ReaderPool {
     private final EmbeddedMetrics metrics;
     private final Settings settings;
 
-    public ReaderPool(ConnectionFactory factory, TableLag lag, Settings settings, EmbeddedMetrics metrics) throws SQLException {
+    public ReaderPool(ConnectionFactory factory, TableLag lag, Settings settings, EmbeddedMetrics metrics)
+            throws SQLException {
         this.lag = lag;
         this.metrics = metrics;
         this.settings = settings;
@@ -152,8 +153,7 @@ public final class ReaderPool {
                 fail(
                         threads.isShutdown()
                                 ? new KontorException("KON-3010", "the store is closed")
-                                : new KontorException(
-                                        "KON-3503", MAX_WAITING + " reads are waiting; try again later"));
+                                : new KontorException("KON-3503", MAX_WAITING + " reads are waiting; try again later"));
             }
         }
     }

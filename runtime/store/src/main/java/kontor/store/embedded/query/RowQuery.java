@@ -1,11 +1,11 @@
 package kontor.store.embedded.query;
 
-import kontor.store.embedded.schema.NounTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import kontor.kernel.where.Filter;
 import kontor.sdk.words.Sort;
+import kontor.store.embedded.schema.SqliteNounTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * page begins after the keys of the previous page's last row, so that later pages cost no more than the first.
  */
 final class RowQuery {
-    private final NounTable table;
+    private final SqliteNounTable table;
     private final List<String> keys = new ArrayList<>();
     private final List<Boolean> descending = new ArrayList<>();
     private final List<@Nullable Object> selected = new ArrayList<>();
@@ -21,7 +21,12 @@ final class RowQuery {
     private final List<@Nullable Object> ordered = new ArrayList<>();
     private final StringBuilder where = new StringBuilder();
 
-    RowQuery(NounTable table, KernelCallbacks callbacks, Filter filter, List<Sort<?>> sorts, @Nullable String cursor) {
+    RowQuery(
+            SqliteNounTable table,
+            KernelCallbacks callbacks,
+            Filter filter,
+            List<Sort<?>> sorts,
+            @Nullable String cursor) {
         this.table = table;
         var sql = new WhereSql(table, callbacks);
         where.append(" WHERE _deleted = 0 AND ").append(sql.of(filter));

@@ -1,7 +1,5 @@
 package kontor.store.embedded.query;
 
-import kontor.store.embedded.schema.FieldColumn;
-import kontor.store.embedded.schema.NounTable;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -15,6 +13,8 @@ import kontor.kernel.model.Shape;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
 import kontor.sdk.words.Condition.Operator;
+import kontor.store.embedded.schema.NounColumn;
+import kontor.store.embedded.schema.SqliteNounTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,11 +30,11 @@ public final class WhereSql {
     private static final BigDecimal MIN_LONG = BigDecimal.valueOf(Long.MIN_VALUE);
     private static final BigDecimal MAX_LONG = BigDecimal.valueOf(Long.MAX_VALUE);
 
-    private final NounTable table;
+    private final SqliteNounTable table;
     private final KernelCallbacks callbacks;
     private final List<@Nullable Object> values = new ArrayList<>();
 
-    public WhereSql(NounTable table, KernelCallbacks callbacks) {
+    public WhereSql(SqliteNounTable table, KernelCallbacks callbacks) {
         this.table = table;
         this.callbacks = callbacks;
     }
@@ -81,8 +81,8 @@ public final class WhereSql {
 
     private String compare(Filter.Compare compare) {
         var column = column(table, compare.field());
-        var plain = column.field().equals(compare.field()) && column.kind() != FieldColumn.Kind.JSON;
-        if (!plain || onText(compare.operator()) && column.kind() != FieldColumn.Kind.TEXT) {
+        var plain = column.field().equals(compare.field()) && column.kind() != NounColumn.Kind.JSON;
+        if (!plain || onText(compare.operator()) && column.kind() != NounColumn.Kind.TEXT) {
             return byCallback(column, compare);
         }
         return plain(column, compare.operator(), compare.value());
@@ -93,22 +93,22 @@ public final class WhereSql {
     }
 
     // The columns that every entity has, as if they were fields.
-    private static @Nullable FieldColumn systemColumn(String field) {
+    private static @Nullable NounColumn systemColumn(String field) {
         return switch (field) {
-            case "id" -> new FieldColumn("id", new Shape.Text(), FieldColumn.Kind.TEXT, "id", true);
-            case "version" -> new FieldColumn("version", new Shape.Whole(64), FieldColumn.Kind.WHOLE, "_version", false);
+            case "id" -> new NounColumn("id", new Shape.Text(), NounColumn.Kind.TEXT, "id", true);
+            case "version" -> new NounColumn("version", new Shape.Whole(64), NounColumn.Kind.WHOLE, "_version", false);
             case "createdAt" -> time("createdAt", "_created");
             case "updatedAt" -> time("updatedAt", "_updated");
             default -> null;
         };
     }
 
-    private static FieldColumn time(String field, String name) {
-        return new FieldColumn(field, new Shape.Time(java.time.Instant.class), FieldColumn.Kind.INSTANT, name, false);
+    private static NounColumn time(String field, String name) {
+        return new NounColumn(field, new Shape.Time(java.time.Instant.class), NounColumn.Kind.INSTANT, name, false);
     }
 
     /** Returns the column of a field or, for a field inside a record, the column of that record. */
-    static FieldColumn column(NounTable table, String path) {
+    static NounColumn column(SqliteNounTable table, String path) {
         var system = systemColumn(path);
         if (system != null) {
             return system;
@@ -121,7 +121,7 @@ public final class WhereSql {
         return column;
     }
 
-    private String byCallback(FieldColumn column, Filter.Compare compare) {
+    private String byCallback(NounColumn column, Filter.Compare compare) {
         values.add(callbacks.test(table, column, compare));
         return KernelCallbacks.call(column);
     }
@@ -129,13 +129,13 @@ public final class WhereSql {
     /** Returns the expression that sorts rows by a field. */
     Key key(String field) {
         var column = column(table, field);
-        if (column.field().equals(field) && column.kind() != FieldColumn.Kind.JSON) {
+        if (column.field().equals(field) && column.kind() != NounColumn.Kind.JSON) {
             return new Key(column.comparable(), List.of());
         }
         return new Key(KernelCallbacks.call(column), List.of(callbacks.key(table, column, field)));
     }
 
-    private String plain(FieldColumn column, Operator operator, JsonNode value) {
+    private String plain(NounColumn column, Operator operator, JsonNode value) {
         var sql = column.comparable();
         return switch (operator) {
             case EQ -> equal(column, value, true);
@@ -152,7 +152,7 @@ public final class WhereSql {
         };
     }
 
-    private String equal(FieldColumn column, JsonNode value, boolean same) {
+    private String equal(NounColumn column, JsonNode value, boolean same) {
         if (value.isNull()) {
             return "(" + column.comparable() + (same ? " IS NULL)" : " IS NOT NULL)");
         }
@@ -173,14 +173,16 @@ public final class WhereSql {
             return null;
         }
         var number = value.decimalValue();
-        return number.stripTrailingZeros().scale() <= 0 && number.compareTo(MIN_LONG) >= 0 && number.compareTo(MAX_LONG) <= 0
+        return number.stripTrailingZeros().scale() <= 0
+                        && number.compareTo(MIN_LONG) >= 0
+                        && number.compareTo(MAX_LONG) <= 0
                 ? (Long) number.longValue()
                 : null;
     }
 
-    private String ordered(FieldColumn column, Operator operator, JsonNode value) {
+    private String ordered(NounColumn column, Operator operator, JsonNode value) {
         var sql = column.comparable();
-        if (column.kind() == FieldColumn.Kind.WHOLE && value.isNumber()) {
+        if (column.kind() == NounColumn.Kind.WHOLE && value.isNumber()) {
             return orderedWhole(sql, operator, value.decimalValue());
         }
         var key = column.key(value);
@@ -213,7 +215,7 @@ public final class WhereSql {
         return "(" + sql + " IS NOT NULL AND " + sql + sign(operator) + "?)";
     }
 
-    private String in(FieldColumn column, JsonNode members) {
+    private String in(NounColumn column, JsonNode members) {
         if (members.size() > MAX_VALUES) {
             throw new KontorException(
                     "KON-3413", "a list of " + members.size() + " values; at most " + MAX_VALUES + " are compared");
@@ -222,7 +224,7 @@ public final class WhereSql {
         boolean withNull = false;
         for (var member : members) {
             withNull |= member.isNull();
-            var key = column.kind() == FieldColumn.Kind.WHOLE ? whole(member) : column.key(member);
+            var key = column.kind() == NounColumn.Kind.WHOLE ? whole(member) : column.key(member);
             if (key != null) {
                 keys.add(key);
             }

@@ -1,6 +1,5 @@
 package kontor.store.embedded.schema;
 
-import kontor.store.embedded.sqlite.SqlConnection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,20 +16,21 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.sdk.KontorException;
 import kontor.store.StoredNames;
+import kontor.store.embedded.sqlite.SqlConnection;
 
 /** The tables of the nouns. They are migrated to the nouns' current records when the store is opened. */
 public final class NounCatalog {
-    private final Map<String, NounTable> byName = new ConcurrentHashMap<>();
-    private volatile List<NounTable> tables = List.of();
-    private final List<NounTable> stale = new ArrayList<>();
-    private final List<NounTable> unclaimed = new ArrayList<>();
+    private final Map<String, SqliteNounTable> byName = new ConcurrentHashMap<>();
+    private volatile List<SqliteNounTable> tables = List.of();
+    private final List<SqliteNounTable> stale = new ArrayList<>();
+    private final List<SqliteNounTable> unclaimed = new ArrayList<>();
 
     private NounCatalog() {}
 
     /** Finds or creates the tables. New fields get columns; the columns and tables of removed fields and nouns are retained. */
     public static NounCatalog prepare(SqlConnection db, Collection<NounModel> models) throws SQLException {
         var nouns = new NounCatalog();
-        var tables = new ArrayList<NounTable>();
+        var tables = new ArrayList<SqliteNounTable>();
         for (var model : models) {
             tables.add(nouns.table(db, model));
         }
@@ -39,29 +39,29 @@ public final class NounCatalog {
     }
 
     /** Switches to these tables. Previous ones can still be looked up by writes that are in flight. */
-    public void use(List<NounTable> next) {
+    public void use(List<SqliteNounTable> next) {
         next.forEach(table -> table.noun().names().forEach(name -> byName.put(name, table)));
         tables = List.copyOf(next);
     }
 
     /** Returns the tables in which a field's type has changed: their rows must be rebuilt from the events. */
-    public List<NounTable> stale() {
+    public List<SqliteNounTable> stale() {
         return stale;
     }
 
     /** Returns the tables with a field that has become unique: their existing values must be claimed. */
-    public List<NounTable> unclaimed() {
+    public List<SqliteNounTable> unclaimed() {
         return unclaimed;
     }
 
     /** Returns the tables in the order of their nouns' names. */
-    public List<NounTable> inOrder() {
+    public List<SqliteNounTable> inOrder() {
         return tables.stream()
                 .sorted(Comparator.comparing(table -> table.noun().name()))
                 .toList();
     }
 
-    public NounTable get(String noun) {
+    public SqliteNounTable get(String noun) {
         var table = byName.get(noun);
         if (table == null) {
             throw new KontorException(
@@ -75,7 +75,7 @@ public final class NounCatalog {
         return db.list("SELECT name FROM k_noun ORDER BY name", row -> row.getString(1));
     }
 
-    private NounTable table(SqlConnection db, NounModel model) throws SQLException {
+    private SqliteNounTable table(SqlConnection db, NounModel model) throws SQLException {
         var key = StoredNames.key(model.names(), model.name(), storedNames(db));
         var found = db.first(
                 "SELECT noun, relation FROM k_noun WHERE name = ?",
@@ -94,13 +94,13 @@ public final class NounCatalog {
             create(db, relation, added);
         } else {
             for (var definition : added) {
-                db.exec("ALTER TABLE " + FieldColumn.quoted(relation) + " ADD COLUMN " + definition);
+                db.exec("ALTER TABLE " + NounColumn.quoted(relation) + " ADD COLUMN " + definition);
             }
         }
         for (var column : columns) {
             index(db, relation, column);
         }
-        var table = new NounTable(number, model, relation, columns);
+        var table = new SqliteNounTable(number, model, relation, columns);
         if (SqliteSchema.getMeta(db, "stale " + number).equals("yes")) {
             stale.add(table);
         }
@@ -125,19 +125,19 @@ public final class NounCatalog {
 
     // With all columns at once: SQLite parses the whole schema again after each ALTER TABLE.
     private static void create(SqlConnection db, String relation, List<String> definitions) throws SQLException {
-        var table = FieldColumn.quoted(relation);
+        var table = NounColumn.quoted(relation);
         db.exec("CREATE TABLE " + table + "(_row INTEGER PRIMARY KEY, id TEXT NOT NULL, _version INTEGER NOT NULL,"
                 + " _head INTEGER NOT NULL, _created INTEGER, _updated INTEGER NOT NULL, _deleted INTEGER NOT NULL,"
                 + " _hash TEXT NOT NULL"
                 + definitions.stream().map(definition -> ", " + definition).collect(Collectors.joining()) + ")");
-        db.exec("CREATE UNIQUE INDEX " + FieldColumn.quoted("k_id " + relation) + " ON " + table + "(id)");
-        db.exec("CREATE INDEX " + FieldColumn.quoted("k_created " + relation) + " ON " + table
+        db.exec("CREATE UNIQUE INDEX " + NounColumn.quoted("k_id " + relation) + " ON " + table + "(id)");
+        db.exec("CREATE INDEX " + NounColumn.quoted("k_created " + relation) + " ON " + table
                 + "(_created) WHERE _deleted = 0");
     }
 
     /** Returns the columns of a noun's fields, and adds the definitions of those that its table lacks to {@code added}. */
-    private List<FieldColumn> columns(SqlConnection db, int number, NounModel model, Set<String> taken, List<String> added)
-            throws SQLException {
+    private List<NounColumn> columns(
+            SqlConnection db, int number, NounModel model, Set<String> taken, List<String> added) throws SQLException {
         var stored = new HashMap<String, String[]>();
         db.list(
                 "SELECT field, kind, name FROM k_column WHERE noun = ?",
@@ -146,17 +146,18 @@ public final class NounCatalog {
                     return row;
                 },
                 number);
-        var result = new ArrayList<FieldColumn>();
+        var result = new ArrayList<NounColumn>();
         for (var field : model.fields()) {
-            var kind = FieldColumn.kind(field.shape());
+            var kind = NounColumn.kind(field.shape());
             var key = StoredNames.key(field.names(), field.name(), stored.keySet());
             var suffix = StoredNames.suffix(field, stored.keySet());
             var known = stored.get(key);
             if (known != null && known[0].equals(kind.name() + suffix)) {
-                result.add(new FieldColumn(field.name(), field.shape(), kind, known[1], field.indexed()));
+                result.add(new NounColumn(field.name(), field.shape(), kind, known[1], field.indexed()));
             } else {
                 result.add(add(field, taken, added));
-                putColumn(db, number, key, kind.name() + suffix, result.getLast().name());
+                putColumn(
+                        db, number, key, kind.name() + suffix, result.getLast().name());
                 if (known != null || !suffix.isEmpty()) {
                     SqliteSchema.putMeta(db, "stale " + number, "yes");
                 }
@@ -165,7 +166,8 @@ public final class NounCatalog {
         return result;
     }
 
-    private static void putColumn(SqlConnection db, int noun, String field, String kind, String column) throws SQLException {
+    private static void putColumn(SqlConnection db, int noun, String field, String kind, String column)
+            throws SQLException {
         db.update(
                 "INSERT OR REPLACE INTO k_column(noun, field, kind, name) VALUES(?, ?, ?, ?)",
                 noun,
@@ -179,32 +181,32 @@ public final class NounCatalog {
                 db.list("SELECT lower(name) FROM pragma_table_info(?)", row -> row.getString(1), relation));
         // SQLite's own names for a row's number.
         taken.addAll(List.of("rowid", "oid", "_rowid_"));
-        taken.addAll(List.of(NounTable.SYSTEM_COLUMNS.split(", ")));
+        taken.addAll(List.of(SqliteNounTable.SYSTEM_COLUMNS.split(", ")));
         return taken;
     }
 
-    private static FieldColumn add(FieldShape field, Set<String> taken, List<String> added) {
-        var kind = FieldColumn.kind(field.shape());
+    private static NounColumn add(FieldShape field, Set<String> taken, List<String> added) {
+        var kind = NounColumn.kind(field.shape());
         var name = field.name();
         for (int i = 2; !taken.add(name.toLowerCase(Locale.ROOT)); i++) {
             name = field.name() + "_" + i;
         }
-        var column = new FieldColumn(field.name(), field.shape(), kind, name, field.indexed());
+        var column = new NounColumn(field.name(), field.shape(), kind, name, field.indexed());
         added.add(column.quoted() + " " + kind.type());
-        if (kind == FieldColumn.Kind.KEYED) {
+        if (kind == NounColumn.Kind.KEYED) {
             added.add(column.comparable());
         }
         return column;
     }
 
-    private static void index(SqlConnection db, String relation, FieldColumn column) throws SQLException {
+    private static void index(SqlConnection db, String relation, NounColumn column) throws SQLException {
         // Stores of earlier releases have this index, which lacks the id.
-        db.exec("DROP INDEX IF EXISTS " + FieldColumn.quoted("k_by " + relation + " " + column.name()));
+        db.exec("DROP INDEX IF EXISTS " + NounColumn.quoted("k_by " + relation + " " + column.name()));
         // Lists are ordered by id last. Without the id in the index, each page would sort all rows that have the value.
-        var index = FieldColumn.quoted("k_by_then_id " + relation + " " + column.name());
-        if (column.indexed() && column.kind() != FieldColumn.Kind.JSON) {
-            db.exec("CREATE INDEX IF NOT EXISTS " + index + " ON " + FieldColumn.quoted(relation) + "(" + column.comparable()
-                    + ", id) WHERE _deleted = 0");
+        var index = NounColumn.quoted("k_by_then_id " + relation + " " + column.name());
+        if (column.indexed() && column.kind() != NounColumn.Kind.JSON) {
+            db.exec("CREATE INDEX IF NOT EXISTS " + index + " ON " + NounColumn.quoted(relation) + "("
+                    + column.comparable() + ", id) WHERE _deleted = 0");
         } else {
             db.exec("DROP INDEX IF EXISTS " + index);
         }

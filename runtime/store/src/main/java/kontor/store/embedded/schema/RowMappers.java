@@ -18,8 +18,9 @@ public final class RowMappers {
     public static final String MESSAGE =
             "m.id, m.source, m.type, m.subject, m.time, m.accepted, m.data, m.hash, m.cause, m.depth, m.reply";
     /** The columns of {@link #run}. */
-    public static final String RUN = "r.id, r.shard, r.rule, m.source, m.id, m.type, m.subject, r.origin, r.row, r.state,"
-            + " r.attempts, r.fingerprint, r.started, r.ended, r.wake, r.error, r.result, r.operations, r.follows";
+    public static final String RUN =
+            "r.id, r.shard, r.rule, m.source, m.id, m.type, m.subject, r.origin, r.row, r.state,"
+                    + " r.attempts, r.fingerprint, r.started, r.ended, r.wake, r.error, r.result, r.operations, r.follows";
     /** The columns of {@link #step}. */
     public static final String STEP = "step, kind, target, hash, request, outcome, started, ended, attempts";
     /** The columns of {@link #event}. */

@@ -1,10 +1,9 @@
 package kontor.store.embedded.schema;
 
-import kontor.store.embedded.log.LogFile;
-import kontor.store.embedded.sqlite.SqlConnection;
 import java.sql.SQLException;
 import java.util.List;
 import kontor.sdk.KontorException;
+import kontor.store.embedded.sqlite.SqlConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,13 +1,11 @@
 package kontor.store.embedded.schema;
 
-import kontor.store.embedded.sqlite.SqlConnection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Shape.FieldShape;
+import kontor.store.embedded.sqlite.SqlConnection;
 
 /** Tracks which fields are unique, so that existing values are claimed when a field becomes unique. */
 public final class UniqueFields {
@@ -17,7 +15,7 @@ public final class UniqueFields {
     private UniqueFields() {}
 
     /** Drops the claims of fields that are no longer unique. Returns whether the values of any field have yet to be claimed. */
-    static boolean prepare(SqlConnection db, NounTable table) throws SQLException {
+    static boolean prepare(SqlConnection db, SqliteNounTable table) throws SQLException {
         var prefix = prefix(table);
         var marked = db.list(
                 "SELECT substr(name, ?), value FROM k_meta WHERE name >= ? AND name < ?",
@@ -37,16 +35,16 @@ public final class UniqueFields {
         return !fields.isEmpty();
     }
 
-    private static String prefix(NounTable table) {
+    private static String prefix(SqliteNounTable table) {
         return "unique " + table.number() + " ";
     }
 
-    private static List<FieldShape> unique(NounTable table) {
+    private static List<FieldShape> unique(SqliteNounTable table) {
         return table.noun().shape().fields().stream().filter(FieldShape::unique).toList();
     }
 
     /** Records that all values are claimed. */
-    public static void markClaimed(SqlConnection db, NounTable table) throws SQLException {
+    public static void markClaimed(SqlConnection db, SqliteNounTable table) throws SQLException {
         for (var field : unique(table)) {
             SqliteSchema.putMeta(db, prefix(table) + field.name(), CLAIMED);
         }

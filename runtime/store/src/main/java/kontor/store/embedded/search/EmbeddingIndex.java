@@ -1,11 +1,5 @@
 package kontor.store.embedded.search;
 
-import kontor.store.embedded.Settings;
-import kontor.store.embedded.query.ReaderPool;
-import kontor.store.embedded.schema.NounTable;
-import kontor.store.embedded.sqlite.EmbeddedMetrics;
-import kontor.store.embedded.sqlite.SqlConnection;
-import kontor.store.embedded.table.VectorTable;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +10,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import kontor.kernel.port.Store.Scored;
 import kontor.kernel.port.Vectors;
 import kontor.kernel.where.Filter;
+import kontor.store.embedded.Settings;
+import kontor.store.embedded.query.ReaderPool;
+import kontor.store.embedded.schema.SqliteNounTable;
+import kontor.store.embedded.sqlite.EmbeddedMetrics;
+import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.embedded.table.VectorTable;
 import kontor.store.embedded.table.VectorTable.VectorChange;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,7 +52,7 @@ public final class EmbeddingIndex {
     }
 
     // Loads the noun's vectors unless they are loaded or being loaded.
-    private CompletableFuture<NounVectors> vectorsOf(NounTable table) {
+    private CompletableFuture<NounVectors> vectorsOf(SqliteNounTable table) {
         var fresh = new Loading(new NounVectors(table.noun().name()), new CompletableFuture<>());
         var known = nouns.putIfAbsent(table.number(), fresh);
         if (known != null) {
@@ -70,7 +70,7 @@ public final class EmbeddingIndex {
         return fresh.done;
     }
 
-    private NounVectors load(SqlConnection db, NounTable table, NounVectors into) throws SQLException {
+    private NounVectors load(SqlConnection db, SqliteNounTable table, NounVectors into) throws SQLException {
         long begun = System.nanoTime();
         long count = 0;
         long row = 0;
@@ -99,7 +99,8 @@ public final class EmbeddingIndex {
     }
 
     /** Returns the nearest rows that match a filter. The rows are read on {@code pool}. */
-    public CompletionStage<List<Scored>> nearest(ReaderPool pool, NounTable table, float[] vector, Filter where, int limit) {
+    public CompletionStage<List<Scored>> nearest(
+            ReaderPool pool, SqliteNounTable table, float[] vector, Filter where, int limit) {
         Vectors.check(vector);
         if (!Vectors.says(vector)) {
             return CompletableFuture.completedStage(List.of());
@@ -108,11 +109,11 @@ public final class EmbeddingIndex {
                 .thenCompose(vectors -> pool.readInTransaction(db -> {
                     var found = vectors.scores(vector);
                     reportSkipped(table, found.size());
-                    return NearestRows.find(db, table, where, limit, found.scores());
+                    return NearestSearch.find(db, table, where, limit, found.scores());
                 }));
     }
 
-    private void reportSkipped(NounTable table, NounVectors.Size size) {
+    private void reportSkipped(SqliteNounTable table, NounVectors.Size size) {
         if (metrics.searched(table.noun().name(), size.all(), size.others())) {
             LOG.warn(
                     "{} of {} vectors of {} have another length than the query, and are skipped: another"

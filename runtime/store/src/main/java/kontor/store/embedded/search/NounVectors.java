@@ -119,7 +119,8 @@ final class NounVectors {
         return new KontorException(
                 "KON-3012",
                 "all " + all + " vectors of " + noun + " have another length than the " + length
-                        + " numbers of the query: another model made them. Stop the node and run ./kontor rebuild " + noun
+                        + " numbers of the query: another model made them. Stop the node and run ./kontor rebuild "
+                        + noun
                         + ", which embeds the entities again");
     }
 }

@@ -38,13 +38,17 @@ public final class LoggedStatements {
             case null -> ensureRemaining(1).put(NULL);
             case String text -> put(TEXT, text.getBytes(StandardCharsets.UTF_8));
             case byte[] bytes -> put(BYTES, bytes);
-            case Double number -> ensureRemaining(1 + Double.BYTES).put(FLOATING).putDouble(number);
+            case Double number ->
+                ensureRemaining(1 + Double.BYTES).put(FLOATING).putDouble(number);
             default -> ensureRemaining(1 + Long.BYTES).put(WHOLE).putLong(((Number) value).longValue());
         }
     }
 
     private void put(byte kind, byte[] bytes) {
-        ensureRemaining(1 + Integer.BYTES + bytes.length).put(kind).putInt(bytes.length).put(bytes);
+        ensureRemaining(1 + Integer.BYTES + bytes.length)
+                .put(kind)
+                .putInt(bytes.length)
+                .put(bytes);
     }
 
     private ByteBuffer ensureRemaining(int bytes) {

@@ -115,7 +115,8 @@ public final class SqlConnection implements AutoCloseable {
     }
 
     /** Returns the rows of a dynamic query: one whose text depends on a user's request. */
-    public <T> List<T> listDynamic(String sql, RowReader<T> reader, List<? extends @Nullable Object> values) throws SQLException {
+    public <T> List<T> listDynamic(String sql, RowReader<T> reader, List<? extends @Nullable Object> values)
+            throws SQLException {
         return list(dynamic(sql), reader, values.toArray());
     }
 
@@ -144,7 +145,8 @@ public final class SqlConnection implements AutoCloseable {
     }
 
     /** Visits each row of a dynamic query. */
-    public void forEachRow(String sql, RowVisitor visitor, List<? extends @Nullable Object> values) throws SQLException {
+    public void forEachRow(String sql, RowVisitor visitor, List<? extends @Nullable Object> values)
+            throws SQLException {
         var statement = dynamic(sql);
         bind(statement, values.toArray());
         try (var rows = statement.executeQuery()) {

@@ -1,9 +1,9 @@
 package kontor.store.embedded.sqlite;
 
-import kontor.store.embedded.Settings;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Properties;
+import kontor.store.embedded.Settings;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteOpenMode;

@@ -1,21 +1,21 @@
 package kontor.store.embedded.table;
 
-import kontor.store.embedded.schema.JsonColumns;
-import kontor.store.embedded.schema.NounTable;
-import kontor.store.embedded.schema.SqliteSchema;
-import kontor.store.embedded.schema.TimeColumns;
-import kontor.store.embedded.sqlite.SqlConnection;
-import java.util.Optional;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityEvent.Kind;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Translation;
+import kontor.store.embedded.schema.JsonColumns;
+import kontor.store.embedded.schema.SqliteNounTable;
+import kontor.store.embedded.schema.SqliteSchema;
+import kontor.store.embedded.schema.TimeColumns;
+import kontor.store.embedded.sqlite.SqlConnection;
 import org.jspecify.annotations.Nullable;
 
 /** Writes entities: their events and their rows. */
@@ -51,12 +51,12 @@ public final class EntityTable {
         last = db.number("SELECT coalesce(max(event), 0) FROM k_event");
     }
 
-    long version(NounTable table, String id) throws SQLException {
+    long version(SqliteNounTable table, String id) throws SQLException {
         return head(table, new Key(table.number(), id)).version();
     }
 
     /** Adds the event, and writes the row unless a later write has {@code overwritten} it. */
-    void apply(NounTable table, Stored stored, boolean overwritten, VectorTable vectors) throws SQLException {
+    void apply(SqliteNounTable table, Stored stored, boolean overwritten, VectorTable vectors) throws SQLException {
         var key = new Key(table.number(), stored.id());
         var event = stored.event();
         var head = event.version() == 1 ? Head.NONE : head(table, key);
@@ -71,19 +71,19 @@ public final class EntityTable {
         }
     }
 
-    private Head head(NounTable table, Key key) throws SQLException {
+    private Head head(SqliteNounTable table, Key key) throws SQLException {
         var known = heads.get(key);
         return known != null ? known : readHead(db, table, key.id()).orElse(Head.NONE);
     }
 
-    public static Optional<Head> readHead(SqlConnection db, NounTable table, String id) throws SQLException {
+    public static Optional<Head> readHead(SqlConnection db, SqliteNounTable table, String id) throws SQLException {
         return db.first(
                 "SELECT _row, _version, _head FROM " + table.relation() + " WHERE id = ?",
                 row -> new Head(row.getLong(1), row.getLong(2), row.getLong(3)),
                 id);
     }
 
-    private long nextRow(NounTable table) throws SQLException {
+    private long nextRow(SqliteNounTable table) throws SQLException {
         var known = lastRows.get(table.number());
         long next = (known == null ? db.number("SELECT coalesce(max(_row), 0) FROM " + table.relation()) : known) + 1;
         lastRows.put(table.number(), next);
@@ -120,7 +120,7 @@ public final class EntityTable {
         return number;
     }
 
-    private void write(NounTable table, Stored stored, long row, long event) throws SQLException {
+    private void write(SqliteNounTable table, Stored stored, long row, long event) throws SQLException {
         var after = stored.after();
         var fresh = stored.before().version() == 0;
         var created = stored.event().kind() == Kind.CREATED;
@@ -145,7 +145,7 @@ public final class EntityTable {
         values.add(TimeColumns.of(after.updatedAt()));
         values.add(after.deleted() ? 1 : 0);
         values.add(after.hash());
-        NounTable.values(columns, stored.stateIn(table.noun()), values);
+        SqliteNounTable.values(columns, stored.stateIn(table.noun()), values);
         if (!fresh) {
             values.add(row);
         }

@@ -1,11 +1,11 @@
 package kontor.store.embedded.table;
 
-import kontor.store.embedded.sqlite.SqlConnection;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
 import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Wire;
+import kontor.store.embedded.sqlite.SqlConnection;
 
 /** Reads and writes the rows of flow control. */
 public final class FlowTable {

@@ -1,13 +1,13 @@
 package kontor.store.embedded.table;
 
-import kontor.store.embedded.schema.JsonColumns;
-import kontor.store.embedded.schema.SqliteSchema;
-import kontor.store.embedded.schema.TimeColumns;
-import kontor.store.embedded.sqlite.SqlConnection;
 import java.sql.SQLException;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
+import kontor.store.embedded.schema.JsonColumns;
+import kontor.store.embedded.schema.SqliteSchema;
+import kontor.store.embedded.schema.TimeColumns;
+import kontor.store.embedded.sqlite.SqlConnection;
 
 /** Writes the message log. */
 final class MessageTable {
@@ -70,7 +70,9 @@ final class MessageTable {
     private void updateBlock(long position, long accepted) throws SQLException {
         if (position % SqliteSchema.BLOCK_SIZE == 0) {
             db.update(
-                    "INSERT OR REPLACE INTO k_block(block, latest) VALUES(?, ?)", position / SqliteSchema.BLOCK_SIZE - 1, latest);
+                    "INSERT OR REPLACE INTO k_block(block, latest) VALUES(?, ?)",
+                    position / SqliteSchema.BLOCK_SIZE - 1,
+                    latest);
             latest = Long.MIN_VALUE;
         }
         latest = Math.max(latest, accepted);

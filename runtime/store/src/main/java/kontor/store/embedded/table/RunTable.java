@@ -1,9 +1,5 @@
 package kontor.store.embedded.table;
 
-import kontor.store.embedded.schema.JsonColumns;
-import kontor.store.embedded.schema.RowMappers;
-import kontor.store.embedded.schema.TimeColumns;
-import kontor.store.embedded.sqlite.SqlConnection;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -16,6 +12,10 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
 import kontor.store.Conflicts;
+import kontor.store.embedded.schema.JsonColumns;
+import kontor.store.embedded.schema.RowMappers;
+import kontor.store.embedded.schema.TimeColumns;
+import kontor.store.embedded.sqlite.SqlConnection;
 import org.jspecify.annotations.Nullable;
 
 /** Writes runs and their steps. */

@@ -1,10 +1,10 @@
 package kontor.store.embedded.table;
 
+import java.sql.SQLException;
+import kontor.kernel.rows.StoredSchedule;
 import kontor.store.embedded.schema.JsonColumns;
 import kontor.store.embedded.schema.TimeColumns;
 import kontor.store.embedded.sqlite.SqlConnection;
-import java.sql.SQLException;
-import kontor.kernel.rows.StoredSchedule;
 
 /** Reads and writes a schedule's row and the rows of its last ticks. */
 final class ScheduleTable {

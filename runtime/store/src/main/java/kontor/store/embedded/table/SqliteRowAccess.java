@@ -1,10 +1,5 @@
 package kontor.store.embedded.table;
 
-import kontor.store.embedded.schema.JsonColumns;
-import kontor.store.embedded.schema.NounCatalog;
-import kontor.store.embedded.schema.RowMappers;
-import kontor.store.embedded.schema.TimeColumns;
-import kontor.store.embedded.sqlite.SqlConnection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
@@ -18,6 +13,11 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.EachState;
 import kontor.kernel.shard.ShardEvent;
+import kontor.store.embedded.schema.JsonColumns;
+import kontor.store.embedded.schema.NounCatalog;
+import kontor.store.embedded.schema.RowMappers;
+import kontor.store.embedded.schema.TimeColumns;
+import kontor.store.embedded.sqlite.SqlConnection;
 import org.jspecify.annotations.Nullable;
 
 /** A shard's rows in SQLite, within the writer's transaction. */

@@ -1,7 +1,5 @@
 package kontor.store.embedded.table;
 
-import kontor.store.embedded.schema.NounTable;
-import kontor.store.embedded.sqlite.SqlConnection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import kontor.kernel.entity.Stored;
+import kontor.store.embedded.schema.SqliteNounTable;
+import kontor.store.embedded.sqlite.SqlConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +55,7 @@ public final class TableLag {
 
     /** Returns the last durable write of an entity if the tables may lack it, or else null. */
     @Nullable
-    public Stored entity(NounTable table, String id) {
+    public Stored entity(SqliteNounTable table, String id) {
         return entities.get(new Key(table.number(), id));
     }
 
@@ -78,7 +78,7 @@ public final class TableLag {
         touched.add(id);
     }
 
-    void touch(NounTable table, Stored stored) {
+    void touch(SqliteNounTable table, Stored stored) {
         unlogged.put(new Key(table.number(), stored.id()), stored);
     }
 

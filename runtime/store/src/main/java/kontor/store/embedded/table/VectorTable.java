@@ -1,7 +1,5 @@
 package kontor.store.embedded.table;
 
-import kontor.store.embedded.schema.NounTable;
-import kontor.store.embedded.sqlite.SqlConnection;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.sql.SQLException;
@@ -9,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import kontor.kernel.port.Vectors;
+import kontor.store.embedded.schema.SqliteNounTable;
+import kontor.store.embedded.sqlite.SqlConnection;
 import org.jspecify.annotations.Nullable;
 
 /** Writes embeddings. A listener, which updates the vectors in memory, receives the changes in order once they are committed. */
@@ -45,9 +45,9 @@ public final class VectorTable {
     }
 
     /** A vector in both forms: floats for memory, and a blob for the database. */
-    public record EncodedVector(NounTable table, String id, long version, float[] vector, byte[] blob) {
+    public record EncodedVector(SqliteNounTable table, String id, long version, float[] vector, byte[] blob) {
         /** Encodes a vector. Refused with KON-3013 when it is invalid. */
-        public static EncodedVector of(NounTable table, String id, long version, float[] vector) {
+        public static EncodedVector of(SqliteNounTable table, String id, long version, float[] vector) {
             Vectors.check(vector);
             var stored = Vectors.says(vector) ? vector.clone() : new float[0];
             return new EncodedVector(table, id, version, stored, VectorTable.bytes(stored));
@@ -78,7 +78,8 @@ public final class VectorTable {
     }
 
     /** Returns the ids, in order, of entities that have no vector or one of another length. */
-    public static List<String> notEmbedded(SqlConnection db, NounTable table, int length, @Nullable String after, int limit)
+    public static List<String> notEmbedded(
+            SqlConnection db, SqliteNounTable table, int length, @Nullable String after, int limit)
             throws SQLException {
         return db.list(
                 "SELECT n.id FROM " + table.relation()
@@ -92,7 +93,7 @@ public final class VectorTable {
                 limit);
     }
 
-    void drop(NounTable table, long row, long version) throws SQLException {
+    void drop(SqliteNounTable table, long row, long version) throws SQLException {
         if (db.update("DELETE FROM k_vector WHERE noun = ? AND entity = ?", table.number(), row) > 0) {
             uncommitted.add(new VectorChange(table.number(), row, version, null));
         }

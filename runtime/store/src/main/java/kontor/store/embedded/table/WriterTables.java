@@ -1,12 +1,12 @@
 package kontor.store.embedded.table;
 
-import kontor.store.embedded.sqlite.SqlConnection;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import kontor.kernel.rows.RowAccess;
+import kontor.store.embedded.sqlite.SqlConnection;
 
 /** All tables on the writer's connection, with their caches. */
 public final class WriterTables {
@@ -18,7 +18,9 @@ public final class WriterTables {
     public final TableLag lag;
     public final VectorTable vectors;
 
-    public WriterTables(SqlConnection db, int shards, TableLag lag, Consumer<List<VectorTable.VectorChange>> vectorListener) throws SQLException {
+    public WriterTables(
+            SqlConnection db, int shards, TableLag lag, Consumer<List<VectorTable.VectorChange>> vectorListener)
+            throws SQLException {
         this.db = db;
         this.messages = new MessageTable(db, shards);
         this.runs = new RunTable(db);

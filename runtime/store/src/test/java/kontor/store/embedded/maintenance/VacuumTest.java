@@ -1,8 +1,5 @@
 package kontor.store.embedded.maintenance;
 
-import kontor.store.embedded.Backups;
-import kontor.store.embedded.EmbeddedStore;
-import kontor.store.embedded.Settings;
 import static kontor.testkit.contract.StoreFixtures.SHARDS;
 import static kontor.testkit.contract.StoreFixtures.THING;
 import static kontor.testkit.contract.StoreFixtures.at;
@@ -22,6 +19,9 @@ import kontor.kernel.model.Json;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.where.Filter;
+import kontor.store.embedded.Backups;
+import kontor.store.embedded.EmbeddedStore;
+import kontor.store.embedded.Settings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

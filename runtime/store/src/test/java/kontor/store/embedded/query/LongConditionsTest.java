@@ -1,7 +1,5 @@
 package kontor.store.embedded.query;
 
-import kontor.store.embedded.EmbeddedStore;
-import kontor.store.embedded.Settings;
 import static kontor.testkit.contract.StoreFixtures.SHARDS;
 import static kontor.testkit.contract.StoreFixtures.THING;
 import static kontor.testkit.contract.StoreFixtures.created;
@@ -16,6 +14,8 @@ import kontor.kernel.model.Json;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
 import kontor.sdk.words.Condition.Operator;
+import kontor.store.embedded.EmbeddedStore;
+import kontor.store.embedded.Settings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -1,7 +1,5 @@
 package kontor.store.embedded.query;
 
-import kontor.store.embedded.EmbeddedStore;
-import kontor.store.embedded.Settings;
 import static kontor.testkit.contract.StoreFixtures.SHARDS;
 import static kontor.testkit.contract.StoreFixtures.THING;
 import static kontor.testkit.contract.StoreFixtures.created;
@@ -13,6 +11,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import kontor.kernel.port.Store;
 import kontor.kernel.where.Filter;
+import kontor.store.embedded.EmbeddedStore;
+import kontor.store.embedded.Settings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -1,7 +1,5 @@
 package kontor.store.embedded.schema;
 
-import kontor.store.embedded.EmbeddedStore;
-import kontor.store.embedded.Settings;
 import static kontor.testkit.contract.StoreFixtures.SHARDS;
 import static kontor.testkit.contract.StoreFixtures.THING;
 import static kontor.testkit.contract.StoreFixtures.created;
@@ -23,6 +21,8 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store.Claim;
 import kontor.kernel.where.Filter;
 import kontor.sdk.Unique;
+import kontor.store.embedded.EmbeddedStore;
+import kontor.store.embedded.Settings;
 import kontor.testkit.contract.StoreFixtures;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,5 @@
 package kontor.store.embedded.search;
 
-import kontor.store.embedded.EmbeddedStore;
-import kontor.store.embedded.Settings;
 import static kontor.testkit.contract.StoreFixtures.SHARDS;
 import static kontor.testkit.contract.StoreFixtures.THING;
 import static kontor.testkit.contract.StoreFixtures.created;
@@ -29,6 +27,8 @@ import kontor.kernel.model.Json;
 import kontor.kernel.port.Store.Scored;
 import kontor.kernel.port.Vectors;
 import kontor.kernel.where.Filter;
+import kontor.store.embedded.EmbeddedStore;
+import kontor.store.embedded.Settings;
 import kontor.testkit.contract.StoreFixtures;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

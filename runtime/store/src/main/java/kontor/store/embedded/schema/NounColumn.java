@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the column's name
  * @param indexed whether the column has an index
  */
-public record FieldColumn(String field, Shape shape, Kind kind, String name, boolean indexed) {
+public record NounColumn(String field, Shape shape, Kind kind, String name, boolean indexed) {
     /** How a field's values are stored. */
     public enum Kind {
         /** Unchanged. */

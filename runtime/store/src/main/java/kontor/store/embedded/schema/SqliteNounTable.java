@@ -13,7 +13,7 @@ import kontor.kernel.port.Store.EntityRow;
 import org.jspecify.annotations.Nullable;
 
 /** A noun's table: the columns that every entity has, and one (or two) for each field. */
-public final class NounTable {
+public final class SqliteNounTable {
     /** The columns that every table has. */
     static final String SYSTEM_COLUMNS = "_row, id, _version, _head, _created, _updated, _deleted, _hash";
     /** The index of the first field's column in {@link #select()}. */
@@ -22,17 +22,17 @@ public final class NounTable {
     private final int number;
     private final NounModel noun;
     private final String relation;
-    private final List<FieldColumn> columns;
+    private final List<NounColumn> columns;
     private final String select;
     private final String insert;
     private @Nullable Update lastUpdate;
 
-    private record Update(List<FieldColumn> columns, String sql) {}
+    private record Update(List<NounColumn> columns, String sql) {}
 
-    NounTable(int number, NounModel noun, String relation, List<FieldColumn> columns) {
+    SqliteNounTable(int number, NounModel noun, String relation, List<NounColumn> columns) {
         this.number = number;
         this.noun = noun;
-        this.relation = FieldColumn.quoted(relation);
+        this.relation = NounColumn.quoted(relation);
         this.columns = List.copyOf(columns);
         this.select = "SELECT " + SYSTEM_COLUMNS
                 + columns.stream().map(column -> ", " + column.quoted()).collect(Collectors.joining())
@@ -43,11 +43,11 @@ public final class NounTable {
                 + ") VALUES(?, ?, ?, ?, ?, ?, ?, ?" + ", ?".repeat(names.size()) + ")";
     }
 
-    private static List<String> names(List<FieldColumn> columns) {
+    private static List<String> names(List<NounColumn> columns) {
         var names = new ArrayList<String>();
         for (var column : columns) {
             names.add(column.quoted());
-            if (column.kind() == FieldColumn.Kind.KEYED) {
+            if (column.kind() == NounColumn.Kind.KEYED) {
                 names.add(column.comparable());
             }
         }
@@ -67,12 +67,12 @@ public final class NounTable {
         return relation;
     }
 
-    public List<FieldColumn> columns() {
+    public List<NounColumn> columns() {
         return columns;
     }
 
     @Nullable
-    public FieldColumn column(String field) {
+    public NounColumn column(String field) {
         for (var column : columns) {
             if (column.field().equals(field)) {
                 return column;
@@ -92,7 +92,7 @@ public final class NounTable {
     }
 
     /** Returns the SQL that updates these columns of a row, and its version, head, time, deleted flag and hash. */
-    public String update(List<FieldColumn> changed) {
+    public String update(List<NounColumn> changed) {
         // Consecutive updates mostly change the same columns.
         var last = lastUpdate;
         if (last == null || !isSame(last.columns(), changed)) {
@@ -103,7 +103,7 @@ public final class NounTable {
     }
 
     @SuppressWarnings("ReferenceEquality") // A table has one object for each column.
-    private static boolean isSame(List<FieldColumn> some, List<FieldColumn> others) {
+    private static boolean isSame(List<NounColumn> some, List<NounColumn> others) {
         var same = some.size() == others.size();
         for (int i = 0; same && i < some.size(); i++) {
             same = some.get(i) == others.get(i);
@@ -111,7 +111,7 @@ public final class NounTable {
         return same;
     }
 
-    private String updateOf(List<FieldColumn> changed) {
+    private String updateOf(List<NounColumn> changed) {
         var sql = new StringBuilder("UPDATE ")
                 .append(relation)
                 .append(" SET _version = ?, _head = ?, _updated = ?, _deleted = ?, _hash = ?");
@@ -135,18 +135,18 @@ public final class NounTable {
     }
 
     /** Returns the columns of the fields that a change names. */
-    public List<FieldColumn> changed(ObjectNode change) {
+    public List<NounColumn> changed(ObjectNode change) {
         var changed = new ArrayList<>(columns);
         changed.removeIf(column -> !change.has(column.field()));
         return changed;
     }
 
     /** Adds the values of these columns, with their sort keys, to a list of parameters. */
-    public static void values(List<FieldColumn> columns, @Nullable ObjectNode state, List<@Nullable Object> into) {
+    public static void values(List<NounColumn> columns, @Nullable ObjectNode state, List<@Nullable Object> into) {
         for (var column : columns) {
             var node = state == null ? null : state.get(column.field());
             into.add(column.value(node));
-            if (column.kind() == FieldColumn.Kind.KEYED) {
+            if (column.kind() == NounColumn.Kind.KEYED) {
                 into.add(column.key(node));
             }
         }
@@ -161,7 +161,12 @@ public final class NounTable {
             state.set(column.field(), column.json(row.getObject(FIRST_FIELD + i)));
         }
         return new EntityState(
-                row.getLong(3), TimeColumns.read(row, 5), TimeColumns.read(row, 6), row.getInt(7) != 0, state, row.getString(8));
+                row.getLong(3),
+                TimeColumns.read(row, 5),
+                TimeColumns.read(row, 6),
+                row.getInt(7) != 0,
+                state,
+                row.getString(8));
     }
 
     public EntityRow row(ResultSet row) throws SQLException {

@@ -1,35 +1,36 @@
 package kontor.store.embedded.table;
 
-import kontor.store.embedded.schema.NounTable;
-import kontor.store.embedded.sqlite.SqlConnection;
-import java.util.List;
-import java.util.ArrayList;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.UniqueValues;
 import kontor.kernel.port.Store.Claim;
+import kontor.store.embedded.schema.SqliteNounTable;
+import kontor.store.embedded.sqlite.SqlConnection;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the claims of unique values. */
-public final class UniqueTable {
+public final class ClaimTable {
     private static final String OWNER = "SELECT id FROM k_unique WHERE noun = ? AND field = ? AND value = ?";
 
-    private UniqueTable() {}
+    private ClaimTable() {}
 
     /** A change of a claim, which is applied on the writer's thread. */
     @FunctionalInterface
     public interface ClaimChange {
-        void apply(SqlConnection db, NounTable table) throws SQLException;
+        void apply(SqlConnection db, SqliteNounTable table) throws SQLException;
     }
 
     /** Returns the id of the entity that has claimed a value. */
-    static Optional<String> owner(SqlConnection db, NounTable table, String field, String value) throws SQLException {
+    static Optional<String> owner(SqlConnection db, SqliteNounTable table, String field, String value)
+            throws SQLException {
         return db.first(OWNER, row -> row.getString(1), table.number(), field, value);
     }
 
     /** Claims a value. Returns the owner's id if another entity has claimed it, or else null. */
-    public static @Nullable String claim(SqlConnection db, NounTable table, Claim claim) throws SQLException {
+    public static @Nullable String claim(SqlConnection db, SqliteNounTable table, Claim claim) throws SQLException {
         var owner = owner(db, table, claim.field(), claim.value());
         if (owner.isEmpty()) {
             db.update(
@@ -53,7 +54,7 @@ public final class UniqueTable {
         return null;
     }
 
-    public static void release(SqlConnection db, NounTable table, Claim claim) throws SQLException {
+    public static void release(SqlConnection db, SqliteNounTable table, Claim claim) throws SQLException {
         db.update(
                 "DELETE FROM k_unique WHERE noun = ? AND field = ? AND value = ? AND id = ? AND version <= ?",
                 table.number(),
@@ -67,7 +68,8 @@ public final class UniqueTable {
     public record ExistingEntity(long row, String id, EntityState entity) {}
 
     /** Returns the entities in a range of rows, in row order: if several share a value, the first one keeps it. */
-    public static List<ExistingEntity> existing(SqlConnection db, NounTable table, long after, long until, int limit) throws SQLException {
+    public static List<ExistingEntity> existing(
+            SqlConnection db, SqliteNounTable table, long after, long until, int limit) throws SQLException {
         return db.list(
                 table.select() + " WHERE _row > ? AND _row <= ? AND _deleted = 0 ORDER BY _row LIMIT ?",
                 row -> new ExistingEntity(row.getLong(1), row.getString(2), table.entity(row)),
@@ -77,7 +79,8 @@ public final class UniqueTable {
     }
 
     /** Claims the unique values of these entities. Returns a sentence for each entity that shares a value with another. */
-    public static List<String> claimExisting(SqlConnection db, NounTable table, List<ExistingEntity> entities) throws SQLException {
+    public static List<String> claimExisting(SqlConnection db, SqliteNounTable table, List<ExistingEntity> entities)
+            throws SQLException {
         var problems = new ArrayList<String>();
         for (var one : entities) {
             var problem = claimAll(db, table, one.id(), one.entity());
@@ -89,7 +92,8 @@ public final class UniqueTable {
     }
 
     /** Claims the unique values of an entity. Returns a sentence if another entity owns one of them. */
-    private static @Nullable String claimAll(SqlConnection db, NounTable table, String id, EntityState entity) throws SQLException {
+    private static @Nullable String claimAll(SqlConnection db, SqliteNounTable table, String id, EntityState entity)
+            throws SQLException {
         String problem = null;
         for (var value : UniqueValues.held(table.noun(), entity)) {
             var owner = claim(db, table, UniqueValues.claim(table.noun(), id, value, entity.version()));
@@ -99,7 +103,8 @@ public final class UniqueTable {
     }
 
     /** Returns the problem with an entity's claims, or null if there is none. */
-    public static @Nullable String check(SqlConnection db, NounTable table, String id, EntityState entity) throws SQLException {
+    public static @Nullable String check(SqlConnection db, SqliteNounTable table, String id, EntityState entity)
+            throws SQLException {
         for (var value : UniqueValues.held(table.noun(), entity)) {
             var owner = owner(db, table, value.field(), value.text());
             if (owner.isEmpty()) {
@@ -113,12 +118,12 @@ public final class UniqueTable {
         return null;
     }
 
-    private static String duplicateProblem(NounTable table, String id, UniqueValues.Value value, String owner) {
+    private static String duplicateProblem(SqliteNounTable table, String id, UniqueValues.Value value, String owner) {
         return name(table, id) + ": its " + value.field() + " '" + value.text() + "' is claimed by '" + owner
                 + "', and only one may have it; change one of the two";
     }
 
-    private static String name(NounTable table, String id) {
+    private static String name(SqliteNounTable table, String id) {
         return table.noun().name() + " '" + id + "'";
     }
 }

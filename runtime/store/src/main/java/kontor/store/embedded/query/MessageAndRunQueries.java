@@ -1,10 +1,5 @@
 package kontor.store.embedded.query;
 
-import kontor.store.embedded.schema.JsonColumns;
-import kontor.store.embedded.schema.RowMappers;
-import kontor.store.embedded.schema.SqliteSchema;
-import kontor.store.embedded.schema.TimeColumns;
-import kontor.store.embedded.sqlite.SqlConnection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -27,17 +22,22 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachState;
 import kontor.kernel.where.Matching;
+import kontor.store.embedded.schema.JsonColumns;
+import kontor.store.embedded.schema.RowMappers;
+import kontor.store.embedded.schema.SqliteSchema;
+import kontor.store.embedded.schema.TimeColumns;
+import kontor.store.embedded.sqlite.SqlConnection;
 import org.jspecify.annotations.Nullable;
 
 /** Reads messages, runs and schedules. */
-public final class MessageAndRunReads {
+public final class MessageAndRunQueries {
     private static final String MESSAGES =
             "SELECT " + RowMappers.MESSAGE + ", m.position, m.first_run, m.runs FROM k_message m ";
     private static final String RUNS =
             "SELECT " + RowMappers.RUN + ", m.cause, r.run FROM k_run r JOIN k_message m ON m.position = r.message ";
     private static final int PAGE = 500;
 
-    private MessageAndRunReads() {}
+    private MessageAndRunQueries() {}
 
     /** A message, its position, and the row numbers of its runs. */
     private record MessageRow(Message message, long position, long firstRun, long runs) {}
@@ -75,11 +75,16 @@ public final class MessageAndRunReads {
     }
 
     public static Optional<LoggedMessage> message(SqlConnection db, String source, String id) throws SQLException {
-        return logged(db, db.first(MESSAGES + "WHERE m.id = ? AND m.source = ?", MessageAndRunReads::messageRow, id, source));
+        return logged(
+                db,
+                db.first(MESSAGES + "WHERE m.id = ? AND m.source = ?", MessageAndRunQueries::messageRow, id, source));
     }
 
     public static Optional<LoggedMessage> message(SqlConnection db, String id) throws SQLException {
-        return logged(db, db.first(MESSAGES + "WHERE m.id = ? ORDER BY m.position LIMIT 1", MessageAndRunReads::messageRow, id));
+        return logged(
+                db,
+                db.first(
+                        MESSAGES + "WHERE m.id = ? ORDER BY m.position LIMIT 1", MessageAndRunQueries::messageRow, id));
     }
 
     public static Page<LoggedMessage> messages(
@@ -103,7 +108,9 @@ public final class MessageAndRunReads {
         var items = page.items();
         return new Page<>(
                 items,
-                page.isFull() && !items.isEmpty() ? PageCursor.of(items.getLast().position()) : null);
+                page.isFull() && !items.isEmpty()
+                        ? PageCursor.of(items.getLast().position())
+                        : null);
     }
 
     // No message before this position was accepted at or after the instant.
@@ -122,8 +129,8 @@ public final class MessageAndRunReads {
                 .items();
     }
 
-    public static List<Message> arrived(SqlConnection db, String type, Map<String, String> equals, Instant since, int limit)
-            throws SQLException {
+    public static List<Message> arrived(
+            SqlConnection db, String type, Map<String, String> equals, Instant since, int limit) throws SQLException {
         var wanted = equals.entrySet().stream()
                 .map(entry -> Map.entry(entry.getKey(), Json.parse(entry.getValue())))
                 .toList();
@@ -132,7 +139,7 @@ public final class MessageAndRunReads {
         while (true) {
             var page = db.list(
                     MESSAGES + "WHERE m.type = ? AND m.position > ? AND m.accepted >= ? ORDER BY m.position LIMIT ?",
-                    MessageAndRunReads::messageRow,
+                    MessageAndRunQueries::messageRow,
                     type,
                     position,
                     TimeColumns.of(since),
@@ -206,7 +213,8 @@ public final class MessageAndRunReads {
         };
     }
 
-    public static Counted countRuns(SqlConnection db, RunState state, @Nullable String rule, int max) throws SQLException {
+    public static Counted countRuns(SqlConnection db, RunState state, @Nullable String rule, int max)
+            throws SQLException {
         var values = new ArrayList<@Nullable Object>();
         var where = isIn(state);
         if (rule != null) {
@@ -234,14 +242,15 @@ public final class MessageAndRunReads {
         var found = db.first(
                 RUNS + "WHERE r.id = ?",
                 row -> Map.entry(
-                        row.getLong(21), new RunWithSteps(RowMappers.run(row, 1), List.of(), JsonColumns.cause(row.getString(20)))),
+                        row.getLong(21),
+                        new RunWithSteps(RowMappers.run(row, 1), List.of(), JsonColumns.cause(row.getString(20)))),
                 id);
         if (found.isEmpty()) {
             return Optional.empty();
         }
         var run = found.get().getValue();
         return Optional.of(
-                new RunWithSteps(run.run(), ShardReads.steps(db, found.get().getKey()), run.cause()));
+                new RunWithSteps(run.run(), ShardQueries.steps(db, found.get().getKey()), run.cause()));
     }
 
     public static List<ScheduleRow> schedules(SqlConnection db) throws SQLException {

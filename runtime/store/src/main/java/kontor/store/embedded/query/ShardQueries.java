@@ -1,11 +1,5 @@
 package kontor.store.embedded.query;
 
-import kontor.store.embedded.schema.JsonColumns;
-import kontor.store.embedded.schema.RowMappers;
-import kontor.store.embedded.schema.SqliteSchema;
-import kontor.store.embedded.schema.TimeColumns;
-import kontor.store.embedded.sqlite.SqlConnection;
-import kontor.store.embedded.table.FlowTable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -25,9 +19,15 @@ import kontor.kernel.shard.ShardSnapshot.OpenEach;
 import kontor.kernel.shard.ShardSnapshot.OpenPage;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
 import kontor.kernel.shard.ShardSnapshot.ScheduleState;
+import kontor.store.embedded.schema.JsonColumns;
+import kontor.store.embedded.schema.RowMappers;
+import kontor.store.embedded.schema.SqliteSchema;
+import kontor.store.embedded.schema.TimeColumns;
+import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.embedded.table.FlowTable;
 
 /** Reads a shard for recovery. */
-public final class ShardReads {
+public final class ShardQueries {
     private static final String ACTIVE = "SELECT r.run, " + RowMappers.RUN + ", " + RowMappers.MESSAGE
             + " FROM k_run r JOIN k_message m ON m.position = r.message ";
     private static final String DUE = "shard = ? AND " + SqliteSchema.ASLEEP + " AND wake <= ?";
@@ -38,7 +38,7 @@ public final class ShardReads {
     private static final int RUN_AT = 2;
     private static final int MESSAGE_AT = RUN_AT + 19;
 
-    private ShardReads() {}
+    private ShardQueries() {}
 
     public static ShardSnapshot shard(SqlConnection db, int shard, Instant horizon) throws SQLException {
         var outbox = outbox(db, shard);
@@ -72,7 +72,7 @@ public final class ShardReads {
                 delayed(db, shard, horizon),
                 each(db, shard),
                 schedules(db, shard),
-                db.list(WAITING + "WHERE w.shard = ? ORDER BY w.run, w.step", ShardReads::waiting, shard),
+                db.list(WAITING + "WHERE w.shard = ? ORDER BY w.run, w.step", ShardQueries::waiting, shard),
                 pages(db, shard),
                 FlowTable.read(db, shard),
                 db.list(
@@ -84,10 +84,13 @@ public final class ShardReads {
 
     private static List<ActiveRun> active(SqlConnection db, int shard, Instant horizon) throws SQLException {
         var found = new ArrayList<RunRow>();
-        found.addAll(
-                db.list(ACTIVE + "WHERE r.shard = ? AND r.state IN ('running', 'blocked')", ShardReads::runRow, shard));
         found.addAll(db.list(
-                ACTIVE + "WHERE r." + DUE + " AND NOT " + ONLY_SLEEPING, ShardReads::runRow, shard, TimeColumns.of(horizon)));
+                ACTIVE + "WHERE r.shard = ? AND r.state IN ('running', 'blocked')", ShardQueries::runRow, shard));
+        found.addAll(db.list(
+                ACTIVE + "WHERE r." + DUE + " AND NOT " + ONLY_SLEEPING,
+                ShardQueries::runRow,
+                shard,
+                TimeColumns.of(horizon)));
         found.sort(Comparator.comparingLong(RunRow::row));
         var result = new ArrayList<ActiveRun>(found.size());
         for (var one : found) {
@@ -101,7 +104,8 @@ public final class ShardReads {
 
     private static RunRow runRow(ResultSet row) throws SQLException {
         return new RunRow(
-                row.getLong(1), new ActiveRun(RowMappers.run(row, RUN_AT), RowMappers.message(row, MESSAGE_AT), List.of()));
+                row.getLong(1),
+                new ActiveRun(RowMappers.run(row, RUN_AT), RowMappers.message(row, MESSAGE_AT), List.of()));
     }
 
     private static ActiveRun withSteps(SqlConnection db, RunRow found) throws SQLException {
@@ -113,7 +117,7 @@ public final class ShardReads {
     }
 
     public static Optional<ActiveRun> run(SqlConnection db, String id) throws SQLException {
-        var found = db.first(ACTIVE + "WHERE r.id = ?", ShardReads::runRow, id);
+        var found = db.first(ACTIVE + "WHERE r.id = ?", ShardQueries::runRow, id);
         return found.isEmpty() ? Optional.empty() : Optional.of(withSteps(db, found.get()));
     }
 
@@ -183,7 +187,7 @@ public final class ShardReads {
     }
 
     public static List<Waiting> waiting(SqlConnection db, String type) throws SQLException {
-        return db.list(WAITING + "WHERE w.type = ? ORDER BY w.run, w.step", ShardReads::waiting, type);
+        return db.list(WAITING + "WHERE w.type = ? ORDER BY w.run, w.step", ShardQueries::waiting, type);
     }
 
     public static List<Due> due(SqlConnection db, int shard, Instant after, Instant until) throws SQLException {

@@ -1,10 +1,5 @@
 package kontor.store.embedded.search;
 
-import kontor.store.embedded.query.EntityReads;
-import kontor.store.embedded.query.KernelCallbacks;
-import kontor.store.embedded.query.WhereSql;
-import kontor.store.embedded.schema.NounTable;
-import kontor.store.embedded.sqlite.SqlConnection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,13 +8,18 @@ import kontor.kernel.port.Store.Scored;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Matching;
 import kontor.store.SearchSize;
+import kontor.store.embedded.query.EntityQueries;
+import kontor.store.embedded.query.KernelCallbacks;
+import kontor.store.embedded.query.WhereSql;
+import kontor.store.embedded.schema.SqliteNounTable;
 import kontor.store.embedded.search.ScoreHeap.Candidate;
+import kontor.store.embedded.sqlite.SqlConnection;
 
 /**
  * Finds the nearest rows that match a filter. Candidates are checked best first. If few of them match, one query finds all matching rows,
  * and only those remain candidates.
  */
-final class NearestRows {
+final class NearestSearch {
     private static final int MIN_CANDIDATES = 64;
     private static final int ROWS_PER_READ = 16;
 
@@ -27,14 +27,14 @@ final class NearestRows {
     private static final int SELECTIVE_AFTER = 256;
 
     private final SqlConnection db;
-    private final NounTable table;
+    private final SqliteNounTable table;
     private final Filter where;
     private final int limit;
     private final ScoreHeap scores;
     private final SearchSize size;
     private final List<Scored> found = new ArrayList<>();
 
-    private NearestRows(SqlConnection db, NounTable table, Filter where, int limit, ScoreHeap scores) {
+    private NearestSearch(SqlConnection db, SqliteNounTable table, Filter where, int limit, ScoreHeap scores) {
         this.db = db;
         this.table = table;
         this.where = where;
@@ -43,8 +43,9 @@ final class NearestRows {
         this.size = new SearchSize(table.noun().name(), limit);
     }
 
-    static List<Scored> find(SqlConnection db, NounTable table, Filter where, int limit, ScoreHeap scores) throws SQLException {
-        return new NearestRows(db, table, where, limit, scores).find();
+    static List<Scored> find(SqlConnection db, SqliteNounTable table, Filter where, int limit, ScoreHeap scores)
+            throws SQLException {
+        return new NearestSearch(db, table, where, limit, scores).find();
     }
 
     private List<Scored> find() throws SQLException {
@@ -76,7 +77,7 @@ final class NearestRows {
     private void check(List<Candidate> candidates) throws SQLException {
         for (int from = 0; from < candidates.size() && found.size() < limit; from += ROWS_PER_READ) {
             var piece = candidates.subList(from, Math.min(candidates.size(), from + ROWS_PER_READ));
-            var rows = EntityReads.rows(
+            var rows = EntityQueries.rows(
                     db, table, piece.stream().map(Candidate::row).toList());
             for (var candidate : piece) {
                 var row = rows.get(candidate.row());

@@ -1,12 +1,5 @@
 package kontor.store.embedded.query;
 
-import kontor.store.embedded.schema.NounCatalog;
-import kontor.store.embedded.schema.NounTable;
-import kontor.store.embedded.schema.RowMappers;
-import kontor.store.embedded.schema.SqliteSchema;
-import kontor.store.embedded.sqlite.SqlConnection;
-import kontor.store.embedded.table.EntityTable;
-import kontor.store.embedded.table.EntityTable.Head;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -27,16 +20,23 @@ import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.where.Filter;
 import kontor.sdk.words.Sort;
+import kontor.store.embedded.schema.NounCatalog;
+import kontor.store.embedded.schema.RowMappers;
+import kontor.store.embedded.schema.SqliteNounTable;
+import kontor.store.embedded.schema.SqliteSchema;
+import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.embedded.table.EntityTable;
+import kontor.store.embedded.table.EntityTable.Head;
 import kontor.store.journal.JournalStore.EntityId;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the current state of entities, their histories, and lists of their rows. */
-public final class EntityReads {
+public final class EntityQueries {
     private static final String EVENT = "SELECT " + RowMappers.EVENT + " FROM k_event WHERE event = ?";
 
-    private EntityReads() {}
+    private EntityQueries() {}
 
-    public static Optional<EntityState> entity(SqlConnection db, NounTable table, String id) throws SQLException {
+    public static Optional<EntityState> entity(SqlConnection db, SqliteNounTable table, String id) throws SQLException {
         return db.first(table.select() + " WHERE id = ?", table::entity, id);
     }
 
@@ -47,8 +47,8 @@ public final class EntityReads {
         return db.first(EVENT, row -> new Link(RowMappers.event(row), row.getLong(10)), event);
     }
 
-    public static Optional<EntityEvent> applied(SqlConnection db, NounTable table, String id, StepKey key, Instant since)
-            throws SQLException {
+    public static Optional<EntityEvent> applied(
+            SqlConnection db, SqliteNounTable table, String id, StepKey key, Instant since) throws SQLException {
         long next = EntityTable.readHead(db, table, id).map(Head::event).orElse(0L);
         while (next != 0) {
             var link = link(db, next);
@@ -64,7 +64,8 @@ public final class EntityReads {
         return Optional.empty();
     }
 
-    public static List<EntityEvent> history(SqlConnection db, NounTable table, String id, long after, int limit) throws SQLException {
+    public static List<EntityEvent> history(SqlConnection db, SqliteNounTable table, String id, long after, int limit)
+            throws SQLException {
         var head = EntityTable.readHead(db, table, id);
         var page = new PageItems<EntityEvent>(limit, event -> Sizes.of(event.change()));
         if (head.isEmpty()) {
@@ -84,7 +85,7 @@ public final class EntityReads {
     }
 
     // The nearest event in k_mark at or after a version, or else the last event.
-    private static long start(SqlConnection db, NounTable table, Head head, long version) throws SQLException {
+    private static long start(SqlConnection db, SqliteNounTable table, Head head, long version) throws SQLException {
         return db.first(
                         "SELECT event FROM k_mark WHERE noun = ? AND entity = ? AND version >= ? ORDER BY version LIMIT 1",
                         row -> row.getLong(1),
@@ -111,7 +112,8 @@ public final class EntityReads {
         return events;
     }
 
-    public static List<EntityId> entities(SqlConnection db, NounCatalog nouns, @Nullable EntityId after, int limit) throws SQLException {
+    public static List<EntityId> entities(SqlConnection db, NounCatalog nouns, @Nullable EntityId after, int limit)
+            throws SQLException {
         var result = new ArrayList<EntityId>();
         for (var table : nouns.inOrder()) {
             var noun = table.noun().name();
@@ -128,7 +130,12 @@ public final class EntityReads {
     }
 
     public static Page<EntityRow> rows(
-            SqlConnection db, NounTable table, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor)
+            SqlConnection db,
+            SqliteNounTable table,
+            Filter where,
+            List<Sort<?>> sort,
+            int limit,
+            @Nullable String cursor)
             throws SQLException {
         var query = new RowQuery(table, new KernelCallbacks(db), where, sort, cursor);
         var found = db.listDynamic(query.select(limit + 1), row -> SortedRow.of(row, sort.size()), query.values());
@@ -151,7 +158,8 @@ public final class EntityReads {
     }
 
     /** Returns rows by their numbers. Missing and deleted rows are omitted. */
-    public static Map<Long, EntityRow> rows(SqlConnection db, NounTable table, List<Long> numbers) throws SQLException {
+    public static Map<Long, EntityRow> rows(SqlConnection db, SqliteNounTable table, List<Long> numbers)
+            throws SQLException {
         var rows = new HashMap<Long, EntityRow>();
         db.list(
                 table.select() + " WHERE _deleted = 0 AND _row IN (SELECT value FROM json_each(?))",
@@ -172,7 +180,8 @@ public final class EntityReads {
         }
     }
 
-    public static List<String> ids(SqlConnection db, NounTable table, Filter where, @Nullable String after, int limit)
+    public static List<String> ids(
+            SqlConnection db, SqliteNounTable table, Filter where, @Nullable String after, int limit)
             throws SQLException {
         var condition = new WhereSql(table, new KernelCallbacks(db));
         var sql = "SELECT id FROM " + table.relation() + " WHERE _deleted = 0 AND " + condition.of(where);
@@ -185,7 +194,7 @@ public final class EntityReads {
         return db.listDynamic(sql + " ORDER BY id LIMIT ?", row -> row.getString(1), values);
     }
 
-    public static long count(SqlConnection db, NounTable table, Filter where) throws SQLException {
+    public static long count(SqlConnection db, SqliteNounTable table, Filter where) throws SQLException {
         var condition = new WhereSql(table, new KernelCallbacks(db));
         var sql = "SELECT count(*) FROM " + table.relation() + " WHERE _deleted = 0 AND " + condition.of(where);
         return db.listDynamic(sql, row -> row.getLong(1), condition.values()).getFirst();

@@ -1,16 +1,16 @@
 package kontor.store.embedded.maintenance;
 
-import kontor.store.embedded.schema.TimeColumns;
-import kontor.store.embedded.sqlite.SqlConnection;
-import kontor.store.embedded.table.WriterTables;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import kontor.kernel.run.Retention;
+import kontor.store.embedded.schema.TimeColumns;
+import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.embedded.table.WriterTables;
 
 /** Deletes old messages with their runs. */
-final class Pruning {
-    private Pruning() {}
+final class MessagePruning {
+    private MessagePruning() {}
 
     /** An old message and the row numbers of its runs. */
     record Candidate(long position, long firstRun, long runs) {}
