@@ -48,7 +48,7 @@ import kontor.store.embedded.query.EntityQueries;
 import kontor.store.embedded.query.MessageAndRunQueries;
 import kontor.store.embedded.query.RawRows;
 import kontor.store.embedded.query.ReaderPool;
-import kontor.store.embedded.query.ShardQueries;
+import kontor.store.embedded.query.RecoveryQueries;
 import kontor.store.embedded.schema.NounCatalog;
 import kontor.store.embedded.schema.SqliteNounTable;
 import kontor.store.embedded.search.EmbeddingIndex;
@@ -257,22 +257,22 @@ public final class EmbeddedStore implements JournalStore {
 
     @Override
     public CompletionStage<ShardSnapshot> shard(int shard, Instant horizon) {
-        return readers.readInTransaction(db -> ShardQueries.shard(db, shard, horizon));
+        return readers.readInTransaction(db -> RecoveryQueries.shard(db, shard, horizon));
     }
 
     @Override
     public CompletionStage<Optional<ActiveRun>> parked(String run) {
-        return readers.readById(run, db -> ShardQueries.run(db, run));
+        return readers.readById(run, db -> RecoveryQueries.run(db, run));
     }
 
     @Override
     public CompletionStage<List<Due>> due(int shard, Instant after, Instant until) {
-        return readers.read(db -> ShardQueries.due(db, shard, after, until));
+        return readers.read(db -> RecoveryQueries.due(db, shard, after, until));
     }
 
     @Override
     public CompletionStage<List<Waiting>> waiting(String type) {
-        return readers.readById(TableLag.WAITS, db -> ShardQueries.waiting(db, type));
+        return readers.readById(TableLag.WAITS, db -> RecoveryQueries.waiting(db, type));
     }
 
     @Override
@@ -282,7 +282,7 @@ public final class EmbeddedStore implements JournalStore {
 
     @Override
     public CompletionStage<Map<String, Long>> openRuns() {
-        return readers.read(ShardQueries::openRuns);
+        return readers.read(RecoveryQueries::openRuns);
     }
 
     // --- entities

@@ -249,8 +249,8 @@ public final class MessageAndRunQueries {
             return Optional.empty();
         }
         var run = found.get().getValue();
-        return Optional.of(
-                new RunWithSteps(run.run(), ShardQueries.steps(db, found.get().getKey()), run.cause()));
+        return Optional.of(new RunWithSteps(
+                run.run(), RecoveryQueries.steps(db, found.get().getKey()), run.cause()));
     }
 
     public static List<ScheduleRow> schedules(SqlConnection db) throws SQLException {

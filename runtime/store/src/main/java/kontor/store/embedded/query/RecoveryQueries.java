@@ -27,7 +27,7 @@ import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.embedded.table.FlowTable;
 
 /** Reads a shard for recovery. */
-public final class ShardQueries {
+public final class RecoveryQueries {
     private static final String ACTIVE = "SELECT r.run, " + RowMappers.RUN + ", " + RowMappers.MESSAGE
             + " FROM k_run r JOIN k_message m ON m.position = r.message ";
     private static final String DUE = "shard = ? AND " + SqliteSchema.ASLEEP + " AND wake <= ?";
@@ -38,7 +38,7 @@ public final class ShardQueries {
     private static final int RUN_AT = 2;
     private static final int MESSAGE_AT = RUN_AT + 19;
 
-    private ShardQueries() {}
+    private RecoveryQueries() {}
 
     public static ShardSnapshot shard(SqlConnection db, int shard, Instant horizon) throws SQLException {
         var outbox = outbox(db, shard);
@@ -72,7 +72,7 @@ public final class ShardQueries {
                 delayed(db, shard, horizon),
                 each(db, shard),
                 schedules(db, shard),
-                db.list(WAITING + "WHERE w.shard = ? ORDER BY w.run, w.step", ShardQueries::waiting, shard),
+                db.list(WAITING + "WHERE w.shard = ? ORDER BY w.run, w.step", RecoveryQueries::waiting, shard),
                 pages(db, shard),
                 FlowTable.read(db, shard),
                 db.list(
@@ -85,10 +85,10 @@ public final class ShardQueries {
     private static List<ActiveRun> active(SqlConnection db, int shard, Instant horizon) throws SQLException {
         var found = new ArrayList<RunRow>();
         found.addAll(db.list(
-                ACTIVE + "WHERE r.shard = ? AND r.state IN ('running', 'blocked')", ShardQueries::runRow, shard));
+                ACTIVE + "WHERE r.shard = ? AND r.state IN ('running', 'blocked')", RecoveryQueries::runRow, shard));
         found.addAll(db.list(
                 ACTIVE + "WHERE r." + DUE + " AND NOT " + ONLY_SLEEPING,
-                ShardQueries::runRow,
+                RecoveryQueries::runRow,
                 shard,
                 TimeColumns.of(horizon)));
         found.sort(Comparator.comparingLong(RunRow::row));
@@ -117,7 +117,7 @@ public final class ShardQueries {
     }
 
     public static Optional<ActiveRun> run(SqlConnection db, String id) throws SQLException {
-        var found = db.first(ACTIVE + "WHERE r.id = ?", ShardQueries::runRow, id);
+        var found = db.first(ACTIVE + "WHERE r.id = ?", RecoveryQueries::runRow, id);
         return found.isEmpty() ? Optional.empty() : Optional.of(withSteps(db, found.get()));
     }
 
@@ -187,7 +187,7 @@ public final class ShardQueries {
     }
 
     public static List<Waiting> waiting(SqlConnection db, String type) throws SQLException {
-        return db.list(WAITING + "WHERE w.type = ? ORDER BY w.run, w.step", ShardQueries::waiting, type);
+        return db.list(WAITING + "WHERE w.type = ? ORDER BY w.run, w.step", RecoveryQueries::waiting, type);
     }
 
     public static List<Due> due(SqlConnection db, int shard, Instant after, Instant until) throws SQLException {
