@@ -1,6 +1,5 @@
 package kontor.ingress;
 
-import io.helidon.http.HeaderNames;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.InstantSource;
@@ -10,7 +9,6 @@ import java.util.Map;
 import java.util.function.Function;
 import kontor.ingress.access.Keys;
 import kontor.ingress.access.Principal;
-import kontor.kernel.access.KeyRingStore;
 import kontor.kernel.access.Policy;
 import kontor.kernel.access.Rights;
 import kontor.sdk.KontorException;
@@ -21,18 +19,12 @@ import org.slf4j.LoggerFactory;
 /** Authenticates the caller of a request, by a stored key, a session, a configured key or a JSON Web Token, and finds its rights. */
 final class Access {
     private static final Logger LOG = LoggerFactory.getLogger(Access.class);
-    private static final String BEARER = "bearer ";
 
     private final IngressSettings settings;
     private final Map<Principal, byte[]> configured = new HashMap<>();
     private final Keys keys;
     private final @Nullable JwtRoles jwts;
     private volatile Function<List<String>, Rights> policy = _ -> Rights.NONE;
-
-    /** With configured keys only. */
-    Access(IngressSettings settings) {
-        this(settings, new Keys(KeyRingStore.NONE, InstantSource.system()), null, InstantSource.system());
-    }
 
     Access(IngressSettings settings, Keys keys, @Nullable Jwts jwts, InstantSource clock) {
         this.settings = settings;
@@ -71,33 +63,27 @@ final class Access {
         return settings.open() && !keys.ring().closed();
     }
 
-    /** Notes the caller and its rights in a call; refused with KON-1401. */
-    void identify(Call call, boolean open) {
-        var principal = principal(token(call), open);
+    /** Returns the rights of a caller in the current release. */
+    Rights rights(Principal principal) {
         var all = principal.kind() == Principal.Kind.LOCAL || principal.kind() == Principal.Kind.CONFIGURED;
-        call.caller(principal, all ? Rights.ALL : policy.apply(principal.roles()));
+        return all ? Rights.ALL : policy.apply(principal.roles());
     }
 
-    /** Whether the credential of a call that began earlier is still valid. */
-    boolean isStillValid(Call call) {
+    /** Whether the bearer token of a request that began earlier is still valid. */
+    boolean isStillValid(@Nullable String token) {
         try {
-            principal(token(call), open());
+            principal(token, open());
             return true;
         } catch (KontorException e) {
             return false;
         }
     }
 
-    /** The bearer token, null where there is none. */
-    static @Nullable String token(Call call) {
-        var given = call.header(HeaderNames.AUTHORIZATION);
-        return given != null && given.regionMatches(true, 0, BEARER, 0, BEARER.length())
-                ? given.substring(BEARER.length()).strip()
-                : null;
-    }
-
-    // An open node holds a stored key to its roles, so that roles can be tried out. It ignores any other token.
-    private Principal principal(@Nullable String token, boolean open) {
+    /**
+     * Returns the holder of a bearer token, or refuses with KON-1401. An open node limits a stored key to its roles, so
+     * that roles can be tried out; it ignores any other token.
+     */
+    Principal principal(@Nullable String token, boolean open) {
         var stored = token != null && token.startsWith(Keys.PREFIX);
         if (open && !stored) {
             return Principal.LOCAL;

@@ -44,8 +44,8 @@ final class ApiRoutes {
 
     private Reply call(Call call) {
         var caller = callers.of(call, node.model().answering(Tokens.CALLED));
-        var fresh = call.idempotencyKey() == null;
-        var admitted = node.waiters().submit(message(call, caller), Prefer.LONGEST, fresh);
+
+        var admitted = node.waiters().submitAndWait(call, message(call, caller));
         return switch (admitted.answer()) {
             case Outcome.Done(var value) -> response(value);
             case Outcome.Refused(var code, var detail) -> Problems.of(code, detail);
@@ -65,7 +65,7 @@ final class ApiRoutes {
                 .put("path", path);
         data.set("query", Json.of(call.query().joined()));
         data.set("headers", kept.of(call.headers()));
-        var bytes = call.body(Admission.MAX_DATA + node.settings().limits().envelope());
+        var bytes = call.body(node.maxBodyBytes());
         data.set("body", body(call, bytes));
         if (bytes.length > 0 && !RawBodies.add(data, bytes) && data.get("body").isNull()) {
             throw new KontorException(
@@ -77,7 +77,7 @@ final class ApiRoutes {
         var message = Admission.admit(
                 node.model(),
                 new Inbound(
-                        key == null ? node.ids().next() : key,
+                        node.ids().forMessage(call),
                         key == null ? SOURCE : Call.sourceOf(SOURCE, caller.owner()),
                         Tokens.CALLED,
                         null,

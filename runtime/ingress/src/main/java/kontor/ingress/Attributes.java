@@ -1,7 +1,5 @@
 package kontor.ingress;
 
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -20,29 +18,6 @@ final class Attributes {
             Set.of(Message.RUNS, Message.DB, Message.SCHEDULES, HttpWrite.SOURCE, ApiRoutes.SOURCE);
 
     private Attributes() {}
-
-    static @Nullable String text(ObjectNode event, String name, String at) {
-        var value = event.get(name);
-        if (value == null || value instanceof NullNode) {
-            return null;
-        }
-        if (!value.isTextual() || value.textValue().isEmpty()) {
-            throw Refusal.at("KON-1422", at + "/" + name, "expected text that is not empty");
-        }
-        return value.textValue();
-    }
-
-    static String required(ObjectNode event, String name, String at) {
-        var value = text(event, name, at);
-        if (value == null) {
-            throw missing(at + "/" + name);
-        }
-        return value;
-    }
-
-    static Refusal missing(String pointer) {
-        return Refusal.at("KON-1422", pointer, "missing; expected text");
-    }
 
     static String source(String source, String at) {
         Admission.checkId(source, at + "/source");

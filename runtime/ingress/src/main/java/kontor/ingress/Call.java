@@ -25,6 +25,7 @@ final class Call {
     private static final HeaderName TRACESTATE = HeaderNames.create(Tracing.STATE);
 
     private static final HeaderName FORWARDED_PREFIX = HeaderNames.create("X-Forwarded-Prefix");
+    private static final String BEARER = "bearer ";
     private static final Pattern PREFIX = Pattern.compile("(/[A-Za-z0-9._~%-]+)+/?");
 
     /** Where the bytes of the body come from. */
@@ -40,7 +41,7 @@ final class Call {
     private final Headers headers;
     private final Body body;
     private Map<String, String> variables = Map.of();
-    private @Nullable String by;
+
     private @Nullable Principal principal;
     private Rights rights = Rights.NONE;
     private String remote = "";
@@ -82,11 +83,7 @@ final class Call {
     /** Who asks; null when nobody is known. */
     @Nullable
     String by() {
-        return by;
-    }
-
-    void by(@Nullable String principal) {
-        this.by = principal;
+        return principal == null ? null : principal.name();
     }
 
     /** The authenticated caller; null on a route without credentials. */
@@ -102,7 +99,6 @@ final class Call {
     void caller(@Nullable Principal caller, Rights given) {
         this.principal = caller;
         this.rights = given;
-        this.by = caller == null ? null : caller.name();
     }
 
     /** Refuses (KON-1650) a caller who lacks a permission. */
@@ -118,7 +114,7 @@ final class Call {
                 : "roles: " + String.join(", ", principal.roles());
         return new KontorException(
                 "KON-1650",
-                (by == null ? "the caller" : by) + " (" + roles + ") is not allowed to do this: it needs " + missing
+                (by() == null ? "the caller" : by()) + " (" + roles + ") is not allowed to do this: it needs " + missing
                         + "; ask an administrator for that permission");
     }
 
@@ -160,6 +156,15 @@ final class Call {
         return query;
     }
 
+    /** The bearer token; null when the request has none. */
+    @Nullable
+    String bearerToken() {
+        var given = header(HeaderNames.AUTHORIZATION);
+        return given != null && given.regionMatches(true, 0, BEARER, 0, BEARER.length())
+                ? given.substring(BEARER.length()).strip()
+                : null;
+    }
+
     /** The {@code Idempotency-Key}, null when there is none; refused (KON-1425) when it is no id. */
     @Nullable
     String idempotencyKey() {
@@ -175,7 +180,7 @@ final class Call {
      * two callers names two messages. Without a key, or where nobody is known, it is the source itself.
      */
     String source(String source) {
-        return header(IDEMPOTENCY_KEY) == null ? source : sourceOf(source, by);
+        return header(IDEMPOTENCY_KEY) == null ? source : sourceOf(source, by());
     }
 
     /** The source of what a key of this owner names. */

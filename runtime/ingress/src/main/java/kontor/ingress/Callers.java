@@ -1,15 +1,13 @@
 package kontor.ingress;
 
-import io.helidon.http.HeaderNames;
-import java.util.Locale;
 import java.util.function.Predicate;
+import kontor.ingress.access.Keys;
 import kontor.kernel.model.RuleModel;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /** Who calls a business's own API, and how often. */
 final class Callers {
-    private static final String BEARER = "bearer ";
 
     private final Tokens tokens;
     private final Rates rates;
@@ -56,15 +54,11 @@ final class Callers {
                     "the token stands for no account: it is wrong, has expired or was deleted; send a valid one as"
                             + " Authorization: Bearer <key or JWT>");
         }
-        return new Caller(account, Tokens.hash(token));
+        return new Caller(account, Keys.hash(token));
     }
 
     private static @Nullable String token(Call call) {
-        var given = call.header(HeaderNames.AUTHORIZATION);
-        if (given == null || !given.toLowerCase(Locale.ROOT).startsWith(BEARER)) {
-            return null;
-        }
-        var token = given.substring(BEARER.length()).strip();
-        return token.isEmpty() ? null : token;
+        var token = call.bearerToken();
+        return token == null || token.isEmpty() ? null : token;
     }
 }

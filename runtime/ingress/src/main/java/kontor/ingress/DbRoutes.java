@@ -98,7 +98,7 @@ final class DbRoutes {
 
     // The newest version is at hand; an older one is folded from the history.
     private EntityState at(NounModel noun, String id, long version) {
-        var now = Stages.join(node.store().entity(noun.name(), id)).orElse(EntityState.NONE);
+        var now = node.entity(noun, id);
         return now.exists() && now.version() == version
                 ? now
                 : versions.at(noun, id, version).orElse(EntityState.NONE);
@@ -137,7 +137,7 @@ final class DbRoutes {
     }
 
     private Reply now(NounModel noun, String id) {
-        var entity = Stages.join(node.store().entity(noun.name(), id)).orElse(EntityState.NONE);
+        var entity = node.entity(noun, id);
         if (entity.exists()) {
             return row(id, entity);
         }

@@ -1,11 +1,11 @@
 package kontor.ingress;
 
-import static kontor.ingress.Attributes.missing;
-import static kontor.ingress.Attributes.required;
 import static kontor.ingress.Attributes.source;
 import static kontor.ingress.Attributes.subject;
-import static kontor.ingress.Attributes.text;
 import static kontor.ingress.Attributes.time;
+import static kontor.ingress.JsonMembers.missing;
+import static kontor.ingress.JsonMembers.required;
+import static kontor.ingress.JsonMembers.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -72,11 +72,6 @@ final class EventsIn {
         SINGLE,
         /** A list, answered by a list. */
         BATCH
-    }
-
-    /** Reads a request. */
-    Posted read(Call call) {
-        return read(call, _ -> {});
     }
 
     /** The same; hands over each event, and tells of all in a batch that are refused there. */

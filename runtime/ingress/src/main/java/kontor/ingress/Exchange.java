@@ -1,6 +1,7 @@
 package kontor.ingress;
 
 import io.helidon.common.buffers.DataReader;
+import io.helidon.http.Header;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
 import io.helidon.http.Status;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.util.List;
 import kontor.kernel.message.TraceContext;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
@@ -43,13 +45,16 @@ final class Exchange implements Filter {
     private final InFlight inFlight;
     private final Metrics metrics;
     private final IoWatch watch;
+    /** Lists the services that this node simulates, so that no client mistakes it for a production node. */
+    private final @Nullable Header madeUp;
 
-    Exchange(Router router, Gate gate, InFlight inFlight, Metrics metrics, IoWatch watch) {
+    Exchange(Router router, Gate gate, InFlight inFlight, Metrics metrics, IoWatch watch, List<String> madeUp) {
         this.router = router;
         this.gate = gate;
         this.inFlight = inFlight;
         this.metrics = metrics;
         this.watch = watch;
+        this.madeUp = madeUp.isEmpty() ? null : HeaderValues.create("Kontor-Made-Up", String.join(", ", madeUp));
     }
 
     /** Answers further requests by other routes. */
@@ -133,6 +138,9 @@ final class Exchange implements Filter {
 
     @Override
     public void filter(FilterChain chain, RoutingRequest request, RoutingResponse response) {
+        if (madeUp != null) {
+            response.header(madeUp);
+        }
         long began = System.nanoTime();
         inFlight.enter();
         Connection.answering();
@@ -165,11 +173,8 @@ final class Exchange implements Filter {
             var call = new Call(prologue.method().text(), path, query, request.headers(), body);
             call.remote(request.remotePeer().host());
             var match = router.find(call.method(), call.path());
-            gate.check(
-                    call,
-                    request.authority(),
-                    call::remote,
-                    match instanceof Router.Match.Found found ? found.route() : null);
+            gate.check(call, request.authority(), match instanceof Router.Match.Found found ? found.route() : null);
+
             return routed(call, match);
         } catch (RuntimeException e) {
             return new Answered(NO_ROUTE, Problems.of(e));

@@ -5,7 +5,6 @@ import io.helidon.http.HeaderNames;
 import io.helidon.http.Headers;
 import java.util.Locale;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
@@ -32,10 +31,6 @@ final class Gate {
     private final Access access;
     private final Rates rates;
 
-    Gate(IngressSettings settings, Rates rates) {
-        this(settings, rates, new Access(settings));
-    }
-
     Gate(IngressSettings settings, Rates rates, Access access) {
         this.settings = settings;
         this.rates = rates;
@@ -46,16 +41,11 @@ final class Gate {
      * Refuses a call: KON-1403 from another site or through a proxy while the node is open, KON-1401 without a valid key, KON-1429 over
      * the rate. Health is for everybody; {@code /api} has the business's own tokens.
      */
-    void check(Call call, String authority, Supplier<String> remote) {
-        check(call, authority, remote, null);
-    }
-
-    /** The same for a call that has a route, which decides whether a credential is needed. */
-    void check(Call call, String authority, Supplier<String> remote, @Nullable Route route) {
+    void check(Call call, String authority, @Nullable Route route) {
         var area = call.path().getFirst();
-        if (area.equals(WebhookRoutes.AREA)) {
+        if (area.equals("webhooks")) {
             // The route checks the signature, so a provider may also come through a tunnel to an open node.
-            rates.count(remote);
+            rates.count(call::remote);
             return;
         }
         var open = access.open();
@@ -64,10 +54,11 @@ final class Gate {
             onlyThisMachine(authority, call.header(HeaderNames.ORIGIN), call.header(FETCH_SITE));
         }
         if (route == null ? !WITHOUT_KEY.contains(area) : route.need().credential()) {
-            access.identify(call, open);
+            var principal = access.principal(call.bearerToken(), open);
+            call.caller(principal, access.rights(principal));
         }
         if (!OF_ANOTHER_COUNT.contains(area)) {
-            rates.count(() -> call.by() == null ? remote.get() : call.by());
+            rates.count(() -> call.by() == null ? call.remote() : call.by());
         }
     }
 

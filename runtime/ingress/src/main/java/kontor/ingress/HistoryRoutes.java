@@ -110,7 +110,7 @@ final class HistoryRoutes {
         if (fold.isDecrypted) {
             new Versions(asStored).each(noun, id, 0, fold::link);
         }
-        var stored = Stages.join(node.store().entity(noun.name(), id)).orElse(EntityState.NONE);
+        var stored = node.entity(noun, id);
         if (fold.events == 0 && stored.version() == 0) {
             throw unknown(noun, id);
         }
@@ -134,10 +134,6 @@ final class HistoryRoutes {
 
         /** Whether its events are not in the stored form, which the hashes are of. */
         private final boolean isDecrypted;
-
-        Fold(NounModel noun) {
-            this(noun, false);
-        }
 
         Fold(NounModel noun, boolean isDecrypted) {
             this.noun = noun;

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Refusal;
@@ -53,7 +52,7 @@ final class ImportRoutes {
         for (var row : rows) {
             outcomes.add(CompletableFuture.supplyAsync(() -> outcome(noun, row, source), THREADS));
         }
-        return Reply.json(200, Views.list(outcomes, null, ImportRoutes::joined));
+        return Reply.json(200, Views.list(outcomes, null, Stages::join));
     }
 
     private List<JsonNode> rows(JsonNode body) {
@@ -110,13 +109,5 @@ final class ImportRoutes {
                 .put("outcome", "refused")
                 .put("code", refusal.code())
                 .put("detail", refusal.getMessage());
-    }
-
-    private static ObjectNode joined(CompletableFuture<ObjectNode> outcome) {
-        try {
-            return outcome.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException failure ? failure : e;
-        }
     }
 }

@@ -46,7 +46,7 @@ final class Imports {
         var id = id(noun, row);
         KontorException moved = null;
         for (int i = 0; i < ATTEMPTS; i++) {
-            var now = Stages.join(node.store().entity(noun.name(), id)).orElse(EntityState.NONE);
+            var now = node.entity(noun, id);
             var wanted = Merge.of(noun, now, (ObjectNode) row);
             if (wanted.isEmpty() && now.exists()) {
                 return outcome(id, "unchanged", now.version());

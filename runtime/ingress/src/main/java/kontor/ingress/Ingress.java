@@ -1,11 +1,6 @@
 package kontor.ingress;
 
-import io.helidon.common.socket.SocketOptions;
-import io.helidon.http.DirectHandler;
-import io.helidon.webserver.ErrorHandling;
 import io.helidon.webserver.WebServer;
-import io.helidon.webserver.http.DirectHandlers;
-import io.helidon.webserver.http.HttpRouting;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -18,7 +13,6 @@ import kontor.ingress.access.Keys;
 import kontor.kernel.access.KeyRingStore;
 import kontor.kernel.lint.Flow;
 import kontor.kernel.lint.Flow.Does;
-import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Embedder;
@@ -57,8 +51,7 @@ public final class Ingress implements AutoCloseable {
             IngressSettings settings,
             Deployed first,
             Gateway gateway,
-            Queries store,
-            Queries forPeople,
+            Store store,
             InstantSource clock,
             Embedder embedder,
             NodeMeters meters,
@@ -66,7 +59,7 @@ public final class Ingress implements AutoCloseable {
         this.settings = settings;
         var oidc = settings.access().oidc();
         this.provider = oidc == null ? null : new OidcClient(oidc, clock);
-        this.metrics = new Metrics(meters);
+        this.metrics = new Metrics(meters.registry());
         this.streams = new Streams(settings.limits().streams());
         var waiters = new Waiters(gateway, settings.limits().waiters());
         var ids = new NewIds(clock);
@@ -84,6 +77,7 @@ public final class Ingress implements AutoCloseable {
                 metrics.latencies(),
                 () -> clock.instant().getEpochSecond(),
                 System::nanoTime);
+        var forPeople = store.forPeople();
         this.routers = deployed -> {
             meters.add(deployed.model());
             return new Router(routes(
@@ -92,8 +86,8 @@ public final class Ingress implements AutoCloseable {
                     embedder,
                     deployed));
         };
-        this.exchange = new Exchange(routers.apply(first), gate, inFlight, metrics, watch);
-        this.server = server(exchange);
+        this.exchange = new Exchange(routers.apply(first), gate, inFlight, metrics, watch, settings.madeUp());
+        this.server = WebServers.create(settings, watch, exchange);
     }
 
     /** Serves another release. Connections and streams stay open. */
@@ -161,7 +155,7 @@ public final class Ingress implements AutoCloseable {
             NodeMeters meters,
             Keys keys) {
         settings.check(keys.ring().closed());
-        var ingress = new Ingress(settings, deployed, gateway, store, store.forPeople(), clock, embedder, meters, keys);
+        var ingress = new Ingress(settings, deployed, gateway, store, clock, embedder, meters, keys);
         try {
             ingress.server.start();
             // The server logs why it cannot listen, and returns.
@@ -203,18 +197,19 @@ public final class Ingress implements AutoCloseable {
     // The order counts: a path that two patterns match belongs to the earlier one.
     private List<Route> routes(Node node, Rates rates, Embedder embedder, Deployed deployed) {
         var versions = new Versions(node.store());
+        var writes = new WriteRoutes(node, versions);
         var does = deployed.does();
         var routes = new ArrayList<Route>();
         routes.addAll(new StreamRoutes(node, streams, access).routes());
         routes.addAll(new EventsRoutes(node, tokens).routes());
         routes.addAll(new SearchRoutes(node::noun, node.store(), embedder).routes());
         routes.addAll(new DbRoutes(node, versions).routes());
-        routes.addAll(new WriteRoutes(node, versions).routes());
+        routes.addAll(writes.routes());
         routes.addAll(new ImportRoutes(node).routes());
         routes.addAll(new HistoryRoutes(node, versions).routes());
         routes.addAll(new VerifyRoutes(node).routes());
         routes.addAll(new VerbRoutes(node).routes());
-        routes.addAll(new WriteRoutes(node, versions).forgetRoutes());
+        routes.addAll(writes.forgetRoutes());
         routes.addAll(new RunsRoutes(node, answers).routes());
         routes.addAll(new SchedulesRoutes(node, answers).routes());
         routes.addAll(new ApiRoutes(
@@ -234,44 +229,8 @@ public final class Ingress implements AutoCloseable {
         routes.addAll(new SignInRoutes(node, access.keys(), provider).routes());
         routes.addAll(new ConsoleFiles().routes());
         routes.addAll(new McpRoutes(node, routes).routes());
-        routes.add(description(node, routes).needs(Need.ANY_CALLER));
+        routes.addAll(new OpenApiRoutes(node.model(), access::open, routes).routes());
         return routes;
-    }
-
-    private Route description(Node node, List<Route> routes) {
-        var about = new Route.About("This description", List.of(), null, 200, "AnyObject");
-        var all = List.copyOf(routes);
-        return Route.of("GET", "/openapi.json", about, call -> {
-            var api = new OpenApi(node.model(), access.open(), call.rights());
-            var document = api.document(all);
-            if (!call.prefix().isEmpty()) {
-                document.putArray("servers").addObject().put("url", call.prefix());
-            }
-            return Reply.of(200, Reply.JSON, Json.bytes(document));
-        });
-    }
-
-    private WebServer server(Exchange exchange) {
-        var direct = DirectHandlers.builder();
-        for (var event : DirectHandler.EventType.values()) {
-            direct.addHandler(event, new Unrouted());
-        }
-        return WebServer.builder()
-                .host(settings.host())
-                .port(settings.port())
-                .shutdownHook(false)
-                .featuresDiscoverServices(false)
-                .protocolsDiscoverServices(false)
-                .addConnectionSelector(
-                        new Connections(settings.limits().headerBytes(), watch, Connections.Patience.USUAL))
-                .maxTcpConnections(settings.limits().connections())
-                .connectionOptions(SocketOptions.builder().tcpNoDelay(true).build())
-                .directHandlers(direct.build())
-                .errorHandling(ErrorHandling.builder().includeEntity(true).build())
-                .addRouting(HttpRouting.builder()
-                        .addFilter(new MadeUp(settings.madeUp()))
-                        .addFilter(exchange))
-                .build();
     }
 
     /** The port it listens on. */

@@ -126,11 +126,6 @@ public record IngressSettings(
     }
 
     /** Refuses (KON-1201) to be open to other machines, and keys that can be guessed; JWTs that are not safe (KON-1203). */
-    void check() {
-        check(false);
-    }
-
-    /** The same; {@code closed} says that the store has had an administrator's key. */
     void check(boolean closed) {
         if (jwt != null) {
             jwt.check();

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import kontor.ingress.access.Keys;
 import kontor.ingress.access.Principal;
 import kontor.kernel.access.Roles;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ final class JwtRoles {
     /** The token's subject with its roles; null where the token is invalid or lacks the claim. */
     @Nullable
     Principal principal(String token) {
-        var hash = Tokens.hash(token);
+        var hash = Keys.hash(token);
         var now = clock.instant();
         var known = byHash.get(hash);
         if (known != null && now.isBefore(known.until())) {

@@ -62,13 +62,13 @@ final class KeysRoutes {
         var wanted = given.valueStream().map(JsonNode::textValue).toList();
         wanted.forEach(this::requireTarget);
         var expires = body.hasNonNull("expiresAt") ? expiry(body) : null;
-        var made = admin.add(Attributes.required(body, "name", ""), wanted, expires, call.by());
+        var made = admin.add(JsonMembers.required(body, "name", ""), wanted, expires, call.by());
         return logged(call, "added", 201, made.put("open", access.open()));
     }
 
     private static Instant expiry(ObjectNode body) {
         try {
-            return TimeText.instant(Attributes.required(body, "expiresAt", ""));
+            return TimeText.instant(JsonMembers.required(body, "expiresAt", ""));
         } catch (DateTimeException e) {
             throw Refusal.at("KON-1422", "/expiresAt", String.valueOf(e.getMessage()));
         }

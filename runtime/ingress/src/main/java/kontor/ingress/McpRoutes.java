@@ -3,7 +3,6 @@ package kontor.ingress;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import kontor.ingress.JsonRpc.Refused;
-import kontor.kernel.message.Admission;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Nearest;
 
@@ -26,11 +25,7 @@ final class McpRoutes {
     private final int mostBytes;
 
     McpRoutes(Node node, List<Route> routes) {
-        this(
-                new McpTools(node.model()),
-                new McpCalls(routes),
-                BuiltIns.businesses(node.model()),
-                Admission.MAX_DATA + node.settings().limits().envelope());
+        this(new McpTools(node.model()), new McpCalls(routes), BuiltIns.businesses(node.model()), node.maxBodyBytes());
     }
 
     McpRoutes(McpTools tools, McpCalls calls, List<String> businesses, int mostBytes) {

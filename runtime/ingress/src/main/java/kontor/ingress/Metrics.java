@@ -27,8 +27,8 @@ final class Metrics implements AutoCloseable {
 
     private record Answered(String method, String route, int status) {}
 
-    Metrics(NodeMeters meters) {
-        registry = meters.registry();
+    Metrics(PrometheusMeterRegistry registry) {
+        this.registry = registry;
         collector.bindTo(registry);
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);

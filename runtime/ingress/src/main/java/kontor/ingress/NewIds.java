@@ -2,6 +2,8 @@ package kontor.ingress;
 
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import kontor.kernel.message.Ids;
+import org.jspecify.annotations.Nullable;
 
 /** Ids for what comes without one: 26 characters, in the order of time. */
 final class NewIds {
@@ -29,5 +31,16 @@ final class NewIds {
             id[OF_TIME + i] = ALPHABET[bytes[i] & 31];
         }
         return new String(id);
+    }
+
+    /** Returns the id of a request's message: its {@code Idempotency-Key}, or else a new id. */
+    String forMessage(Call call) {
+        var key = call.idempotencyKey();
+        return key == null ? next() : key;
+    }
+
+    /** Returns the id of an entity to create. It is derived from the key, so that a retry means the same entity. */
+    String forEntity(String source, @Nullable String key) {
+        return key == null ? next() : Ids.ofStep(source, 0, key);
     }
 }

@@ -1,6 +1,10 @@
 package kontor.ingress;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.InstantSource;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.message.Admission;
+import kontor.kernel.message.Admission.Inbound;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.model.NounModel;
@@ -37,5 +41,29 @@ record Node(
                     "there is no noun '" + name + "'; " + Nearest.hint(name, known, "GET /db lists the nouns"));
         }
         return noun;
+    }
+
+    /** Returns the stored state of an entity; {@link EntityState#NONE} if there has never been one. */
+    EntityState entity(NounModel noun, String id) {
+        return Stages.join(store.entity(noun.name(), id)).orElse(EntityState.NONE);
+    }
+
+    /** Returns the size limit, in bytes, of a request body that holds one message. */
+    int maxBodyBytes() {
+        return Admission.MAX_DATA + settings.limits().envelope();
+    }
+
+    /** Returns the message that a request sends, from the caller's own source below {@code source}. */
+    Inbound inbound(Call call, String source, String type, JsonNode data) {
+        return new Inbound(
+                ids.forMessage(call),
+                call.source(source),
+                type,
+                null,
+                clock.instant(),
+                data,
+                "",
+                call.by(),
+                call.traceparent());
     }
 }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import kontor.ingress.access.Keys;
 import kontor.ingress.access.OidcSettings;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
@@ -201,7 +202,7 @@ final class OidcClient {
     }
 
     private static String sha256(String text) {
-        return Base64URL.encode(HexFormat.of().parseHex(Tokens.hash(text))).toString();
+        return Base64URL.encode(HexFormat.of().parseHex(Keys.hash(text))).toString();
     }
 
     private static String form(Map<String, String> fields) {

@@ -115,7 +115,7 @@ final class OidcProvider {
         var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         try {
             var response = http.sendAsync(
-                            request.header("Accept", Reply.JSON).build(),
+                            request.header("Accept", "application/json").build(),
                             BodyHandlers.limiting(BodyHandlers.ofByteArray(), LARGEST_ANSWER))
                     .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
             return new Answer(response.statusCode(), json(response.body()));

@@ -2,10 +2,8 @@ package kontor.ingress;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import kontor.kernel.access.Rights;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
@@ -17,70 +15,9 @@ final class OpenApi {
     private static final String NOUN = "{noun}";
     private static final String REST = "...}";
 
-    private record Parameter(String in, String schema, String description) {}
-
-    private static final Map<String, Parameter> PARAMETERS = Map.ofEntries(
-            Map.entry("where", new Parameter("query", "string", "A condition as JSON: {\"status\":\"trial\"}")),
-            Map.entry("sort", new Parameter("query", "string", "Fields, comma-separated, each with - for descending")),
-            Map.entry("limit", new Parameter("query", "integer", "Items of a page: 1 to 1000, 100 by default")),
-            Map.entry("cursor", new Parameter("query", "string", "Where the page before ended")),
-            Map.entry("type", new Parameter("query", "string", "Only messages of this type")),
-            Map.entry("since", new Parameter("query", "string", "Only from this time on, in RFC 3339")),
-            Map.entry(
-                    "after", new Parameter("query", "integer", "Only figures after this time, in seconds since 1970")),
-            Map.entry(
-                    "newest",
-                    new Parameter(
-                            "query",
-                            "integer",
-                            "1 to 500: where more have come than this, only the newest of them, four times a second;"
-                                    + " an event of the type gap tells of it")),
-            Map.entry(
-                    "lastEventId",
-                    new Parameter("query", "string", "As Last-Event-ID, for clients that cannot send the header")),
-            Map.entry("source", new Parameter("query", "string", "The message's source, where several share the id")),
-            Map.entry("version", new Parameter("query", "integer", "The entity as it was at this version")),
-            Map.entry("at", new Parameter("query", "string", "The entity as it was at this time, in RFC 3339")),
-            Map.entry("state", new Parameter("query", "string", "Only runs in this state")),
-            Map.entry("noun", new Parameter("query", "string", "Only the entities of this noun")),
-            Map.entry(
-                    "forget", new Parameter("query", "boolean", "Also destroy the key of the person's data, for good")),
-            Map.entry("rule", new Parameter("query", "string", "Only runs of this rule")),
-            Map.entry("release", new Parameter("query", "string", "Only runs that follow this release")),
-            Map.entry(
-                    "retry:newest",
-                    new Parameter(
-                            "query", "boolean", "Move the run to the newest code, whatever the values of its steps")),
-            Map.entry("traceparent", new Parameter("header", "string", "Where in which trace the caller is (W3C)")),
-            Map.entry("Idempotency-Key", new Parameter("header", "string", "The same key again gets the same answer")),
-            Map.entry("Prefer", new Parameter("header", "string", "wait=0 to wait=60: seconds to wait for the runs")),
-            Map.entry(
-                    "If-Match", new Parameter("header", "string", "The version that the entity must be at, in quotes")),
-            Map.entry(
-                    "Mcp-Protocol-Version",
-                    new Parameter("header", "string", "The protocol's version: 2026-07-28, 2025-11-25 or 2025-06-18")),
-            Map.entry("Mcp-Method", new Parameter("header", "string", "The body's method; from 2026-07-28 on")),
-            Map.entry("Mcp-Name", new Parameter("header", "string", "The tool that is called; from 2026-07-28 on")),
-            Map.entry("Last-Event-ID", new Parameter("header", "string", "The message after which to go on")));
-
-    /** Whether a parameter that routes name stands in the query, not in a header. */
-    static boolean isQuery(String name) {
-        var known = PARAMETERS.get(name);
-        return known != null && known.in.equals("query");
-    }
-
-    /** The name on the wire. Where two calls mean different things by one, a key has its call before a colon. */
-    static String nameOf(String key) {
-        return key.substring(key.indexOf(':') + 1);
-    }
-
     private final Model model;
     private final boolean open;
     private final Rights rights;
-
-    OpenApi(Model model, boolean open) {
-        this(model, open, Rights.ALL);
-    }
 
     /** A description of the calls that these rights allow. */
     OpenApi(Model model, boolean open, Rights rights) {
@@ -173,15 +110,12 @@ final class OpenApi {
             }
         }
         for (var name : names) {
-            var known = PARAMETERS.get(name);
-            if (known == null) {
-                throw new IllegalArgumentException("the parameter " + name + " is not described");
-            }
+            var known = Parameter.of(name);
             all.addObject()
-                    .put("name", nameOf(name))
-                    .put("in", known.in)
-                    .put("description", known.description)
-                    .set("schema", Schemas.typed(known.schema));
+                    .put("name", Parameter.nameOf(name))
+                    .put("in", known.in())
+                    .put("description", known.description())
+                    .set("schema", Schemas.typed(known.schema()));
         }
         return all;
     }
@@ -220,17 +154,5 @@ final class OpenApi {
 
     private static ObjectNode schema(String name, String noun) {
         return Json.object().set("schema", Schemas.ref(OpenApiSchemas.name(name, noun)));
-    }
-
-    /** Every schema that routes name; for the test that each one is described. */
-    static List<String> named(Route route) {
-        var names = new ArrayList<String>();
-        if (route.about().body() != null) {
-            names.add(route.about().body());
-        }
-        if (route.about().answer() != null) {
-            names.add(route.about().answer());
-        }
-        return names;
     }
 }

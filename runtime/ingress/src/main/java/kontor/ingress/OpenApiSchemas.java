@@ -3,11 +3,13 @@ package kontor.ingress;
 import static kontor.kernel.access.Permission.Operation.READ;
 import static kontor.kernel.access.Permission.Operation.WRITE;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import kontor.kernel.access.Permission;
 import kontor.kernel.access.Permission.Scope;
 import kontor.kernel.access.Rights;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.JsonSchema;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
@@ -43,7 +45,8 @@ final class OpenApiSchemas {
         runs();
         rest();
         keys();
-        SubscriptionBodies.SCHEMAS.forEach((name, record) -> all.set(OWN + name, Schemas.of(Shapes.struct(record))));
+        SubscriptionBodies.SCHEMAS.forEach(
+                (name, record) -> all.set(OWN + name, JsonSchema.forApi(Shapes.struct(record))));
         all.set(OWN + "Subscriptions", list(Schemas.ref(OWN + "Subscription")));
         return all;
     }
@@ -65,8 +68,8 @@ final class OpenApiSchemas {
 
     private void noun(NounModel noun) {
         var name = noun.name();
-        all.set(name, Schemas.of(noun.shape()));
-        var fresh = Schemas.of(noun.shape());
+        all.set(name, JsonSchema.forApi(noun.shape()));
+        var fresh = JsonSchema.forApi(noun.shape());
         fresh.set("required", withoutId(noun));
         all.set(name + ".New", fresh);
         all.set(name + ".Change", change(noun));
@@ -91,7 +94,7 @@ final class OpenApiSchemas {
         all.set(name + ".Found", list(found));
     }
 
-    private static com.fasterxml.jackson.databind.JsonNode withoutId(NounModel noun) {
+    private static JsonNode withoutId(NounModel noun) {
         var required = Json.object().putArray("required");
         noun.fields().stream().filter(field -> field.required()).forEach(field -> required.add(field.name()));
         return required;
@@ -109,14 +112,14 @@ final class OpenApiSchemas {
                 continue;
             }
             var either = properties.putObject(field.name()).putArray("anyOf");
-            either.add(Schemas.of(field.shape())).add(Schemas.typed("null"));
+            either.add(JsonSchema.forApi(field.shape())).add(Schemas.typed("null"));
             either.add(Schemas.ref(OWN + "Operator"));
         }
         return schema.put("additionalProperties", false);
     }
 
     private static ObjectNode rows(NounModel noun) {
-        var row = Schemas.of(noun.shape());
+        var row = JsonSchema.forApi(noun.shape());
         row.putArray("required").add("id");
         var schema = Schemas.typed("object");
         var properties = schema.putObject("properties");
@@ -128,7 +131,7 @@ final class OpenApiSchemas {
     }
 
     private void verb(VerbModel verb) {
-        all.set(verb.name(), Schemas.of(verb.shape()));
+        all.set(verb.name(), JsonSchema.forApi(verb.shape()));
         var event = Schemas.typed("object");
         event.putObject("properties")
                 .<ObjectNode>set("type", Schemas.typed("string").put("const", verb.name()))

@@ -20,6 +20,7 @@ final class Problems {
 
     private static final Logger LOG = LoggerFactory.getLogger(Problems.class);
     private static final SecureRandom CHANCE = new SecureRandom();
+    private static final String REFUSED_BY_BUSINESS = "KON-2500";
     private static final String RETRY_AFTER_SECONDS = "1";
 
     private static final Map<String, Integer> STATUS = Map.ofEntries(
@@ -148,6 +149,11 @@ final class Problems {
     /** The problem of a refusal that came back from a run. */
     static Reply of(String code, String detail) {
         return of(status(code), code, detail, List.of());
+    }
+
+    /** Like {@link #of(String, String)} for a verb about one entity: a business refuses it because of the entity's state. */
+    static Reply ofRefusedVerb(String code, String detail) {
+        return of(code.equals(REFUSED_BY_BUSINESS) ? 409 : status(code), code, detail, List.of());
     }
 
     static Reply of(int status, String code, @Nullable String detail, List<Problem> problems) {

@@ -2,9 +2,11 @@ package kontor.ingress;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.helidon.http.HeaderName;
+import io.helidon.http.HeaderNames;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import kontor.kernel.model.Json;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +65,7 @@ record Reply(int status, List<Field> headers, Content content) {
     }
 
     private static Field typed(String type) {
-        return new Field(io.helidon.http.HeaderNames.CONTENT_TYPE, type);
+        return new Field(HeaderNames.CONTENT_TYPE, type);
     }
 
     /** The value of a header, null when it is absent. */
@@ -79,14 +81,14 @@ record Reply(int status, List<Field> headers, Content content) {
     /** Another status with the same headers, and without content. */
     Reply withoutContent(int other) {
         var kept = headers.stream()
-                .filter(field -> !field.name().equals(io.helidon.http.HeaderNames.CONTENT_TYPE))
+                .filter(field -> !field.name().equals(HeaderNames.CONTENT_TYPE))
                 .toList();
         return new Reply(other, kept, empty(other).content());
     }
 
     /** The same reply with one more header. */
     Reply with(HeaderName name, String value) {
-        var more = new java.util.ArrayList<>(headers);
+        var more = new ArrayList<>(headers);
         more.add(new Field(name, value));
         return new Reply(status, more, content);
     }

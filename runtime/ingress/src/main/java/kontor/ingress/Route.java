@@ -14,11 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param need the permission that a caller must have
  */
 record Route(String method, String pattern, About about, Handler handler, Need need) {
-    /** A route for administrators, unless {@link #needs} says otherwise. */
-    Route(String method, String pattern, About about, Handler handler) {
-        this(method, pattern, about, handler, Need.ADMINISTER);
-    }
-
     /** The same route for callers with another permission. */
     Route needs(Need other) {
         return new Route(method, pattern, about, handler, other);
@@ -42,7 +37,7 @@ record Route(String method, String pattern, About about, Handler handler, Need n
      * What the API's description says.
      *
      * @param summary one line
-     * @param parameters names of query parameters and headers, which {@link OpenApi} knows
+     * @param parameters names of query parameters and headers, which {@link Parameter} knows
      * @param body the schema of the request's body, null when it takes none
      * @param status the status of success
      * @param answer the schema of the answer, null when it has no JSON
@@ -63,17 +58,18 @@ record Route(String method, String pattern, About about, Handler handler, Need n
         if (call.hasQuery() && !ANY_QUERY.contains(call.path().getFirst())) {
             call.query()
                     .only(about.parameters().stream()
-                            .filter(OpenApi::isQuery)
-                            .map(OpenApi::nameOf)
+                            .filter(Parameter::isQuery)
+                            .map(Parameter::nameOf)
                             .toList());
         }
     }
 
     static Route get(String pattern, String summary, String answer, Handler handler, String... parameters) {
-        return new Route("GET", pattern, new About(summary, List.of(parameters), null, 200, answer), handler);
+        return of("GET", pattern, new About(summary, List.of(parameters), null, 200, answer), handler);
     }
 
+    /** Returns a route for administrators, unless {@link #needs} says otherwise. */
     static Route of(String method, String pattern, About about, Handler handler) {
-        return new Route(method, pattern, about, handler);
+        return new Route(method, pattern, about, handler, Need.ADMINISTER);
     }
 }

@@ -10,18 +10,13 @@ import org.jspecify.annotations.Nullable;
 /** Finds the route of a call by its decoded path; earlier routes win over later ones. */
 final class Router {
     private final Map<String, List<Entry>> byFirst = new HashMap<>();
-    private final List<Route> routes;
 
     Router(List<Route> routes) {
-        this.routes = List.copyOf(routes);
+
         for (var route : routes) {
             var parts = List.of(route.pattern().substring(1).split("/", -1));
             byFirst.computeIfAbsent(parts.getFirst(), _ -> new ArrayList<>()).add(new Entry(route, parts));
         }
-    }
-
-    List<Route> routes() {
-        return routes;
     }
 
     private record Entry(Route route, List<String> parts) {

@@ -85,7 +85,7 @@ final class SignInRoutes {
     }
 
     private Reply start(Call call) {
-        var start = provider().start(Attributes.required(body(call), "redirect", ""));
+        var start = provider().start(JsonMembers.required(body(call), "redirect", ""));
         return reply(Json.object()
                 .put("url", start.url())
                 .put("state", start.state())
@@ -97,9 +97,9 @@ final class SignInRoutes {
         var client = provider();
         var body = body(call);
         var person = client.finish(
-                Attributes.required(body, "code", ""),
-                Attributes.required(body, "verifier", ""),
-                Attributes.required(body, "redirect", ""));
+                JsonMembers.required(body, "code", ""),
+                JsonMembers.required(body, "verifier", ""),
+                JsonMembers.required(body, "redirect", ""));
         var roles = node.settings()
                 .access()
                 .roles()
@@ -117,7 +117,7 @@ final class SignInRoutes {
     }
 
     private Reply signOut(Call call) {
-        var token = Access.token(call);
+        var token = call.bearerToken();
         var person = Objects.requireNonNull(call.principal()).kind() == Principal.Kind.PERSON;
         if (person && token != null) {
             keys.signOut(token);

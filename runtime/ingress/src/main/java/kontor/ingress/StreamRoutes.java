@@ -89,7 +89,7 @@ final class StreamRoutes {
             while (stream.open()) {
                 var page = Stages.join(node.store().messagesAfter(position, Stream.PAGE));
                 // After the read, so that nothing accepted after a revocation is sent.
-                if (!access.isStillValid(call)) {
+                if (!access.isStillValid(call.bearerToken())) {
                     return;
                 }
                 for (var logged : page) {
@@ -116,7 +116,7 @@ final class StreamRoutes {
             long position = from;
             while (stream.open()) {
                 var page = Stages.join(node.store().messages(type, null, newest, null));
-                if (!access.isStillValid(call)) {
+                if (!access.isStillValid(call.bearerToken())) {
                     return;
                 }
                 long seen = position;

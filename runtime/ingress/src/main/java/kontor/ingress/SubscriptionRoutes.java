@@ -10,8 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import kontor.ingress.SubscriptionBodies.View;
 import kontor.kernel.message.Admission;
-import kontor.kernel.message.Admission.Inbound;
-import kontor.kernel.message.Ids;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Fit;
@@ -36,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code /subscriptions}: partners that get events as webhooks. Each change is a command, so the history names its caller. */
 final class SubscriptionRoutes {
     private static final String PATH = "/subscriptions";
+    private static final String SOURCE = "/http" + PATH;
     private static final String NOUN = $.WebhookSubscription.name();
 
     /** An event takes three steps of one run for each of its subscriptions. */
@@ -164,24 +163,13 @@ final class SubscriptionRoutes {
 
     private Reply manage(Call call, Operation operation, ObjectNode data, int status) {
         var key = call.idempotencyKey();
-        var source = call.source("/http" + PATH);
-        var id = operation == Operation.CREATE ? newId(source, key) : call.variable("id");
-        var inbound = new Inbound(
-                key == null ? node.ids().next() : key,
-                source,
-                $.WebhookSubscription.manage.name(),
-                null,
-                node.clock().instant(),
-                data.put("id", id).put("operation", Json.wireName(operation)),
-                "",
-                call.by(),
-                call.traceparent());
-        var admitted =
-                node.waiters().submit(Admission.admitInternal(node.model(), inbound), Prefer.LONGEST, key == null);
+        var id = operation == Operation.CREATE ? newId(call.source(SOURCE), key) : call.variable("id");
+        data.put("id", id).put("operation", Json.wireName(operation));
+        var inbound = node.inbound(call, SOURCE, $.WebhookSubscription.manage.name(), data);
+        var admitted = node.waiters().submitAndWait(call, Admission.admitInternal(node.model(), inbound));
         return switch (admitted.answer()) {
             case Outcome.Done(var state) -> done(call, operation, state, status);
-            case Outcome.Refused(var code, var detail) ->
-                code.equals("KON-2500") ? Problems.of(409, code, detail, List.of()) : Problems.of(code, detail);
+            case Outcome.Refused(var code, var detail) -> Problems.ofRefusedVerb(code, detail);
             case null ->
                 Problems.of(
                         "KON-1505",
@@ -190,12 +178,11 @@ final class SubscriptionRoutes {
         };
     }
 
-    // A function of the key, so that the same request again means the same subscription.
     private String newId(String source, @Nullable String key) {
         if (Stages.join(node.store().count(NOUN, Filter.EVERY)) >= MOST) {
             throw new KontorException("KON-1611", "there are " + MOST + " subscriptions already; delete one first");
         }
-        return key == null ? node.ids().next() : Ids.ofStep(source, 0, key);
+        return node.ids().forEntity(source, key);
     }
 
     private Reply done(Call call, Operation operation, JsonNode state, int status) {

@@ -4,8 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import kontor.ingress.access.Keys;
 import kontor.kernel.port.Queries;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
@@ -27,16 +26,6 @@ final class Tokens {
         this.jwts = jwts;
     }
 
-    /** SHA-256 of a token in hexadecimal digits: what an {@code ApiKey} holds. */
-    static String hash(String token) {
-        try {
-            var digest = MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
     /**
      * The account of a key, {@code <id>.<secret>}, or of a JWT, which has another dot; null when it stands for nobody. A key
      * is looked up each time, so that one that was deleted is refused at once.
@@ -55,7 +44,7 @@ final class Tokens {
             return null;
         }
         var state = key.state();
-        return same(hash(token), state.path("hash").asText()) ? textOf(state.get("account")) : null;
+        return same(Keys.hash(token), state.path("hash").asText()) ? textOf(state.get("account")) : null;
     }
 
     private static boolean same(String a, String b) {
@@ -78,7 +67,7 @@ final class Tokens {
         if (token == null) {
             return called;
         }
-        var kept = called.deepCopy().put("token", hash(token));
+        var kept = called.deepCopy().put("token", Keys.hash(token));
         return account == null ? kept.put("account", account(token)) : kept;
     }
 

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import kontor.kernel.access.Permission;
 import kontor.kernel.message.Admission;
-import kontor.kernel.message.Admission.Inbound;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.model.VerbModel;
@@ -15,7 +14,6 @@ import kontor.kernel.port.Gateway.Admitted;
 
 /** {@code POST /db/Task/{id}/complete} and the like: a verb of a noun, about one entity. */
 final class VerbRoutes {
-    private static final String OF_THE_BUSINESS = "KON-2500";
 
     private final Node node;
 
@@ -63,34 +61,18 @@ final class VerbRoutes {
     }
 
     private Reply send(Call call, VerbModel verb, String subject) {
-        var message = Admission.admit(node.model(), inbound(call, verb, subject));
-        var wait = Prefer.waiting(call.headers());
-        var fresh = call.idempotencyKey() == null;
-        return answer(node.waiters().submit(message, wait == null ? Prefer.LONGEST : wait, fresh));
-    }
-
-    private Inbound inbound(Call call, VerbModel verb, String subject) {
-        var body = call.json(Admission.MAX_DATA + node.settings().limits().envelope());
+        var body = call.json(node.maxBodyBytes());
         if (!(body instanceof ObjectNode object)) {
             throw Refusal.at("KON-1422", "", "expected an object with the fields of " + verb.name());
         }
-        var key = call.idempotencyKey();
-        return new Inbound(
-                key == null ? node.ids().next() : key,
-                call.source("/http/" + verb.name()),
-                verb.name(),
-                null,
-                node.clock().instant(),
-                object.deepCopy().put(subject, call.variable("id")),
-                "",
-                call.by(),
-                call.traceparent());
+        var inbound = node.inbound(
+                call, "/http/" + verb.name(), verb.name(), object.deepCopy().put(subject, call.variable("id")));
+        return answer(node.waiters().submitAsPreferred(call, Admission.admit(node.model(), inbound)));
     }
 
     private static Reply answer(Admitted admitted) {
         if (admitted.answer() instanceof Outcome.Refused(var code, var detail)) {
-            // A business that refuses a verb about an entity does so for the state that the entity is in.
-            return code.equals(OF_THE_BUSINESS) ? Problems.of(409, code, detail, List.of()) : Problems.of(code, detail);
+            return Problems.ofRefusedVerb(code, detail);
         }
         return admitted.done() ? Reply.json(200, Views.done(admitted)) : Reply.json(202, Views.accepted(admitted));
     }

@@ -47,6 +47,17 @@ final class Waiters {
         return submit(List.of(message), wait, fresh).getFirst();
     }
 
+    /** Submits the message of a request, whose id is from {@link NewIds#forMessage}, and waits as long as is allowed. */
+    Admitted submitAndWait(Call call, Message message) {
+        return submit(message, Prefer.LONGEST, call.idempotencyKey() == null);
+    }
+
+    /** Like {@link #submitAndWait}, but the header {@code Prefer} can shorten the wait. */
+    Admitted submitAsPreferred(Call call, Message message) {
+        var wait = Prefer.waiting(call.headers());
+        return submit(message, wait == null ? Prefer.LONGEST : wait, call.idempotencyKey() == null);
+    }
+
     int waiting() {
         return most - free.availablePermits();
     }

@@ -18,9 +18,6 @@ import kontor.sdk.KontorException;
 
 /** {@code POST /webhooks/{name}}: the signature of a provider stands in for a key. */
 final class WebhookRoutes {
-    /** The first part of the path. */
-    static final String AREA = "webhooks";
-
     /** A body may be larger than its message: it may be indented, and is compressed. */
     private static final int MOST_BYTES = 4 * Limits.MESSAGE;
 
@@ -41,7 +38,7 @@ final class WebhookRoutes {
                 202,
                 "Accepted");
         return List.of(
-                Route.of("POST", "/" + AREA + "/{name}", about, this::receive).needs(Need.NO_CREDENTIAL));
+                Route.of("POST", "/webhooks/{name}", about, this::receive).needs(Need.NO_CREDENTIAL));
     }
 
     private Reply receive(Call call) {

@@ -13,7 +13,6 @@ import kontor.kernel.access.Permission;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.HttpWrite;
-import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Refusal;
@@ -115,7 +114,7 @@ final class WriteRoutes {
     }
 
     private JsonNode json(Call call) {
-        return call.json(Admission.MAX_DATA + node.settings().limits().envelope());
+        return call.json(node.maxBodyBytes());
     }
 
     /** The id of an entity to be created: from the path, from the body, or a new one. */
@@ -132,13 +131,7 @@ final class WriteRoutes {
         if (inPath != null) {
             return inPath;
         }
-        return inBody != null ? inBody : newId(call);
-    }
-
-    // A function of the key, so that the same request again means the same entity.
-    private String newId(Call call) {
-        var key = call.idempotencyKey();
-        return key == null ? node.ids().next() : Ids.ofStep(call.source(HttpWrite.SOURCE), 0, key);
+        return inBody != null ? inBody : node.ids().forEntity(call.source(HttpWrite.SOURCE), call.idempotencyKey());
     }
 
     private static JsonNode withoutSameId(JsonNode body, String id) {
@@ -163,9 +156,8 @@ final class WriteRoutes {
         }
 
         HttpWrite.Asked asked() {
-            var key = call.idempotencyKey();
             return new HttpWrite.Asked(
-                    key == null ? node.ids().next() : key,
+                    node.ids().forMessage(call),
                     node.clock().instant(),
                     call.by(),
                     Conditions.ifMatch(call),
@@ -177,9 +169,7 @@ final class WriteRoutes {
             if (Conditions.ifNoneMatch(call) && !call.method().equals("POST")) {
                 refuseIfThere();
             }
-            var wait = Prefer.waiting(call.headers());
-            var fresh = call.idempotencyKey() == null;
-            var admitted = node.waiters().submit(message, wait == null ? Prefer.LONGEST : wait, fresh);
+            var admitted = node.waiters().submitAsPreferred(call, message);
             return switch (admitted.answer()) {
                 case Outcome.Done(var value) -> answer(value);
                 case Outcome.Refused(var code, var detail) -> Problems.of(code, detail);
@@ -188,9 +178,7 @@ final class WriteRoutes {
         }
 
         private void refuseIfThere() {
-            if (Stages.join(node.store().entity(noun.name(), id))
-                    .orElse(EntityState.NONE)
-                    .exists()) {
+            if (node.entity(noun, id).exists()) {
                 throw Conditions.failed(noun.name() + " '" + id + "' is there, and If-None-Match: * was asked for");
             }
         }
@@ -217,7 +205,7 @@ final class WriteRoutes {
 
         /** The entity as the write left it, also when it has been written again since. */
         private EntityState written(long version) {
-            var now = Stages.join(node.store().entity(noun.name(), id)).orElse(EntityState.NONE);
+            var now = node.entity(noun, id);
             return now.version() == version && now.exists()
                     ? now
                     : versions.at(noun, id, version).orElse(now);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.concurrent.atomic.AtomicInteger;
+import kontor.ingress.access.Principal;
+import kontor.kernel.access.Rights;
 import kontor.sdk.KontorException;
 import org.junit.jupiter.api.Test;
 
@@ -67,7 +69,7 @@ class AnswersTest {
     void theSameKeyOfTwoCallersNamesTwoOperations() throws Exception {
         for (var caller : new String[] {"alice", "bob"}) {
             var call = call("/runs/" + caller + "/retry", "Idempotency-Key: 1");
-            call.by(caller);
+            call.caller(Principal.configured(caller), Rights.ALL);
             answers.once(call, this::count);
         }
         assertThat(done).hasValue(2);

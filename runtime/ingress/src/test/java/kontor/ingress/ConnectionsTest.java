@@ -8,15 +8,14 @@ import io.helidon.http.DirectHandler;
 import io.helidon.webserver.WebServer;
 import io.helidon.webserver.http.DirectHandlers;
 import io.helidon.webserver.http.HttpRouting;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
-import kontor.kernel.builtin.BuiltIn;
-import kontor.kernel.model.ModelBuilder;
-import kontor.sdk.builtin.VocabularyIndex;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -53,14 +52,13 @@ class ConnectionsTest {
                             out.flush();
                             out.write("two".getBytes(UTF_8));
                         })));
-        var meters =
-                new NodeMeters(ModelBuilder.build(List.of(new VocabularyIndex()), List.of(BuiltIn.class), _ -> ""));
         var exchange = new Exchange(
                 new Router(routes),
-                new Gate(IngressSettings.loopback(0), new Rates(0, System::nanoTime)),
+                Guards.of(IngressSettings.loopback(0), new Rates(0, System::nanoTime)),
                 new InFlight(),
-                new Metrics(meters),
-                WATCH);
+                new Metrics(new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)),
+                WATCH,
+                List.of());
         var direct = DirectHandlers.builder();
         for (var event : DirectHandler.EventType.values()) {
             direct.addHandler(event, new Unrouted());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import kontor.kernel.access.Rights;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.ModelBuilder;
@@ -15,7 +16,7 @@ class DescriptionTest {
     private static final Model MODEL = ModelBuilder.build(List.of(new VocabularyIndex()), List.of(), _ -> "");
 
     private static JsonNode describe(Route... routes) {
-        return new OpenApi(MODEL, true).document(List.of(routes));
+        return new OpenApi(MODEL, true, Rights.ALL).document(List.of(routes));
     }
 
     @Test

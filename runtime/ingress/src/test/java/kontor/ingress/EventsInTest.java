@@ -10,6 +10,8 @@ import java.time.InstantSource;
 import java.util.List;
 import kontor.ingress.EventsIn.Form;
 import kontor.ingress.IngressSettings.Limits;
+import kontor.ingress.access.Principal;
+import kontor.kernel.access.Rights;
 import kontor.kernel.message.Admission.Inbound;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Json;
@@ -28,7 +30,7 @@ class EventsInTest {
             new EventsIn(Limits.DEFAULT, InstantSource.fixed(NOW), new NewIds(InstantSource.fixed(NOW)));
 
     private EventsIn.Posted read(String body, String... headers) {
-        return in.read(Calls.post("/events", body, headers));
+        return in.read(Calls.post("/events", body, headers), _ -> {});
     }
 
     private Inbound one(String body, String... headers) {
@@ -272,8 +274,8 @@ class EventsInTest {
     @Test
     void aKeyBelongsToItsCaller() {
         var call = Calls.post("/events", PLAIN, JSON, "Idempotency-Key: 1");
-        call.by("alice");
-        assertThat(in.read(call).events().getFirst().source()).isEqualTo("/events/alice");
+        call.caller(Principal.configured("alice"), Rights.ALL);
+        assertThat(in.read(call, _ -> {}).events().getFirst().source()).isEqualTo("/events/alice");
     }
 
     @Test

@@ -46,7 +46,7 @@ class FoldTest {
     }
 
     private ObjectNode fold(EntityState stored) {
-        var fold = new Fold(INVOICE);
+        var fold = new Fold(INVOICE, false);
         events.forEach(fold::next);
         return fold.report(stored, stored);
     }

@@ -13,12 +13,13 @@ import org.junit.jupiter.api.Test;
 class GateTest {
     private static final String KEY = "0123456789abcdef0123";
 
-    private final Gate open = new Gate(IngressSettings.loopback(0), new Rates(0, () -> 0));
+    private final Gate open = Guards.of(IngressSettings.loopback(0), new Rates(0, () -> 0));
     private final Gate keyed =
-            new Gate(new IngressSettings("0.0.0.0", 0, Map.of("ops", KEY), Limits.DEFAULT), new Rates(0, () -> 0));
+            Guards.of(new IngressSettings("0.0.0.0", 0, Map.of("ops", KEY), Limits.DEFAULT), new Rates(0, () -> 0));
 
     private static void check(Gate gate, Call call, String host) {
-        gate.check(call, host, () -> "10.0.0.1");
+        call.remote("10.0.0.1");
+        gate.check(call, host, null);
     }
 
     @Test
@@ -93,28 +94,12 @@ class GateTest {
     @Test
     void aCallerOverItsRateIsRefusedUntilTimeHasPassed() {
         var now = new AtomicLong();
-        var rated = new Gate(IngressSettings.loopback(0), new Rates(2, now::get));
+        var rated = Guards.of(IngressSettings.loopback(0), new Rates(2, now::get));
         check(rated, Calls.get("/db"), "localhost");
         check(rated, Calls.get("/db"), "localhost");
         assertThatThrownBy(() -> check(rated, Calls.get("/db"), "localhost"))
                 .hasFieldOrPropertyWithValue("code", "KON-1429");
         now.addAndGet(500_000_000L);
         assertThatCode(() -> check(rated, Calls.get("/db"), "localhost")).doesNotThrowAnyException();
-    }
-
-    @Test
-    void aNodeThatOthersReachDoesNotStartWithoutKeys() {
-        assertThatThrownBy(() -> new IngressSettings("0.0.0.0", 0, Map.of(), Limits.DEFAULT).check())
-                .hasFieldOrPropertyWithValue("code", "KON-1201");
-        assertThatCode(() -> new IngressSettings("127.0.0.1", 0, Map.of(), Limits.DEFAULT).check())
-                .doesNotThrowAnyException();
-        assertThatCode(() -> new IngressSettings("0.0.0.0", 0, Map.of("ops", KEY), Limits.DEFAULT).check())
-                .doesNotThrowAnyException();
-    }
-
-    @Test
-    void aKeyThatCanBeGuessedIsRefused() {
-        assertThatThrownBy(() -> new IngressSettings("127.0.0.1", 0, Map.of("ops", "secret"), Limits.DEFAULT).check())
-                .hasMessageContaining("at least 16");
     }
 }

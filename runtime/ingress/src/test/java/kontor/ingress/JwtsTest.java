@@ -16,7 +16,6 @@ import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
-import com.nimbusds.jose.jwk.gen.OctetSequenceKeyGenerator;
 import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
@@ -32,7 +31,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Date;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
@@ -65,9 +63,7 @@ class JwtsTest {
     }
 
     private static Jwts jwts(Keys keys) {
-        var settings = settings(keys);
-        settings.check();
-        return new Jwts(settings, CLOCK);
+        return new Jwts(settings(keys), CLOCK);
     }
 
     private static Jwts jwts() {
@@ -309,43 +305,5 @@ class JwtsTest {
         });
         server.start();
         return server;
-    }
-
-    // --- settings
-
-    private static void refuses(String reason, JwtSettings settings) {
-        assertThatThrownBy(settings::check)
-                .hasFieldOrPropertyWithValue("code", "KON-1203")
-                .hasMessageContaining(reason);
-    }
-
-    @Test
-    void whatCouldNotBeTrustedIsRefusedAtTheStart() throws JOSEException {
-        var usual = JwtSettings.USUAL_ALGORITHMS;
-        refuses("issuer", new JwtSettings("", "api", new Keys.Shared(SECRET), "sub", Duration.ZERO));
-        refuses("audience", new JwtSettings("https://id.example", " ", new Keys.Shared(SECRET), "sub", Duration.ZERO));
-        refuses("account-claim", new JwtSettings("i", "api", new Keys.Shared(SECRET), "", Duration.ZERO));
-        refuses("clock-skew", new JwtSettings("i", "api", new Keys.Shared(SECRET), "sub", Duration.ofHours(1)));
-        refuses("shorter", settings(new Keys.Shared("secret")));
-        refuses("not a JWK set", settings(new Keys.Given("{}", usual)));
-        refuses("no key", settings(new Keys.Given("{\"keys\":[]}", usual)));
-        refuses(
-                "a secret among its keys",
-                settings(new Keys.Given(
-                        new JWKSet(new OctetSequenceKeyGenerator(256).generate()).toString(false), usual)));
-        for (var algorithm : List.of("HS256", "none", "nonsense", "")) {
-            refuses("algorithms", settings(new Keys.Given(set(), Set.of(algorithm))));
-        }
-        refuses("algorithms", settings(new Keys.Given(set(), Set.of())));
-        for (var url : List.of("http://id.example/keys", "ftp://127.0.0.1/keys", "file:///etc/passwd", "keys")) {
-            refuses("url", settings(new Keys.Published(URI.create(url), usual)));
-        }
-        settings(new Keys.Published(URI.create("https://id.example/keys"), usual))
-                .check();
-    }
-
-    @Test
-    void theSecretIsNotInTheSettingsText() {
-        assertThat(settings(new Keys.Shared(SECRET)).toString()).doesNotContain(SECRET);
     }
 }

@@ -196,7 +196,8 @@ public final class Keys implements AutoCloseable {
         return PREFIX + HexFormat.of().formatHex(bytes);
     }
 
-    static String hash(String secret) {
+    /** Returns the SHA-256 of a secret in hexadecimal digits: the form in which keys and tokens are stored. */
+    public static String hash(String secret) {
         try {
             return HexFormat.of()
                     .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));

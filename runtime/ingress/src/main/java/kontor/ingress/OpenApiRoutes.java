@@ -1,0 +1,32 @@
+package kontor.ingress;
+
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import kontor.kernel.model.Model;
+
+/** {@code GET /openapi.json}: describes the other routes, as far as the caller may use them. */
+final class OpenApiRoutes {
+    private final Model model;
+    private final BooleanSupplier open;
+    private final List<Route> described;
+
+    /** Describes these routes; {@code open} says whether a caller on this machine needs no credential. */
+    OpenApiRoutes(Model model, BooleanSupplier open, List<Route> described) {
+        this.model = model;
+        this.open = open;
+        this.described = List.copyOf(described);
+    }
+
+    List<Route> routes() {
+        var about = new Route.About("This description", List.of(), null, 200, "AnyObject");
+        return List.of(Route.of("GET", "/openapi.json", about, this::describe).needs(Need.ANY_CALLER));
+    }
+
+    private Reply describe(Call call) {
+        var document = new OpenApi(model, open.getAsBoolean(), call.rights()).document(described);
+        if (!call.prefix().isEmpty()) {
+            document.putArray("servers").addObject().put("url", call.prefix());
+        }
+        return Reply.json(200, document);
+    }
+}
