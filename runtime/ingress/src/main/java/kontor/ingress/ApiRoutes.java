@@ -23,29 +23,29 @@ final class ApiRoutes {
     static final String SOURCE = "/api";
 
     /** Response headers that are the server's own business. */
-    private static final Set<String> OF_THE_SERVER = Set.of(
+    private static final Set<String> SERVER_HEADERS = Set.of(
             "connection", "content-length", "transfer-encoding", "keep-alive", "upgrade", "trailer", "te", "date");
 
-    private final Node node;
-    private final Callers callers;
-    private final KeptHeaders kept;
+    private final ApiContext context;
+    private final ApiCallers callers;
+    private final HeaderFilter headerFilter;
 
-    ApiRoutes(Node node, Callers callers) {
-        this.node = node;
+    ApiRoutes(ApiContext context, ApiCallers callers) {
+        this.context = context;
         this.callers = callers;
-        this.kept = new KeptHeaders(node.settings().limits().apiHeaders());
+        this.headerFilter = new HeaderFilter(context.settings().limits().apiHeaders());
     }
 
     List<Route> routes() {
-        var about = new Route.About(
+        var doc = new Route.Doc(
                 "A business's own endpoint: what its rule for API.called replies", List.of(), "AnyObject", 200, null);
-        return List.of(Route.of("*", "/api/{path...}", about, this::call).needs(Need.NO_CREDENTIAL));
+        return List.of(Route.of("*", "/api/{path...}", doc, this::call).needs(RequiredAccess.NO_CREDENTIAL));
     }
 
     private Reply call(Call call) {
-        var caller = callers.of(call, node.model().answering(Tokens.CALLED));
+        var caller = callers.authenticate(call, context.model().answering(ApiTokens.CALLED));
 
-        var admitted = node.waiters().submitAndWait(call, message(call, caller));
+        var admitted = context.submitter().submitAndWait(call, message(call, caller));
         return switch (admitted.answer()) {
             case Outcome.Done(var value) -> response(value);
             case Outcome.Refused(var code, var detail) -> Problems.of(code, detail);
@@ -55,7 +55,7 @@ final class ApiRoutes {
 
     // --- in
 
-    private Message message(Call call, Callers.Caller caller) {
+    private Message message(Call call, ApiCallers.Caller caller) {
         var path = "/" + String.join("/", call.path().subList(1, call.path().size()));
         var data = Json.object()
                 .put("account", caller.account())
@@ -64,8 +64,8 @@ final class ApiRoutes {
                 .put("method", call.method())
                 .put("path", path);
         data.set("query", Json.of(call.query().joined()));
-        data.set("headers", kept.of(call.headers()));
-        var bytes = call.body(node.maxBodyBytes());
+        data.set("headers", headerFilter.apply(call.headers()));
+        var bytes = call.body(context.maxBodyBytes());
         data.set("body", body(call, bytes));
         if (bytes.length > 0 && !RawBodies.add(data, bytes) && data.get("body").isNull()) {
             throw new KontorException(
@@ -75,13 +75,13 @@ final class ApiRoutes {
         }
         var key = call.idempotencyKey();
         var message = Admission.admit(
-                node.model(),
+                context.model(),
                 new Inbound(
-                        node.ids().forMessage(call),
+                        context.ids().forMessage(call),
                         key == null ? SOURCE : Call.sourceOf(SOURCE, caller.owner()),
-                        Tokens.CALLED,
+                        ApiTokens.CALLED,
                         null,
-                        node.clock().instant(),
+                        context.clock().instant(),
                         data,
                         "",
                         caller.account() == null ? null : "api:" + caller.account(),
@@ -93,11 +93,11 @@ final class ApiRoutes {
     private static String content(ObjectNode data) {
         var ignored =
                 data.get("body").isNull() ? List.of("token", "headers") : List.of("token", "headers", RawBodies.RAW);
-        return Ids.hash(Tokens.CALLED, Json.text(data.deepCopy().without(ignored)));
+        return Ids.hash(ApiTokens.CALLED, Json.text(data.deepCopy().without(ignored)));
     }
 
     private static JsonNode body(Call call, byte[] raw) {
-        var media = MediaTypes.of(call);
+        var media = MediaType.of(call);
         if (media.isBinary(raw)) {
             return Json.of(null);
         }
@@ -121,10 +121,10 @@ final class ApiRoutes {
         var reply = content(status, value.path("headers"), value.path("body"));
         for (var header : value.path("headers").properties()) {
             var name = header.getKey().toLowerCase(Locale.ROOT);
-            if (!OF_THE_SERVER.contains(name) && !name.equals("content-type")) {
+            if (!SERVER_HEADERS.contains(name) && !name.equals("content-type")) {
                 reply = reply.with(
                         HeaderNames.create(header.getKey()),
-                        visible(header.getValue().asText()));
+                        sanitize(header.getValue().asText()));
             }
         }
         return reply;
@@ -135,7 +135,7 @@ final class ApiRoutes {
             return Reply.empty(status);
         }
         var type = contentType(headers);
-        if (body.isTextual() && (type == null || !MediaTypes.parse(type).isJson())) {
+        if (body.isTextual() && (type == null || !MediaType.parse(type).isJson())) {
             return Reply.text(status, type == null ? "text/plain; charset=utf-8" : type, body.textValue());
         }
         return Reply.of(status, type == null ? Reply.JSON : type, Json.bytes(body));
@@ -144,14 +144,14 @@ final class ApiRoutes {
     private static @Nullable String contentType(JsonNode headers) {
         for (var header : headers.properties()) {
             if (header.getKey().equalsIgnoreCase("content-type")) {
-                return visible(header.getValue().asText());
+                return sanitize(header.getValue().asText());
             }
         }
         return null;
     }
 
     // A header's value must not break out of its line.
-    private static String visible(String value) {
+    private static String sanitize(String value) {
         return value.replaceAll("\\p{Cntrl}", " ");
     }
 
@@ -167,8 +167,8 @@ final class ApiRoutes {
         }
         return Problems.of(
                 "KON-1505",
-                "the rule did not answer within " + Prefer.LONGEST.toSeconds()
-                        + " seconds; its run goes on, see /events/" + Paths.encode(admitted.id()) + "?source="
+                "the rule did not answer within " + Prefer.MAX_WAIT.toSeconds()
+                        + " seconds; its run goes on, see /events/" + UrlPaths.encode(admitted.id()) + "?source="
                         + SOURCE);
     }
 }

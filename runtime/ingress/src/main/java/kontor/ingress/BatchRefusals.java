@@ -12,10 +12,10 @@ final class BatchRefusals {
     private final List<Problem> problems = new ArrayList<>();
     private int events;
     private @Nullable String code;
-    private String first = "";
+    private String firstDetail = "";
 
     /** Does something for an event of the batch, and keeps what it is refused with. */
-    void take(int index, Runnable event) {
+    void collect(int index, Runnable event) {
         try {
             event.run();
         } catch (KontorException refusal) {
@@ -29,7 +29,7 @@ final class BatchRefusals {
     private void add(int index, KontorException refusal) {
         if (code == null) {
             code = refusal.code();
-            first = "event " + index + " of the batch: " + refusal.getMessage();
+            firstDetail = "event " + index + " of the batch: " + refusal.getMessage();
         }
         events++;
         var prefix = "/" + index;
@@ -44,10 +44,10 @@ final class BatchRefusals {
     }
 
     /** Refuses the batch where an event was refused: with the code of the first, and the places of all. */
-    void refuse() {
+    void throwIfAny() {
         if (code != null) {
             var more = events == 1 ? "" : " (" + events + " events are refused; errors names all)";
-            throw new Refusal(code, first + more, problems);
+            throw new Refusal(code, firstDetail + more, problems);
         }
     }
 }

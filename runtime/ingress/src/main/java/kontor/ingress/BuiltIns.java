@@ -15,43 +15,43 @@ import kontor.sdk.builtin.VocabularyIndex;
 
 /** The rules, nouns and verbs that every node has. Lists show them after those of the node's businesses. */
 final class BuiltIns {
-    private static final Model ALONE =
+    private static final Model BUILT_IN =
             ModelBuilder.build(List.of(new VocabularyIndex()), List.of(BuiltIn.class), _ -> "");
 
     private BuiltIns() {}
 
     static boolean has(RuleModel rule) {
         // Only nodes with texts to search by meaning have the rule that embeds them.
-        return ALONE.rule(rule.name()) != null || rule.name().equals(EmbedRule.NAME);
+        return BUILT_IN.rule(rule.name()) != null || rule.name().equals(EmbedRule.NAME);
     }
 
     static boolean has(NounModel noun) {
-        return ALONE.noun(noun.name()) != null;
+        return BUILT_IN.noun(noun.name()) != null;
     }
 
     static boolean has(VerbModel verb) {
-        return ALONE.verb(verb.name()) != null;
+        return BUILT_IN.verb(verb.name()) != null;
     }
 
     /** The names of the businesses, the built-in one last. */
     static List<String> businesses(Model model) {
-        return last(model.businesses(), name -> ALONE.businesses().contains(name));
+        return builtInLast(model.businesses(), name -> BUILT_IN.businesses().contains(name));
     }
 
     static List<RuleModel> rules(Model model) {
-        return last(model.rules(), BuiltIns::has);
+        return builtInLast(model.rules(), BuiltIns::has);
     }
 
     static List<NounModel> nouns(Model model) {
-        return last(model.nouns(), BuiltIns::has);
+        return builtInLast(model.nouns(), BuiltIns::has);
     }
 
     static List<VerbModel> verbs(Model model) {
-        return last(model.verbs(), BuiltIns::has);
+        return builtInLast(model.verbs(), BuiltIns::has);
     }
 
     // Otherwise in their own order: the sort is stable.
-    private static <T> List<T> last(Collection<T> all, Predicate<T> builtIn) {
+    private static <T> List<T> builtInLast(Collection<T> all, Predicate<T> builtIn) {
         return all.stream().sorted(Comparator.comparing(builtIn::test)).toList();
     }
 }

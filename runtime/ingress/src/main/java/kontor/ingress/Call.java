@@ -32,7 +32,7 @@ final class Call {
     @FunctionalInterface
     interface Body {
         /** The first bytes, at most this many. */
-        byte[] read(int most) throws IOException;
+        byte[] read(int maxBytes) throws IOException;
     }
 
     private final String method;
@@ -45,7 +45,7 @@ final class Call {
     private @Nullable Principal principal;
     private Rights rights = Rights.NONE;
     private String remote = "";
-    private @Nullable Query query;
+    private @Nullable QueryString query;
 
     Call(String method, List<String> path, @Nullable String rawQuery, Headers headers, Body body) {
         this.method = method;
@@ -149,9 +149,9 @@ final class Call {
         return rawQuery != null && !rawQuery.isEmpty();
     }
 
-    Query query() {
+    QueryString query() {
         if (query == null) {
-            query = Query.of(rawQuery);
+            query = QueryString.of(rawQuery);
         }
         return query;
     }
@@ -170,7 +170,7 @@ final class Call {
     String idempotencyKey() {
         var key = header(IDEMPOTENCY_KEY);
         if (key != null) {
-            Admission.checkId(HeaderText.whole(IDEMPOTENCY_KEY.defaultCase(), key), "");
+            Admission.checkId(HeaderText.requireIntact(IDEMPOTENCY_KEY.defaultCase(), key), "");
         }
         return key;
     }
@@ -185,7 +185,7 @@ final class Call {
 
     /** The source of what a key of this owner names. */
     static String sourceOf(String source, @Nullable String owner) {
-        return owner == null ? source : source + "/" + Paths.encode(owner);
+        return owner == null ? source : source + "/" + UrlPaths.encode(owner);
     }
 
     /**
@@ -194,24 +194,24 @@ final class Call {
      */
     @Nullable
     String traceparent() {
-        var said = headers.contains(TRACEPARENT) && headers.get(TRACEPARENT).valueCount() == 1;
-        var place = said ? header(TRACEPARENT) : null;
-        return place == null || !headers.contains(TRACESTATE)
-                ? place
+        var single = headers.contains(TRACEPARENT) && headers.get(TRACEPARENT).valueCount() == 1;
+        var parent = single ? header(TRACEPARENT) : null;
+        return parent == null || !headers.contains(TRACESTATE)
+                ? parent
                 : TraceContext.said(
-                        place, String.join(",", headers.get(TRACESTATE).allValues()));
+                        parent, String.join(",", headers.get(TRACESTATE).allValues()));
     }
 
     /** The body; refused (KON-1413) before it is read when it is longer than {@code most} bytes. */
-    byte[] body(int most) {
+    byte[] body(int maxBytes) {
         var declared = headers.contentLength();
-        if (declared.isPresent() && declared.getAsLong() > most) {
-            throw tooLarge(most);
+        if (declared.isPresent() && declared.getAsLong() > maxBytes) {
+            throw tooLarge(maxBytes);
         }
         try {
-            var bytes = body.read(most + 1);
-            if (bytes.length > most) {
-                throw tooLarge(most);
+            var bytes = body.read(maxBytes + 1);
+            if (bytes.length > maxBytes) {
+                throw tooLarge(maxBytes);
             }
             return bytes;
         } catch (IOException e) {
@@ -220,18 +220,18 @@ final class Call {
     }
 
     /** The body as JSON; refused when it is too large, no JSON, or of another media type (KON-1415). */
-    JsonNode json(int most) {
-        return Json.parseWhole(jsonBytes(most));
+    JsonNode json(int maxBytes) {
+        return Json.parseWhole(jsonBytes(maxBytes));
     }
 
     /** The bytes of a JSON body in UTF-8, whatever charset it came in; refused like {@link #json}. */
-    byte[] jsonBytes(int most) {
-        var media = MediaTypes.of(this);
+    byte[] jsonBytes(int maxBytes) {
+        var media = MediaType.of(this);
         media.requireJson();
-        return media.utf8(body(most));
+        return media.utf8(body(maxBytes));
     }
 
-    private static KontorException tooLarge(int most) {
-        return new KontorException("KON-1413", "the body has more than the " + most + " bytes that are taken here");
+    private static KontorException tooLarge(int maxBytes) {
+        return new KontorException("KON-1413", "the body has more than the " + maxBytes + " bytes that are taken here");
     }
 }

@@ -19,40 +19,40 @@ import kontor.sdk.KontorException;
 
 /** {@code /db}, reading: nouns, rows, one entity now or as it was. */
 final class DbRoutes {
-    private final Node node;
-    private final Versions versions;
+    private final ApiContext context;
+    private final EntityVersions versions;
 
-    DbRoutes(Node node, Versions versions) {
-        this.node = node;
+    DbRoutes(ApiContext context, EntityVersions versions) {
+        this.context = context;
         this.versions = versions;
     }
 
     List<Route> routes() {
         return List.of(
                 Route.get("/db", "The nouns with their fields", "Nouns", this::nouns)
-                        .needs(Need.READ_SOME_NOUN),
+                        .needs(RequiredAccess.READ_SOME_NOUN),
                 Route.get("/db/{noun}", "Rows that match", "{noun}Rows", this::rows, "where", "sort", "limit", "cursor")
-                        .needs(Need.noun(READ)),
+                        .needs(RequiredAccess.noun(READ)),
                 Route.get("/db/{noun}/count", "How many rows match", "Count", this::count, "where")
-                        .needs(Need.noun(READ)),
+                        .needs(RequiredAccess.noun(READ)),
                 Route.get("/db/{noun}/{id}", "An entity, now or as it was", "{noun}Row", this::one, "version", "at")
-                        .needs(Need.noun(READ)),
+                        .needs(RequiredAccess.noun(READ)),
                 Route.get("/db/{noun}/id/{id}", "An entity, whatever its id", "{noun}Row", this::one, "version", "at")
-                        .needs(Need.noun(READ)));
+                        .needs(RequiredAccess.noun(READ)));
     }
 
     // --- nouns
 
     private Reply nouns(Call call) {
-        var nouns = BuiltIns.nouns(node.model()).stream()
+        var nouns = BuiltIns.nouns(context.model()).stream()
                 .filter(noun -> call.rights().has(Permission.noun(READ, noun.name())))
                 .toList();
         var counts = nouns.stream()
-                .map(noun -> node.store().count(noun.name(), Filter.EVERY))
+                .map(noun -> context.store().count(noun.name(), Filter.EVERY))
                 .toList();
         var items = new ArrayList<ObjectNode>();
         for (var noun : nouns) {
-            items.add(noun(noun, call).put("count", Stages.join(counts.get(items.size()))));
+            items.add(noun(noun, call).put("count", Futures.join(counts.get(items.size()))));
         }
         return Reply.json(200, Views.list(items, null, item -> item));
     }
@@ -70,7 +70,7 @@ final class DbRoutes {
                         .put("type", field.shape().word())
                         .put("indexed", isIndexed(field)));
         var verbs = view.putArray("verbs");
-        node.model().verbs().stream()
+        context.model().verbs().stream()
                 .filter(VerbModel::external)
                 .map(VerbModel::name)
                 .filter(name ->
@@ -87,26 +87,26 @@ final class DbRoutes {
     // --- rows
 
     private Reply rows(Call call) {
-        var noun = node.noun(call.variable("noun"));
+        var noun = context.noun(call.variable("noun"));
         var query = call.query();
         var sorts = Filters.sorts(query.text("sort"), noun);
         var cursors = new ShortCursors(sorts, (id, version) -> at(noun, id, version));
-        var page = Stages.join(node.store()
-                .rows(noun.name(), where(call, noun), sorts, query.limit(), cursors.whole(query.text("cursor"))));
-        return Reply.json(200, Views.list(page.items(), cursors.of(page), row -> Views.row(row.id(), row.entity())));
+        var page = Futures.join(context.store()
+                .rows(noun.name(), where(call, noun), sorts, query.limit(), cursors.expand(query.text("cursor"))));
+        return Reply.json(200, Views.list(page.items(), cursors.shorten(page), row -> Views.row(row.id(), row.entity())));
     }
 
     // The newest version is at hand; an older one is folded from the history.
     private EntityState at(NounModel noun, String id, long version) {
-        var now = node.entity(noun, id);
+        var now = context.entity(noun, id);
         return now.exists() && now.version() == version
                 ? now
                 : versions.at(noun, id, version).orElse(EntityState.NONE);
     }
 
     private Reply count(Call call) {
-        var noun = node.noun(call.variable("noun"));
-        long count = Stages.join(node.store().count(noun.name(), where(call, noun)));
+        var noun = context.noun(call.variable("noun"));
+        long count = Futures.join(context.store().count(noun.name(), where(call, noun)));
         return Reply.json(200, Json.object().put("count", count));
     }
 
@@ -119,7 +119,7 @@ final class DbRoutes {
     // --- one entity
 
     private Reply one(Call call) {
-        var noun = node.noun(call.variable("noun"));
+        var noun = context.noun(call.variable("noun"));
         var id = call.variable("id");
         var version = call.query().number("version", 1);
         var at = call.query().instant("at");
@@ -137,7 +137,7 @@ final class DbRoutes {
     }
 
     private Reply now(NounModel noun, String id) {
-        var entity = node.entity(noun, id);
+        var entity = context.entity(noun, id);
         if (entity.exists()) {
             return row(id, entity);
         }

@@ -22,13 +22,13 @@ import kontor.sdk.KontorException;
 final class EventsRoutes {
     static final HeaderName PREFERENCE_APPLIED = HeaderNames.create("Preference-Applied");
 
-    private final Node node;
-    private final EventsIn in;
-    private final Tokens tokens;
+    private final ApiContext context;
+    private final EventReader reader;
+    private final ApiTokens tokens;
 
-    EventsRoutes(Node node, Tokens tokens) {
-        this.node = node;
-        this.in = new EventsIn(node.settings().limits(), node.clock(), node.ids());
+    EventsRoutes(ApiContext context, ApiTokens tokens) {
+        this.context = context;
+        this.reader = new EventReader(context.settings().limits(), context.clock(), context.ids());
         this.tokens = tokens;
     }
 
@@ -37,14 +37,14 @@ final class EventsRoutes {
                 Route.of(
                                 "POST",
                                 "/events",
-                                new Route.About(
+                                new Route.Doc(
                                         "Takes a message, or several as a CloudEvents batch",
                                         List.of("Idempotency-Key", "Prefer", "traceparent"),
                                         "Event",
                                         202,
                                         "Accepted"),
                                 this::post)
-                        .needs(Need.SEND_SOME_VERB),
+                        .needs(RequiredAccess.SEND_SOME_VERB),
                 Route.get(
                                 "/events",
                                 "The message log, newest first",
@@ -54,27 +54,27 @@ final class EventsRoutes {
                                 "since",
                                 "limit",
                                 "cursor")
-                        .needs(Need.READ_SOME_MESSAGE),
+                        .needs(RequiredAccess.READ_SOME_MESSAGE),
                 Route.get("/events/{id}", "A message with its runs and its cause", "Message", this::one, "source")
-                        .needs(Need.READ_SOME_MESSAGE));
+                        .needs(RequiredAccess.READ_SOME_MESSAGE));
     }
 
     private Reply post(Call call) {
         var messages = new ArrayList<Message>();
-        var posted = in.read(call, event -> messages.add(admit(call, event)));
-        var wait = Prefer.waiting(call.headers());
-        var longest = wait == null ? Duration.ZERO : wait;
+        var posted = reader.read(call, event -> messages.add(admit(call, event)));
+        var wait = Prefer.waitTime(call.headers());
+        var timeout = wait == null ? Duration.ZERO : wait;
         var reply = switch (posted.form()) {
-            case BATCH -> batch(call, messages, longest);
-            case SINGLE -> single(call, messages.getFirst(), longest, false);
-            case FRESH -> single(call, messages.getFirst(), longest, true);
+            case BATCH -> batch(call, messages, timeout);
+            case SINGLE -> single(call, messages.getFirst(), timeout, false);
+            case FRESH -> single(call, messages.getFirst(), timeout, true);
         };
         return wait == null ? reply : reply.with(PREFERENCE_APPLIED, "wait=" + wait.toSeconds());
     }
 
     private Reply single(Call call, Message message, Duration wait, boolean fresh) {
         var admitted =
-                Senders.answer(call, node.store(), message, node.waiters().submit(message, wait, fresh));
+                SenderPermissions.redact(call, context.store(), message, context.submitter().submit(message, wait, fresh));
         var reply = !wait.isZero() && admitted.done()
                 ? Reply.json(200, Views.done(admitted))
                 : Reply.json(202, Views.accepted(admitted));
@@ -82,8 +82,8 @@ final class EventsRoutes {
     }
 
     private Message admit(Call call, Inbound inbound) {
-        Senders.check(call, inbound);
-        return Admission.admit(node.model(), inbound.type().equals(Tokens.CALLED) ? withoutToken(inbound) : inbound);
+        SenderPermissions.check(call, inbound);
+        return Admission.admit(context.model(), inbound.type().equals(ApiTokens.CALLED) ? withoutToken(inbound) : inbound);
     }
 
     private Inbound withoutToken(Inbound inbound) {
@@ -102,33 +102,33 @@ final class EventsRoutes {
     // --- batch
 
     private Reply batch(Call call, List<Message> messages, Duration wait) {
-        var distinct = Distinct.of(messages);
-        var taken = messages.isEmpty() ? List.<Admitted>of() : submitted(distinct.messages, messages, wait);
-        var admitted = new ArrayList<Admitted>(taken.size());
-        taken.forEach(
-                one -> admitted.add(Senders.answer(call, node.store(), distinct.messages.get(admitted.size()), one)));
+        var distinct = DistinctMessages.of(messages);
+        var submitted = messages.isEmpty() ? List.<Admitted>of() : submit(distinct.messages, messages, wait);
+        var admitted = new ArrayList<Admitted>(submitted.size());
+        submitted.forEach(
+                one -> admitted.add(SenderPermissions.redact(call, context.store(), distinct.messages.get(admitted.size()), one)));
         var done = !wait.isZero() && admitted.stream().allMatch(Admitted::done);
-        return Reply.json(done ? 200 : 202, answers(distinct.places, admitted, done));
+        return Reply.json(done ? 200 : 202, answers(distinct.indexes, admitted, done));
     }
 
-    private List<Admitted> submitted(List<Message> distinct, List<Message> all, Duration wait) {
+    private List<Admitted> submit(List<Message> distinct, List<Message> all, Duration wait) {
         try {
-            return node.waiters().submit(distinct, wait, false);
+            return context.submitter().submit(distinct, wait, false);
         } catch (KontorException refusal) {
             if (refusal.code().equals("KON-1409")) {
-                refuseKnown(all);
+                refuseReusedIds(all);
             }
             throw refusal;
         }
     }
 
     // Names each event whose id was used before with other content.
-    private void refuseKnown(List<Message> messages) {
+    private void refuseReusedIds(List<Message> messages) {
         var refusals = new BatchRefusals();
         for (int i = 0; i < messages.size(); i++) {
             var message = messages.get(i);
-            refusals.take(i, () -> {
-                var before = Stages.join(node.store().message(message.source(), message.id()));
+            refusals.collect(i, () -> {
+                var before = Futures.join(context.store().message(message.source(), message.id()));
                 if (before.isPresent() && !SameContent.test(before.get().message(), message)) {
                     throw Refusal.at(
                             "KON-1409",
@@ -138,28 +138,28 @@ final class EventsRoutes {
                 }
             });
         }
-        refusals.refuse();
+        refusals.throwIfAny();
     }
 
     /**
      * The messages of a batch, each identity once.
      *
      * @param messages the distinct ones
-     * @param places for each event of the batch the place of its identity among them
+     * @param indexes for each event of the batch the place of its identity among them
      */
-    private record Distinct(List<Message> messages, List<Integer> places) {
+    private record DistinctMessages(List<Message> messages, List<Integer> indexes) {
         /** Refused (KON-1409) when an identity is there twice with different content. */
-        static Distinct of(List<Message> all) {
+        static DistinctMessages of(List<Message> all) {
             var first = new HashMap<List<String>, Integer>();
-            var distinct = new Distinct(new ArrayList<>(all.size()), new ArrayList<>(all.size()));
+            var distinct = new DistinctMessages(new ArrayList<>(all.size()), new ArrayList<>(all.size()));
             for (int i = 0; i < all.size(); i++) {
                 var message = all.get(i);
-                var place = first.putIfAbsent(List.of(message.source(), message.id()), distinct.messages.size());
-                if (place == null) {
-                    distinct.places.add(distinct.messages.size());
+                var index = first.putIfAbsent(List.of(message.source(), message.id()), distinct.messages.size());
+                if (index == null) {
+                    distinct.indexes.add(distinct.messages.size());
                     distinct.messages.add(message);
-                } else if (SameContent.test(distinct.messages.get(place), message)) {
-                    distinct.places.add(place);
+                } else if (SameContent.test(distinct.messages.get(index), message)) {
+                    distinct.indexes.add(index);
                 } else {
                     throw Refusal.at(
                             "KON-1409",
@@ -171,16 +171,16 @@ final class EventsRoutes {
         }
     }
 
-    private static ArrayNode answers(List<Integer> places, List<Admitted> admitted, boolean done) {
+    private static ArrayNode answers(List<Integer> indexes, List<Admitted> admitted, boolean done) {
         var answers = (ArrayNode) Json.of(List.of());
         var highest = -1;
-        for (var place : places) {
-            var one = admitted.get(place);
+        for (var index : indexes) {
+            var one = admitted.get(index);
             var view = done ? Views.done(one) : Views.accepted(one);
-            if (place <= highest) {
+            if (index <= highest) {
                 view.put("duplicate", true);
             }
-            highest = Math.max(highest, place);
+            highest = Math.max(highest, index);
             answers.add(view);
         }
         return answers;
@@ -190,10 +190,10 @@ final class EventsRoutes {
 
     private Reply list(Call call) {
         var query = call.query();
-        var filter = new RoleFilter(node, call);
+        var filter = new RoleFilter(context, call);
         filter.requireType(query.text("type"));
         var page = filter.page(
-                (limit, cursor) -> node.store().messages(query.text("type"), query.instant("since"), limit, cursor),
+                (limit, cursor) -> context.store().messages(query.text("type"), query.instant("since"), limit, cursor),
                 filter::sees);
         return Reply.json(200, Views.page(page, Views::message));
     }
@@ -201,19 +201,19 @@ final class EventsRoutes {
     private Reply one(Call call) {
         var id = call.variable("id");
         var source = call.query().text("source");
-        var found = source == null ? Stages.join(node.store().message(id)) : from(source, id);
+        var found = source == null ? Futures.join(context.store().message(id)) : from(source, id);
         var logged = found.orElseThrow(() -> new KontorException(
                 "KON-1404",
                 "there is no message '" + id + "'" + (source == null ? "" : " from " + source)
                         + "; it was never accepted, or is older than messages are kept"));
-        new RoleFilter(node, call).require(logged);
+        new RoleFilter(context, call).require(logged);
         return Reply.json(200, Views.message(logged));
     }
 
     // What an Idempotency-Key names is from a source of its caller's own, below that of the route.
     private Optional<LoggedMessage> from(String source, String id) {
-        return Stages.join(node.store().message(source, id))
-                .or(() -> Stages.join(node.store().message(id))
+        return Futures.join(context.store().message(source, id))
+                .or(() -> Futures.join(context.store().message(id))
                         .filter(found -> found.message().source().startsWith(source + "/")));
     }
 }

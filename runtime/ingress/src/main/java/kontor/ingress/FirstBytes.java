@@ -12,12 +12,12 @@ final class FirstBytes {
     private static final String HEAD = "\r\n\r\n";
 
     private final Supplier<byte @Nullable []> source;
-    private final int most;
+    private final int maxBytes;
     private byte[] bytes = {};
 
-    FirstBytes(Supplier<byte @Nullable []> source, int most) {
+    FirstBytes(Supplier<byte @Nullable []> source, int maxBytes) {
         this.source = source;
-        this.most = most;
+        this.maxBytes = maxBytes;
     }
 
     /** The first line without its end; as much as may be read where it does not end. */
@@ -39,15 +39,15 @@ final class FirstBytes {
     private String until(String end) {
         var text = text();
         int at = text.indexOf(end);
-        while (at < 0 && bytes.length <= most) {
-            more();
+        while (at < 0 && bytes.length <= maxBytes) {
+            readMore();
             text = text();
             at = text.indexOf(end);
         }
         return at < 0 ? text : text.substring(0, at);
     }
 
-    private void more() {
+    private void readMore() {
         var next = source.get();
         if (next == null) {
             throw new CloseConnectionException("the client ended the connection before it had asked anything");

@@ -39,7 +39,7 @@ final class FlowViews {
     }
 
     /** The gate at which a run waits. */
-    static ObjectNode place(Model model, String rule, GateId gate) {
+    static ObjectNode queuedAt(Model model, String rule, GateId gate) {
         var known = model.rule(rule);
         var option = gate.isTurn()
                 ? option(known == null ? FlowControl.NONE : known.flow())

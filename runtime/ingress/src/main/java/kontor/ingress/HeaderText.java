@@ -8,7 +8,7 @@ import kontor.sdk.KontorException;
 /** The text of header values: they are bytes, which clients write in UTF-8 or, as HTTP once said, in Latin-1. */
 final class HeaderText {
     private static final char LATIN_1 = 0xff;
-    private static final char LOST = '\uFFFD';
+    private static final char REPLACEMENT = '\uFFFD';
 
     private HeaderText() {}
 
@@ -38,8 +38,8 @@ final class HeaderText {
     }
 
     /** Refuses (KON-1440) a value of which characters were lost on the way: others would look the same. */
-    static String whole(String name, String value) {
-        if (value.indexOf(LOST) >= 0) {
+    static String requireIntact(String name, String value) {
+        if (value.indexOf(REPLACEMENT) >= 0) {
             throw new KontorException(
                     "KON-1440",
                     "the header " + name + " has characters outside ASCII that did not arrive: '" + value

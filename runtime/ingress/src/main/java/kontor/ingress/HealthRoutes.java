@@ -11,63 +11,63 @@ import kontor.kernel.model.Json;
 final class HealthRoutes {
     private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
 
-    private final Node node;
-    private final InFlight inFlight;
-    private final Metrics metrics;
+    private final ApiContext context;
+    private final ActiveRequests activeRequests;
+    private final PrometheusMetrics metrics;
 
-    HealthRoutes(Node node, InFlight inFlight, Metrics metrics) {
-        this.node = node;
-        this.inFlight = inFlight;
+    HealthRoutes(ApiContext context, ActiveRequests activeRequests, PrometheusMetrics metrics) {
+        this.context = context;
+        this.activeRequests = activeRequests;
         this.metrics = metrics;
         metrics.gauge(
-                "ready", "1 while the node can take messages", () -> missing().isEmpty() ? 1 : 0);
+                "ready", "1 while the node can take messages", () -> notReady().isEmpty() ? 1 : 0);
         metrics.gauge(
                 "store.trouble",
                 "1 while the store takes no writes",
-                () -> node.store().trouble() == null ? 0 : 1);
+                () -> context.store().trouble() == null ? 0 : 1);
     }
 
     List<Route> routes() {
         return List.of(
                 Route.get("/health/alive", "Whether the process can answer", "Health", _ -> alive())
-                        .needs(Need.NO_CREDENTIAL),
+                        .needs(RequiredAccess.NO_CREDENTIAL),
                 Route.get("/health/ready", "Whether the node can take messages", "Health", _ -> ready())
-                        .needs(Need.NO_CREDENTIAL),
+                        .needs(RequiredAccess.NO_CREDENTIAL),
                 Route.of(
                                 "GET",
                                 "/metrics",
-                                new Route.About("Figures in Prometheus' format", List.of(), null, 200, null),
-                                _ -> figures())
-                        .needs(Need.READ_NODE));
+                                new Route.Doc("Figures in Prometheus' format", List.of(), null, 200, null),
+                                _ -> scrape())
+                        .needs(RequiredAccess.READ_NODE));
     }
 
     private static Reply alive() {
         return Reply.json(200, Json.object().put("status", "up")).with(HeaderNames.CACHE_CONTROL, "no-store");
     }
 
-    private Map<String, String> missing() {
-        var missing = new TreeMap<>(node.gateway().notReady());
-        var trouble = node.store().trouble();
+    private Map<String, String> notReady() {
+        var notReady = new TreeMap<>(context.gateway().notReady());
+        var trouble = context.store().trouble();
         if (trouble != null) {
-            missing.put("store", trouble);
+            notReady.put("store", trouble);
         }
-        if (!inFlight.open()) {
-            missing.put("http", "shutting down");
+        if (!activeRequests.open()) {
+            notReady.put("http", "shutting down");
         }
-        return missing;
+        return notReady;
     }
 
     private Reply ready() {
-        var missing = missing();
-        var body = Json.object().put("status", missing.isEmpty() ? "up" : "down");
+        var notReady = notReady();
+        var body = Json.object().put("status", notReady.isEmpty() ? "up" : "down");
         var parts = body.putObject("notReady");
-        missing.forEach(parts::put);
-        return Reply.json(missing.isEmpty() ? 200 : 503, body).with(HeaderNames.CACHE_CONTROL, "no-store");
+        notReady.forEach(parts::put);
+        return Reply.json(notReady.isEmpty() ? 200 : 503, body).with(HeaderNames.CACHE_CONTROL, "no-store");
     }
 
-    private Reply figures() {
-        Supplier<Map<String, Double>> ofNode = node.gateway()::figures;
-        Supplier<Map<String, Double>> ofStore = node.store()::figures;
+    private Reply scrape() {
+        Supplier<Map<String, Double>> ofNode = context.gateway()::figures;
+        Supplier<Map<String, Double>> ofStore = context.store()::figures;
         return Reply.text(200, PROMETHEUS, metrics.scrape(Map.of("node", ofNode, "store", ofStore)));
     }
 }

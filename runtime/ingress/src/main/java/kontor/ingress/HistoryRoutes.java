@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 
 /** An entity's history, and whether it still folds to what is stored and live. */
 final class HistoryRoutes {
-    private static final String LINES = "application/x-ndjson";
+    private static final String NDJSON = "application/x-ndjson";
 
-    private final Node node;
-    private final Versions versions;
+    private final ApiContext context;
+    private final EntityVersions versions;
 
-    HistoryRoutes(Node node, Versions versions) {
-        this.node = node;
+    HistoryRoutes(ApiContext context, EntityVersions versions) {
+        this.context = context;
         this.versions = versions;
     }
 
@@ -42,35 +42,35 @@ final class HistoryRoutes {
                             this::history,
                             "limit",
                             "cursor")
-                    .needs(Need.noun(READ)));
+                    .needs(RequiredAccess.noun(READ)));
             routes.add(Route.of(
                             "POST",
                             entity + "/replay",
-                            new Route.About(
+                            new Route.Doc(
                                     "Folds an entity's history through today's code and compares",
                                     List.of(),
                                     null,
                                     200,
                                     "Replay"),
                             this::replay)
-                    .needs(Need.noun(READ)));
+                    .needs(RequiredAccess.noun(READ)));
         }
         return routes;
     }
 
     private Reply history(Call call) {
-        var noun = node.noun(call.variable("noun"));
+        var noun = context.noun(call.variable("noun"));
         var id = call.variable("id");
         var cursor = call.query().number("cursor", 0);
         long after = cursor == null ? 0 : cursor;
         int limit = call.query().limit();
-        long newest = Stages.join(node.store().entity(noun.name(), id))
+        long newest = Futures.join(context.store().entity(noun.name(), id))
                 .orElseThrow(() -> unknown(noun, id))
                 .version();
-        if (asksForLines(call)) {
+        if (acceptsNdjson(call)) {
             return lines(noun, id, after);
         }
-        var page = Stages.join(node.store().history(noun.name(), id, after, limit));
+        var page = Futures.join(context.store().history(noun.name(), id, after, limit));
         var next = page.isEmpty() || page.getLast().version() >= newest
                 ? null
                 : Long.toString(page.getLast().version());
@@ -81,15 +81,15 @@ final class HistoryRoutes {
         return new KontorException("KON-1404", "no " + noun.name() + " '" + id + "' ever was");
     }
 
-    private static boolean asksForLines(Call call) {
+    private static boolean acceptsNdjson(Call call) {
         var accept = call.header(HeaderNames.ACCEPT);
-        return accept != null && accept.contains(LINES);
+        return accept != null && accept.contains(NDJSON);
     }
 
     private Reply lines(NounModel noun, String id, long after) {
-        return Reply.flow(
-                LINES,
-                out -> versions.each(noun, id, after, event -> {
+        return Reply.streamed(
+                NDJSON,
+                out -> versions.forEachEvent(noun, id, after, event -> {
                     try {
                         out.write(Json.bytes(Views.history(noun, event)));
                         out.write('\n');
@@ -102,25 +102,25 @@ final class HistoryRoutes {
     // --- replay
 
     private Reply replay(Call call) {
-        var noun = node.noun(call.variable("noun"));
+        var noun = context.noun(call.variable("noun"));
         var id = call.variable("id");
-        var asStored = node.store().asStored();
-        var fold = new Fold(noun, !asStored.equals(node.store()));
-        versions.each(noun, id, 0, fold::next);
+        var asStored = context.store().asStored();
+        var fold = new Fold(noun, !asStored.equals(context.store()));
+        versions.forEachEvent(noun, id, 0, fold::next);
         if (fold.isDecrypted) {
-            new Versions(asStored).each(noun, id, 0, fold::link);
+            new EntityVersions(asStored).forEachEvent(noun, id, 0, fold::link);
         }
-        var stored = node.entity(noun, id);
+        var stored = context.entity(noun, id);
         if (fold.events == 0 && stored.version() == 0) {
             throw unknown(noun, id);
         }
         // Events that were written since the fold began, as far as the row that it is compared with has come.
-        versions.each(noun, id, fold.state.version(), event -> {
+        versions.forEachEvent(noun, id, fold.state.version(), event -> {
             if (event.version() <= stored.version()) {
                 fold.next(event);
             }
         });
-        var live = Stages.join(node.gateway().live(noun.name(), id)).orElse(null);
+        var live = Futures.join(context.gateway().live(noun.name(), id)).orElse(null);
         return Reply.json(200, fold.report(stored, live));
     }
 

@@ -20,39 +20,39 @@ import kontor.sdk.KontorException;
  * that is refused keeps no other back; a row that is there already, as it is to be, is not written.
  */
 final class ImportRoutes {
-    private static final int LONGEST_NAME = 200;
+    private static final int MAX_NAME_LENGTH = 200;
     private static final String UNNAMED = "http";
     private static final Executor THREADS = Thread::startVirtualThread;
 
-    private final Node node;
-    private final Imports imports;
+    private final ApiContext context;
+    private final RowImporter importer;
 
-    ImportRoutes(Node node) {
-        this.node = node;
-        this.imports = new Imports(node);
+    ImportRoutes(ApiContext context) {
+        this.context = context;
+        this.importer = new RowImporter(context);
     }
 
     List<Route> routes() {
-        var about = new Route.About(
+        var doc = new Route.Doc(
                 "Creates rows, or changes the fields that are given where a row is there; answers the outcome of each",
                 List.of("traceparent"),
                 "{noun}Import",
                 200,
                 "Imported");
         // The outcome "unchanged" tells what a row holds.
-        return List.of(Route.of("POST", "/import/{noun}", about, this::take).needs(Need.noun(READ, WRITE)));
+        return List.of(Route.of("POST", "/import/{noun}", doc, this::importRows).needs(RequiredAccess.noun(READ, WRITE)));
     }
 
-    private Reply take(Call call) {
-        var noun = node.noun(call.variable("noun"));
-        var body = call.json(node.settings().limits().batchBytes());
+    private Reply importRows(Call call) {
+        var noun = context.noun(call.variable("noun"));
+        var body = call.json(context.settings().limits().batchBytes());
         var rows = rows(body);
-        var source = new Imports.Source(name(body), call.by(), call.traceparent(), flag(body));
+        var source = new RowImporter.Source(name(body), call.by(), call.traceparent(), dryRun(body));
         var outcomes = new ArrayList<CompletableFuture<ObjectNode>>(rows.size());
         for (var row : rows) {
             outcomes.add(CompletableFuture.supplyAsync(() -> outcome(noun, row, source), THREADS));
         }
-        return Reply.json(200, Views.list(outcomes, null, Stages::join));
+        return Reply.json(200, Views.list(outcomes, null, Futures::join));
     }
 
     private List<JsonNode> rows(JsonNode body) {
@@ -61,9 +61,9 @@ final class ImportRoutes {
         }
         var rows = new ArrayList<JsonNode>();
         body.get("rows").forEach(rows::add);
-        int most = node.settings().limits().batchEvents();
-        if (rows.size() > most) {
-            throw Refusal.at("KON-1413", "/rows", rows.size() + " rows; at most " + most + " are taken at one time");
+        int max = context.settings().limits().batchEvents();
+        if (rows.size() > max) {
+            throw Refusal.at("KON-1413", "/rows", rows.size() + " rows; at most " + max + " are taken at one time");
         }
         return rows;
     }
@@ -74,13 +74,13 @@ final class ImportRoutes {
             return UNNAMED;
         }
         Admission.checkId(name, "/from");
-        if (name.length() > LONGEST_NAME) {
-            throw Refusal.at("KON-1422", "/from", "the name has more than " + LONGEST_NAME + " characters");
+        if (name.length() > MAX_NAME_LENGTH) {
+            throw Refusal.at("KON-1422", "/from", "the name has more than " + MAX_NAME_LENGTH + " characters");
         }
         return name;
     }
 
-    private static boolean flag(JsonNode body) {
+    private static boolean dryRun(JsonNode body) {
         var flag = body.path("dryRun");
         if (!flag.isMissingNode() && !flag.isBoolean()) {
             throw Refusal.at("KON-1422", "/dryRun", "expected true or false");
@@ -88,9 +88,9 @@ final class ImportRoutes {
         return flag.asBoolean();
     }
 
-    private ObjectNode outcome(NounModel noun, JsonNode row, Imports.Source source) {
+    private ObjectNode outcome(NounModel noun, JsonNode row, RowImporter.Source source) {
         try {
-            return imports.take(noun, row, source);
+            return importer.importRow(noun, row, source);
         } catch (Refusal refusal) {
             var refused = refused(row, refusal);
             var errors = refused.putArray("errors");

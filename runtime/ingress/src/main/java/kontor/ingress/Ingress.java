@@ -28,22 +28,22 @@ import org.slf4j.LoggerFactory;
 public final class Ingress implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Ingress.class);
     /** A client that neither sends nor reads for this long is let go. */
-    private static final Duration SLOWEST = Duration.ofSeconds(30);
+    private static final Duration IO_TIMEOUT = Duration.ofSeconds(30);
 
-    private static final Duration LAST_REQUESTS = Duration.ofSeconds(10);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
     private final IngressSettings settings;
-    private final InFlight inFlight = new InFlight();
-    private final Metrics metrics;
-    private final IoWatch watch = new IoWatch(SLOWEST);
-    private final Streams streams;
-    private final Samples samples;
+    private final ActiveRequests activeRequests = new ActiveRequests();
+    private final PrometheusMetrics metrics;
+    private final IoWatchdog watchdog = new IoWatchdog(IO_TIMEOUT);
+    private final EventStreams streams;
+    private final Sampler sampler;
     private final WebServer server;
-    private final Exchange exchange;
+    private final RequestHandler handler;
     private final Function<Deployed, Router> routers;
-    private final Answers answers = new Answers();
-    private final Tokens tokens;
-    private final Access access;
+    private final IdempotentReplies replies = new IdempotentReplies();
+    private final ApiTokens tokens;
+    private final Authenticator authenticator;
     private final @Nullable OidcClient provider;
     private volatile List<String> problems = List.of();
 
@@ -59,21 +59,21 @@ public final class Ingress implements AutoCloseable {
         this.settings = settings;
         var oidc = settings.access().oidc();
         this.provider = oidc == null ? null : new OidcClient(oidc, clock);
-        this.metrics = new Metrics(meters.registry());
-        this.streams = new Streams(settings.limits().streams());
-        var waiters = new Waiters(gateway, settings.limits().waiters());
-        var ids = new NewIds(clock);
-        var jwts = settings.jwt() == null ? null : new Jwts(settings.jwt(), clock);
-        this.access = new Access(settings, keys, jwts, clock);
+        this.metrics = new PrometheusMetrics(meters.registry());
+        this.streams = new EventStreams(settings.limits().streams());
+        var submitter = new Submitter(gateway, settings.limits().waiters());
+        var ids = new IdGenerator(clock);
+        var verifier = settings.jwt() == null ? null : new JwtVerifier(settings.jwt(), clock);
+        this.authenticator = new Authenticator(settings, keys, verifier, clock);
         // Customers of the business call, too: they do not wait for what people ask.
-        this.tokens = new Tokens(store, jwts);
-        metrics.gauge("http.waiters", "Requests that wait for their runs", waiters::waiting);
+        this.tokens = new ApiTokens(store, verifier);
+        metrics.gauge("http.waiters", "Requests that wait for their runs", submitter::waiting);
         metrics.gauge("http.streams", "Event streams that are open", streams::count);
-        metrics.gauge("http.in.flight", "Requests that are being answered", inFlight::count);
-        var rates = new Rates(settings.limits().perSecond(), System::nanoTime);
-        var gate = new Gate(settings, rates, access);
-        this.samples = new Samples(
-                () -> figures(gateway, store),
+        metrics.gauge("http.in.flight", "Requests that are being answered", activeRequests::count);
+        var rateLimiter = new RateLimiter(settings.limits().perSecond(), System::nanoTime);
+        var guard = new RequestGuard(settings, rateLimiter, authenticator);
+        this.sampler = new Sampler(
+                () -> allMetrics(gateway, store),
                 metrics.latencies(),
                 () -> clock.instant().getEpochSecond(),
                 System::nanoTime);
@@ -81,18 +81,18 @@ public final class Ingress implements AutoCloseable {
         this.routers = deployed -> {
             meters.add(deployed.model());
             return new Router(routes(
-                    new Node(settings, deployed.model(), gateway, forPeople, clock, waiters, ids),
-                    rates,
+                    new ApiContext(settings, deployed.model(), gateway, forPeople, clock, submitter, ids),
+                    rateLimiter,
                     embedder,
                     deployed));
         };
-        this.exchange = new Exchange(routers.apply(first), gate, inFlight, metrics, watch, settings.madeUp());
-        this.server = WebServers.create(settings, watch, exchange);
+        this.handler = new RequestHandler(routers.apply(first), guard, activeRequests, metrics, watchdog, settings.madeUp());
+        this.server = WebServers.create(settings, watchdog, handler);
     }
 
     /** Serves another release. Connections and streams stay open. */
     public void serve(Deployed next) {
-        exchange.route(routers.apply(next));
+        handler.route(routers.apply(next));
     }
 
     /** Shows in the console what is wrong with the last edit; nothing for an empty list. */
@@ -100,7 +100,7 @@ public final class Ingress implements AutoCloseable {
         problems = List.copyOf(lines);
     }
 
-    private static Map<String, Double> figures(Gateway gateway, Queries store) {
+    private static Map<String, Double> allMetrics(Gateway gateway, Queries store) {
         var all = new TreeMap<String, Double>();
         gateway.figures().forEach((name, value) -> all.put("node_" + name, value));
         store.figures().forEach((name, value) -> all.put("store_" + name, value));
@@ -162,7 +162,7 @@ public final class Ingress implements AutoCloseable {
             if (!ingress.server.isRunning()) {
                 throw new IllegalStateException("the port is in use, or the address is not one of this machine");
             }
-            ingress.samples.start();
+            ingress.sampler.start();
         } catch (RuntimeException e) {
             ingress.close();
             throw new KontorException(
@@ -183,7 +183,7 @@ public final class Ingress implements AutoCloseable {
      * @param node tells nodes apart that share the folder, null where it is this node's alone
      */
     public void keepFigures(Path folder, @Nullable String node) {
-        samples.keepIn(folder, node == null ? "figures" : "figures-" + node.replaceAll("[^A-Za-z0-9.-]", "_"));
+        sampler.persistIn(folder, node == null ? "figures" : "figures-" + node.replaceAll("[^A-Za-z0-9.-]", "_"));
     }
 
     private static String reason(Throwable failure) {
@@ -195,41 +195,41 @@ public final class Ingress implements AutoCloseable {
     }
 
     // The order counts: a path that two patterns match belongs to the earlier one.
-    private List<Route> routes(Node node, Rates rates, Embedder embedder, Deployed deployed) {
-        var versions = new Versions(node.store());
-        var writes = new WriteRoutes(node, versions);
+    private List<Route> routes(ApiContext context, RateLimiter rateLimiter, Embedder embedder, Deployed deployed) {
+        var versions = new EntityVersions(context.store());
+        var writes = new WriteRoutes(context, versions);
         var does = deployed.does();
         var routes = new ArrayList<Route>();
-        routes.addAll(new StreamRoutes(node, streams, access).routes());
-        routes.addAll(new EventsRoutes(node, tokens).routes());
-        routes.addAll(new SearchRoutes(node::noun, node.store(), embedder).routes());
-        routes.addAll(new DbRoutes(node, versions).routes());
+        routes.addAll(new StreamRoutes(context, streams, authenticator).routes());
+        routes.addAll(new EventsRoutes(context, tokens).routes());
+        routes.addAll(new SearchRoutes(context::noun, context.store(), embedder).routes());
+        routes.addAll(new DbRoutes(context, versions).routes());
         routes.addAll(writes.routes());
-        routes.addAll(new ImportRoutes(node).routes());
-        routes.addAll(new HistoryRoutes(node, versions).routes());
-        routes.addAll(new VerifyRoutes(node).routes());
-        routes.addAll(new VerbRoutes(node).routes());
+        routes.addAll(new ImportRoutes(context).routes());
+        routes.addAll(new HistoryRoutes(context, versions).routes());
+        routes.addAll(new VerifyRoutes(context).routes());
+        routes.addAll(new VerbRoutes(context).routes());
         routes.addAll(writes.forgetRoutes());
-        routes.addAll(new RunsRoutes(node, answers).routes());
-        routes.addAll(new SchedulesRoutes(node, answers).routes());
+        routes.addAll(new RunsRoutes(context, replies).routes());
+        routes.addAll(new SchedulesRoutes(context, replies).routes());
         routes.addAll(new ApiRoutes(
-                        node,
-                        new Callers(tokens, rates, rule -> does.apply(rule).contains(Flow.ACCOUNT)))
+                        context,
+                        new ApiCallers(tokens, rateLimiter, rule -> does.apply(rule).contains(Flow.ACCOUNT)))
                 .routes());
-        routes.addAll(new WebhookRoutes(node, deployed.webhooks().incoming()).routes());
+        routes.addAll(new WebhookRoutes(context, deployed.webhooks().incoming()).routes());
         if (deployed.webhooks().subscribers() != null) {
-            routes.addAll(new SubscriptionRoutes(node, deployed.webhooks().subscribers()).routes());
+            routes.addAll(new SubscriptionRoutes(context, deployed.webhooks().subscribers()).routes());
         }
-        routes.addAll(new HealthRoutes(node, inFlight, metrics).routes());
-        routes.addAll(new OverviewRoutes(node, samples, does).routes());
+        routes.addAll(new HealthRoutes(context, activeRequests, metrics).routes());
+        routes.addAll(new OverviewRoutes(context, sampler, does).routes());
         if (deployed.inventory() != null) {
-            routes.addAll(new ReleaseRoutes(node, deployed.inventory(), () -> problems).routes());
+            routes.addAll(new ReleaseRoutes(context, deployed.inventory(), () -> problems).routes());
         }
-        routes.addAll(new KeysRoutes(node, access, access.serve(deployed)).routes());
-        routes.addAll(new SignInRoutes(node, access.keys(), provider).routes());
-        routes.addAll(new ConsoleFiles().routes());
-        routes.addAll(new McpRoutes(node, routes).routes());
-        routes.addAll(new OpenApiRoutes(node.model(), access::open, routes).routes());
+        routes.addAll(new KeysRoutes(context, authenticator, authenticator.serve(deployed)).routes());
+        routes.addAll(new SignInRoutes(context, authenticator.keys(), provider).routes());
+        routes.addAll(new ConsoleRoutes().routes());
+        routes.addAll(new McpRoutes(context, routes).routes());
+        routes.addAll(new OpenApiRoutes(context.model(), authenticator::open, routes).routes());
         return routes;
     }
 
@@ -246,7 +246,7 @@ public final class Ingress implements AutoCloseable {
 
     /** Takes no more requests: they are answered 503, readiness says so, and event streams end. */
     public void stopAccepting() {
-        inFlight.close();
+        activeRequests.close();
         streams.close();
     }
 
@@ -255,15 +255,15 @@ public final class Ingress implements AutoCloseable {
     public void close() {
         stopAccepting();
         try {
-            if (!inFlight.awaitNone(LAST_REQUESTS)) {
-                LOG.warn("{} requests were not answered within {}", inFlight.count(), LAST_REQUESTS);
+            if (!activeRequests.awaitNone(SHUTDOWN_TIMEOUT)) {
+                LOG.warn("{} requests were not answered within {}", activeRequests.count(), SHUTDOWN_TIMEOUT);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        samples.close();
+        sampler.close();
         server.stop();
-        watch.close();
+        watchdog.close();
         metrics.close();
     }
 }

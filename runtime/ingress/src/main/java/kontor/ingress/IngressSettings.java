@@ -89,7 +89,7 @@ public record IngressSettings(
             int waiters,
             int streams,
             int perSecond) {
-        private static final int USUAL_CONNECTIONS = 10_000;
+        private static final int DEFAULT_CONNECTIONS = 10_000;
 
         public Limits {
             apiHeaders = List.copyOf(apiHeaders);
@@ -109,8 +109,8 @@ public record IngressSettings(
                     batchBytes,
                     batchEvents,
                     headerBytes,
-                    USUAL_CONNECTIONS,
-                    List.of(KeptHeaders.ANY),
+                    DEFAULT_CONNECTIONS,
+                    List.of(HeaderFilter.ANY),
                     waiters,
                     streams,
                     perSecond);

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * is taken for one of theirs.
  */
 final class IssuerKeys extends JWKSetSourceWrapper<SecurityContext> {
-    private static final int AT_ONCE = 4;
+    private static final int BURST = 4;
 
     private final long pause;
     // The time at which all reads so far would have been due, one a pause.
@@ -34,7 +34,7 @@ final class IssuerKeys extends JWKSetSourceWrapper<SecurityContext> {
     IssuerKeys(JWKSetSource<SecurityContext> source, Duration pause) {
         super(source);
         this.pause = pause.toNanos();
-        this.due = System.nanoTime() - AT_ONCE * this.pause;
+        this.due = System.nanoTime() - BURST * this.pause;
     }
 
     @Override
@@ -44,7 +44,7 @@ final class IssuerKeys extends JWKSetSourceWrapper<SecurityContext> {
         if (before != null && System.nanoTime() - before.until < 0) {
             throw before.reason;
         }
-        await(turn());
+        await(reserveRead());
         try {
             last = getSource().getJWKSet(refresh, now, context);
             return last;
@@ -55,8 +55,8 @@ final class IssuerKeys extends JWKSetSourceWrapper<SecurityContext> {
     }
 
     /** Takes the next turn; returns when it is. */
-    private synchronized long turn() {
-        due = Math.max(due, System.nanoTime() - AT_ONCE * pause) + pause;
+    private synchronized long reserveRead() {
+        due = Math.max(due, System.nanoTime() - BURST * pause) + pause;
         return due;
     }
 

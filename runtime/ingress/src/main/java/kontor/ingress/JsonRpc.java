@@ -14,21 +14,21 @@ import org.jspecify.annotations.Nullable;
  * @param id the request's id, null for a notification
  */
 record JsonRpc(String method, ObjectNode params, @Nullable JsonNode id) {
-    static final int NOT_JSON = -32700;
+    static final int PARSE_ERROR = -32700;
     static final int INVALID_REQUEST = -32600;
-    static final int UNKNOWN_METHOD = -32601;
+    static final int METHOD_NOT_FOUND = -32601;
     static final int INVALID_PARAMS = -32602;
-    static final int HEADERS_DIFFER = -32020;
+    static final int HEADER_MISMATCH = -32020;
     static final int UNSUPPORTED_VERSION = -32022;
 
     /** A refusal by the protocol: a JSON-RPC error, under an HTTP status of its own. */
-    static final class Refused extends KontorException {
+    static final class RpcException extends KontorException {
         private static final long serialVersionUID = 1L;
         private final int status;
         private final int error;
         private final transient ObjectNode data;
 
-        Refused(int status, int error, String code, String detail) {
+        RpcException(int status, int error, String code, String detail) {
             super(code, detail);
             this.status = status;
             this.error = error;
@@ -36,7 +36,7 @@ record JsonRpc(String method, ObjectNode params, @Nullable JsonNode id) {
         }
 
         /** The same, telling more. */
-        Refused with(String name, JsonNode value) {
+        RpcException with(String name, JsonNode value) {
             data.set(name, value);
             return this;
         }
@@ -81,7 +81,7 @@ record JsonRpc(String method, ObjectNode params, @Nullable JsonNode id) {
         try {
             return Json.parseWhole(body);
         } catch (KontorException e) {
-            throw new Refused(400, NOT_JSON, e.code(), String.valueOf(e.getMessage()));
+            throw new RpcException(400, PARSE_ERROR, e.code(), String.valueOf(e.getMessage()));
         }
     }
 
@@ -93,8 +93,8 @@ record JsonRpc(String method, ObjectNode params, @Nullable JsonNode id) {
         return id;
     }
 
-    static Refused invalid(String detail) {
-        return new Refused(400, INVALID_REQUEST, "KON-1450", detail);
+    static RpcException invalid(String detail) {
+        return new RpcException(400, INVALID_REQUEST, "KON-1450", detail);
     }
 
     /** The answer to a request. */

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /** JSON Web Tokens with a claim of roles, as credentials for the node's own API. A signature is verified once a minute. */
 final class JwtRoles {
-    private static final Duration TRUSTED = Duration.ofMinutes(1);
-    private static final int MOST_CACHED = 10_000;
+    private static final Duration CACHE_TTL = Duration.ofMinutes(1);
+    private static final int MAX_CACHED = 10_000;
 
-    private final Jwts jwts;
+    private final JwtVerifier verifier;
     private final String claim;
     private final Roles roles;
     private final InstantSource clock;
@@ -23,8 +23,8 @@ final class JwtRoles {
 
     private record Verification(Principal principal, Instant until) {}
 
-    JwtRoles(Jwts jwts, String claim, Roles roles, InstantSource clock) {
-        this.jwts = jwts;
+    JwtRoles(JwtVerifier verifier, String claim, Roles roles, InstantSource clock) {
+        this.verifier = verifier;
         this.claim = claim;
         this.roles = roles;
         this.clock = clock;
@@ -39,22 +39,22 @@ final class JwtRoles {
         if (known != null && now.isBefore(known.until())) {
             return known.principal();
         }
-        var verified = jwts.claims(token);
-        var name = verified == null ? null : jwts.account(verified);
+        var verified = verifier.claims(token);
+        var name = verified == null ? null : verifier.account(verified);
         if (verified == null || name == null) {
             return null;
         }
-        var claims = new Claims(verified.getClaims());
-        if (!claims.has(claim) || !Claims.isName(name)) {
+        var claims = new JwtClaims(verified.getClaims());
+        if (!claims.has(claim) || !JwtClaims.isName(name)) {
             return null;
         }
         var expires = verified.getExpirationTime().toInstant();
         // The prefix keeps a token from passing for a key in histories, and from sharing its idempotency keys.
         var principal = new Principal("jwt:" + name, Principal.Kind.JWT, roles.known(claims.words(claim)), expires);
-        if (byHash.size() >= MOST_CACHED) {
+        if (byHash.size() >= MAX_CACHED) {
             byHash.clear();
         }
-        var later = now.plus(TRUSTED);
+        var later = now.plus(CACHE_TTL);
         byHash.put(hash, new Verification(principal, expires.isBefore(later) ? expires : later));
         return principal;
     }

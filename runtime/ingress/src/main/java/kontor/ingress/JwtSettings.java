@@ -27,7 +27,7 @@ public record JwtSettings(String issuer, String audience, Keys keys, String acco
     /** The fewest bytes of a shared secret: as many as HS256 makes. */
     public static final int SHORTEST_SECRET = 32;
 
-    private static final Duration MOST_SKEW = Duration.ofMinutes(10);
+    private static final Duration MAX_SKEW = Duration.ofMinutes(10);
 
     /** What signatures are checked with. */
     public sealed interface Keys {
@@ -54,8 +54,8 @@ public record JwtSettings(String issuer, String audience, Keys keys, String acco
                 "http.jwt.audience is empty; without it a token for any other service would count");
         require(!accountClaim.isBlank(), "http.jwt.account-claim is empty; expected a claim, as sub");
         require(
-                !clockSkew.isNegative() && clockSkew.compareTo(MOST_SKEW) <= 0,
-                "http.jwt.clock-skew is " + clockSkew + "; expected at most " + MOST_SKEW);
+                !clockSkew.isNegative() && clockSkew.compareTo(MAX_SKEW) <= 0,
+                "http.jwt.clock-skew is " + clockSkew + "; expected at most " + MAX_SKEW);
         switch (keys) {
             case Keys.Shared(var secret) ->
                 require(

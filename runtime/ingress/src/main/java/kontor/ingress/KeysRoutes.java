@@ -22,18 +22,18 @@ import org.slf4j.LoggerFactory;
 /** {@code /keys} and {@code /roles}, for administrators. */
 final class KeysRoutes {
     private static final Logger LOG = LoggerFactory.getLogger(KeysRoutes.class);
-    private static final int LARGEST_BODY = 64 * 1024;
+    private static final int MAX_BODY_BYTES = 64 * 1024;
 
-    private final Access access;
+    private final Authenticator authenticator;
     private final Policy policy;
     private final Roles roles;
     private final KeyAdmin admin;
 
-    KeysRoutes(Node node, Access access, Policy policy) {
-        this.access = access;
+    KeysRoutes(ApiContext context, Authenticator authenticator, Policy policy) {
+        this.authenticator = authenticator;
         this.policy = policy;
-        this.roles = node.settings().access().roles();
-        this.admin = new KeyAdmin(access.keys(), roles, node.settings().keys().keySet());
+        this.roles = context.settings().access().roles();
+        this.admin = new KeyAdmin(authenticator.keys(), roles, context.settings().keys().keySet());
     }
 
     List<Route> routes() {
@@ -44,13 +44,13 @@ final class KeysRoutes {
                 Route.of(
                         "POST",
                         "/keys/{id}/revoke",
-                        new Route.About("Revokes a key, or signs a person out", List.of(), null, 200, "Key"),
+                        new Route.Doc("Revokes a key, or signs a person out", List.of(), null, 200, "Key"),
                         call -> logged(call, "revoked", 200, admin.revoke(call.variable("id"), call.by()))),
                 Route.get("/roles", "The named roles with their permissions", "Roles", _ -> roles()));
     }
 
     private static Route post(String pattern, String summary, String body, int status, Route.Handler handler) {
-        return Route.of("POST", pattern, new Route.About(summary, List.of(), body, status, "Key"), handler);
+        return Route.of("POST", pattern, new Route.Doc(summary, List.of(), body, status, "Key"), handler);
     }
 
     private Reply add(Call call) {
@@ -63,7 +63,7 @@ final class KeysRoutes {
         wanted.forEach(this::requireTarget);
         var expires = body.hasNonNull("expiresAt") ? expiry(body) : null;
         var made = admin.add(JsonMembers.required(body, "name", ""), wanted, expires, call.by());
-        return logged(call, "added", 201, made.put("open", access.open()));
+        return logged(call, "added", 201, made.put("open", authenticator.open()));
     }
 
     private static Instant expiry(ObjectNode body) {
@@ -93,7 +93,7 @@ final class KeysRoutes {
     }
 
     private static ObjectNode body(Call call, List<String> members) {
-        var bytes = call.jsonBytes(LARGEST_BODY);
+        var bytes = call.jsonBytes(MAX_BODY_BYTES);
         if (!((bytes.length == 0 ? Json.object() : Json.parseWhole(bytes)) instanceof ObjectNode body)) {
             throw Refusal.at("KON-1422", "", "expected an object with " + String.join(", ", members));
         }

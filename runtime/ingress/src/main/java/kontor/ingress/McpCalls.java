@@ -35,7 +35,7 @@ final class McpCalls {
 
     /** Calls a tool for somebody; answers the result, which tells of an error where it was refused. */
     ObjectNode call(McpTool tool, ObjectNode arguments, Call outer) {
-        var misfit = tool.onlyReads() ? misfit(tool, arguments) : null;
+        var misfit = tool.isReadOnly() ? checkArguments(tool, arguments) : null;
         if (misfit != null) {
             return failed(body(Problems.of(misfit)), UnaryOperator.identity());
         }
@@ -46,7 +46,7 @@ final class McpCalls {
         }
         // A command may have been taken, and then been refused by the business.
         var refused = body.path("error").isObject();
-        return result(refused ? said(body.path("error"), List.of()) : Json.text(body), body, refused);
+        return result(refused ? errorText(body.path("error"), List.of()) : Json.text(body), body, refused);
     }
 
     private Reply reply(Request request, Call outer) {
@@ -81,12 +81,12 @@ final class McpCalls {
                 request.path(),
                 query,
                 headers,
-                most -> Arrays.copyOf(bytes, Math.min(most, bytes.length)));
+                max -> Arrays.copyOf(bytes, Math.min(max, bytes.length)));
     }
 
     // --- arguments
 
-    private static @Nullable Refusal misfit(McpTool tool, ObjectNode arguments) {
+    private static @Nullable Refusal checkArguments(McpTool tool, ObjectNode arguments) {
         var known = tool.arguments();
         var problems = new ArrayList<Problem>();
         arguments.fieldNames().forEachRemaining(name -> {
@@ -106,7 +106,7 @@ final class McpCalls {
     // --- results
 
     private static ObjectNode body(Reply reply) {
-        return reply.content() instanceof Reply.Content.Whole(var bytes)
+        return reply.content() instanceof Reply.Content.Buffered(var bytes)
                         && bytes.length > 0
                         && Json.parse(bytes) instanceof ObjectNode object
                 ? object
@@ -126,10 +126,10 @@ final class McpCalls {
                 errors.addObject().put("pointer", pointer).set("detail", error.path("detail"));
             }
         }
-        return result(said(code, lines), code, true);
+        return result(errorText(code, lines), code, true);
     }
 
-    private static String said(JsonNode error, List<String> lines) {
+    private static String errorText(JsonNode error, List<String> lines) {
         var all = new ArrayList<String>();
         all.add(error.path("code").asText() + ": " + error.path("detail").asText());
         all.addAll(lines);

@@ -7,7 +7,7 @@ import kontor.kernel.message.Ids;
  * dots besides, and any length.
  */
 final class McpNames {
-    static final int LONGEST = 64;
+    static final int MAX_LENGTH = 64;
     private static final int HASH = 12;
 
     private McpNames() {}
@@ -19,10 +19,10 @@ final class McpNames {
      */
     static String of(String does, String wire) {
         var plain = does + "_" + wire.replace('.', '_');
-        if (plain.length() <= LONGEST && !wire.contains("_")) {
+        if (plain.length() <= MAX_LENGTH && !wire.contains("_")) {
             return plain;
         }
         var hash = Ids.hash(wire).substring(0, HASH);
-        return plain.substring(0, Math.min(plain.length(), LONGEST - HASH - 1)) + "_" + hash;
+        return plain.substring(0, Math.min(plain.length(), MAX_LENGTH - HASH - 1)) + "_" + hash;
     }
 }

@@ -2,7 +2,7 @@ package kontor.ingress;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import kontor.ingress.JsonRpc.Refused;
+import kontor.ingress.JsonRpc.RpcException;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Nearest;
 
@@ -17,54 +17,54 @@ final class McpRoutes {
     /** More than most businesses have: there are clients that ask for the first page only. */
     private static final int PAGE = 250;
 
-    private static final int FRESH_MILLIS = 60_000;
+    private static final int CACHE_TTL_MILLIS = 60_000;
 
     private final McpTools tools;
     private final McpCalls calls;
     private final String businesses;
-    private final int mostBytes;
+    private final int maxBytes;
 
-    McpRoutes(Node node, List<Route> routes) {
-        this(new McpTools(node.model()), new McpCalls(routes), BuiltIns.businesses(node.model()), node.maxBodyBytes());
+    McpRoutes(ApiContext context, List<Route> routes) {
+        this(new McpTools(context.model()), new McpCalls(routes), BuiltIns.businesses(context.model()), context.maxBodyBytes());
     }
 
-    McpRoutes(McpTools tools, McpCalls calls, List<String> businesses, int mostBytes) {
+    McpRoutes(McpTools tools, McpCalls calls, List<String> businesses, int maxBytes) {
         this.tools = tools;
         this.calls = calls;
         this.businesses = String.join(", ", businesses);
-        this.mostBytes = mostBytes;
+        this.maxBytes = maxBytes;
     }
 
     List<Route> routes() {
-        var about = new Route.About(
+        var doc = new Route.Doc(
                 "The businesses as tools of the Model Context Protocol",
                 List.of("Mcp-Protocol-Version", "Mcp-Method", "Mcp-Name"),
                 "JsonRpc",
                 200,
                 "JsonRpcAnswer");
-        return List.of(Route.of("POST", "/mcp", about, this::post).needs(Need.ANY_CALLER));
+        return List.of(Route.of("POST", "/mcp", doc, this::post).needs(RequiredAccess.ANY_CALLER));
     }
 
     private Reply post(Call call) {
         Origins.check(call);
-        var body = call.jsonBytes(mostBytes);
+        var body = call.jsonBytes(maxBytes);
         JsonRpc message;
         try {
             message = JsonRpc.read(body);
-        } catch (Refused e) {
+        } catch (RpcException e) {
             return e.reply(null);
         }
         if (message == null) {
             return Reply.empty(202);
         }
         try {
-            return answered(message, call);
-        } catch (Refused e) {
+            return respond(message, call);
+        } catch (RpcException e) {
             return e.reply(message.id());
         }
     }
 
-    private Reply answered(JsonRpc message, Call call) {
+    private Reply respond(JsonRpc message, Call call) {
         var stateless = McpVersions.isStateless(message, call);
         if (message.id() == null) {
             if (!message.method().startsWith("notifications/")) {
@@ -83,10 +83,10 @@ final class McpRoutes {
 
     private ObjectNode withHandshake(JsonRpc message, Call call) {
         return switch (message.method()) {
-            case "initialize" -> initialized(message);
+            case "initialize" -> initialize(message);
             case "ping" -> Json.object();
             case "tools/list" -> list(message, call);
-            case McpVersions.CALL -> called(message, call);
+            case McpVersions.CALL -> callTool(message, call);
             // Clients of this era take a status of 404 for the loss of their session.
             default -> throw unknownMethod(200, message.method());
         };
@@ -94,28 +94,28 @@ final class McpRoutes {
 
     private ObjectNode stateless(JsonRpc message, Call call) {
         var result = switch (message.method()) {
-            case "server/discover" -> cacheable(discovered());
+            case "server/discover" -> cacheable(discover());
             case "tools/list" -> cacheable(list(message, call));
-            case McpVersions.CALL -> called(message, call);
+            case McpVersions.CALL -> callTool(message, call);
             default -> throw unknownMethod(404, message.method());
         };
         result.put("resultType", "complete").putObject("_meta").set(McpVersions.META + "serverInfo", server());
         return result;
     }
 
-    private static Refused unknownMethod(int status, String method) {
-        return new Refused(
+    private static RpcException unknownMethod(int status, String method) {
+        return new RpcException(
                 status,
-                JsonRpc.UNKNOWN_METHOD,
+                JsonRpc.METHOD_NOT_FOUND,
                 "KON-1453",
                 "there is no method '" + method + "' here; tools/list and tools/call are what this server is for");
     }
 
     private static ObjectNode cacheable(ObjectNode result) {
-        return result.put("ttlMs", FRESH_MILLIS).put("cacheScope", "private");
+        return result.put("ttlMs", CACHE_TTL_MILLIS).put("cacheScope", "private");
     }
 
-    private ObjectNode initialized(JsonRpc message) {
+    private ObjectNode initialize(JsonRpc message) {
         var wanted = message.params().path("protocolVersion").asText();
         var result = Json.object()
                 .put(
@@ -125,7 +125,7 @@ final class McpRoutes {
         return result.put("instructions", instructions());
     }
 
-    private ObjectNode discovered() {
+    private ObjectNode discover() {
         var result = Json.object();
         McpVersions.SUPPORTED.forEach(result.putArray("supportedVersions")::add);
         return capabilities(result).put("instructions", instructions());
@@ -176,12 +176,12 @@ final class McpRoutes {
         return Integer.parseInt(text);
     }
 
-    private ObjectNode called(JsonRpc message, Call call) {
+    private ObjectNode callTool(JsonRpc message, Call call) {
         var name = message.params().path("name").asText();
         var tool = tools.find(name);
         if (tool == null) {
             var names = tools.offered(call.rights()).stream().map(McpTool::name).toList();
-            throw new Refused(
+            throw new RpcException(
                     200,
                     JsonRpc.INVALID_PARAMS,
                     "KON-1454",
@@ -194,7 +194,7 @@ final class McpRoutes {
         return calls.call(tool, arguments == null ? Json.object() : (ObjectNode) arguments, call);
     }
 
-    private static Refused badParams(String detail) {
-        return new Refused(200, JsonRpc.INVALID_PARAMS, "KON-1455", detail);
+    private static RpcException badParams(String detail) {
+        return new RpcException(200, JsonRpc.INVALID_PARAMS, "KON-1455", detail);
     }
 }

@@ -38,7 +38,7 @@ record McpTool(
     }
 
     /** Whether it changes nothing. Its call does not look at arguments that are unknown, so that they are looked for before. */
-    boolean onlyReads() {
+    boolean isReadOnly() {
         return description.at("/annotations/readOnlyHint").asBoolean();
     }
 

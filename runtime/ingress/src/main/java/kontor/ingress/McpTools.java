@@ -40,11 +40,11 @@ final class McpTools {
         model.verbs().stream()
                 .filter(VerbModel::external)
                 .filter(verb -> verb.kind() == VerbModel.Kind.EVENT || model.isHeard(verb.name()))
-                .forEach(verb -> tools.add(sending(model, verb)));
-        model.nouns().forEach(noun -> reading(noun, tools));
+                .forEach(verb -> tools.add(sendTool(model, verb)));
+        model.nouns().forEach(noun -> addReadTools(noun, tools));
         tools.add(runs());
         tools.add(run());
-        tools.sort(Comparator.comparing(McpTool::onlyReads).thenComparing(McpTool::name));
+        tools.sort(Comparator.comparing(McpTool::isReadOnly).thenComparing(McpTool::name));
         tools.forEach(tool -> byName.put(tool.name(), tool));
     }
 
@@ -71,7 +71,7 @@ final class McpTools {
 
     // --- sending
 
-    private static McpTool sending(Model model, VerbModel verb) {
+    private static McpTool sendTool(Model model, VerbModel verb) {
         var id = idArgument(verb);
         var schema = JsonSchema.of(verb.shape());
         schema.withObjectProperty("properties")
@@ -80,7 +80,7 @@ final class McpTools {
                         text(
                                 "An id for this message: the same again is answered as the first time, and done only once"));
         var description =
-                described(McpNames.of("send", verb.name()), verb.name(), about(model, verb), schema, hints(false));
+                describe(McpNames.of("send", verb.name()), verb.name(), about(model, verb), schema, hints(false));
         return new McpTool(
                 description,
                 arguments -> event(verb, id, arguments),
@@ -125,7 +125,7 @@ final class McpTools {
 
     // --- reading
 
-    private static void reading(NounModel noun, List<McpTool> tools) {
+    private static void addReadTools(NounModel noun, List<McpTool> tools) {
         var name = noun.name();
         tools.add(tool(
                 "list",
@@ -134,7 +134,7 @@ final class McpTools {
                 arguments(Map.of(
                         "where", where(noun),
                         "sort", text("Fields, comma-separated, each with - in front for descending"),
-                        "limit", limit(Query.USUAL_LIMIT, Query.HIGHEST_LIMIT),
+                        "limit", limit(QueryString.DEFAULT_LIMIT, QueryString.MAX_LIMIT),
                         "cursor", cursor())),
                 given -> Request.get(List.of("db", name), given, "where", "sort", "limit", "cursor")));
         tools.add(tool(
@@ -144,7 +144,7 @@ final class McpTools {
                 arguments(
                         Map.of(
                                 "id", text("Which one"),
-                                "version", whole("As it was at this version").put("minimum", 1),
+                                "version", integer("As it was at this version").put("minimum", 1),
                                 "at", text("As it was at this time").put("format", "date-time")),
                         "id"),
                 given -> Request.get(List.of("db", name, "id", given.path("id").asText()), given, "version", "at")));
@@ -155,7 +155,7 @@ final class McpTools {
                 arguments(
                         Map.of(
                                 "id", text("Which one"),
-                                "limit", limit(Query.USUAL_LIMIT, Query.HIGHEST_LIMIT),
+                                "limit", limit(QueryString.DEFAULT_LIMIT, QueryString.MAX_LIMIT),
                                 "cursor", cursor()),
                         "id"),
                 given -> Request.get(
@@ -168,7 +168,7 @@ final class McpTools {
                     arguments(
                             Map.of(
                                     "text", text("What is looked for"),
-                                    "limit", limit(SearchRoutes.USUAL_LIMIT, SearchRoutes.HIGHEST_LIMIT),
+                                    "limit", limit(SearchRoutes.DEFAULT_LIMIT, SearchRoutes.MAX_LIMIT),
                                     "where", where(noun)),
                             "text"),
                     given -> Request.post(List.of("db", name, "search"), given)));
@@ -179,7 +179,7 @@ final class McpTools {
             String does, String wire, String about, ObjectNode schema, Function<ObjectNode, Request> request) {
         // A condition's pointers are relative to it where it is a parameter, as are those of a body.
         UnaryOperator<String> pointers = does.equals("list") ? pointer -> "/where" + pointer : UnaryOperator.identity();
-        var description = described(McpNames.of(does, wire), wire + ", " + does, about, schema, hints(true));
+        var description = describe(McpNames.of(does, wire), wire + ", " + does, about, schema, hints(true));
         return new McpTool(description, request, pointers, rights -> rights.has(Permission.noun(READ, wire)));
     }
 
@@ -192,27 +192,27 @@ final class McpTools {
         var schema = arguments(Map.of(
                 "state", states,
                 "rule", text("Only runs of this rule"),
-                "limit", limit(Query.USUAL_LIMIT, Query.HIGHEST_LIMIT),
+                "limit", limit(QueryString.DEFAULT_LIMIT, QueryString.MAX_LIMIT),
                 "cursor", cursor()));
         return new McpTool(
-                described("runs", "Runs", "Runs of rules, newest first, without their steps.", schema, hints(true)),
+                describe("runs", "Runs", "Runs of rules, newest first, without their steps.", schema, hints(true)),
                 given -> Request.get(List.of("runs"), given, "state", "rule", "limit", "cursor"),
                 UnaryOperator.identity(),
-                rights -> Need.SEE_SOME_BUSINESS.isMetBy(rights, ""));
+                rights -> RequiredAccess.SEE_SOME_BUSINESS.isMetBy(rights, ""));
     }
 
     private static McpTool run() {
         var schema = arguments(Map.of("id", text("The run's id")), "id");
         return new McpTool(
-                described("run", "Run", "One run with every step, its error and its cause.", schema, hints(true)),
+                describe("run", "Run", "One run with every step, its error and its cause.", schema, hints(true)),
                 given -> Request.get(List.of("runs", given.path("id").asText()), given),
                 UnaryOperator.identity(),
-                rights -> Need.SEE_SOME_BUSINESS.isMetBy(rights, ""));
+                rights -> RequiredAccess.SEE_SOME_BUSINESS.isMetBy(rights, ""));
     }
 
     // --- descriptions
 
-    private static ObjectNode described(
+    private static ObjectNode describe(
             String name, String title, String about, ObjectNode schema, ObjectNode annotations) {
         var description = Json.object().put("name", name).put("title", title).put("description", about);
         description.set("inputSchema", schema);
@@ -257,12 +257,12 @@ final class McpTools {
         return Schemas.typed("string").put("description", about);
     }
 
-    private static ObjectNode whole(String about) {
+    private static ObjectNode integer(String about) {
         return Schemas.typed("integer").put("description", about);
     }
 
-    private static ObjectNode limit(int usual, int most) {
-        return whole("How many at most").put("minimum", 1).put("maximum", most).put("default", usual);
+    private static ObjectNode limit(int defaultValue, int max) {
+        return integer("How many at most").put("minimum", 1).put("maximum", max).put("default", defaultValue);
     }
 
     private static ObjectNode cursor() {

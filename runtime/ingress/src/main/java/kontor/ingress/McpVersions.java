@@ -5,7 +5,7 @@ import io.helidon.http.HeaderNames;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import kontor.ingress.JsonRpc.Refused;
+import kontor.ingress.JsonRpc.RpcException;
 import kontor.kernel.model.Json;
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +31,10 @@ final class McpVersions {
     /** Whether a request is of the stateless era; refused (KON-1451) when it tells a version that is not spoken. */
     static boolean isStateless(JsonRpc message, Call call) {
         var header = call.header(VERSION);
-        var told = told(message);
-        for (var version : new @Nullable String[] {header, told}) {
+        var inBody = versionInBody(message);
+        for (var version : new @Nullable String[] {header, inBody}) {
             if (version != null && !SUPPORTED.contains(version)) {
-                throw new Refused(
+                throw new RpcException(
                                 400,
                                 JsonRpc.UNSUPPORTED_VERSION,
                                 "KON-1451",
@@ -43,10 +43,10 @@ final class McpVersions {
                         .with("requested", Json.of(version));
             }
         }
-        return STATELESS.equals(header) || told != null;
+        return STATELESS.equals(header) || inBody != null;
     }
 
-    private static @Nullable String told(JsonRpc message) {
+    private static @Nullable String versionInBody(JsonRpc message) {
         return message.params().path("_meta").path(META + "protocolVersion").textValue();
     }
 
@@ -55,31 +55,31 @@ final class McpVersions {
      * (KON-1452): what a proxy decided by must be what is carried out.
      */
     static void check(JsonRpc message, Call call) {
-        var told = told(message);
-        if (told == null
+        var inBody = versionInBody(message);
+        if (inBody == null
                 || !message.params()
                         .path("_meta")
                         .path(META + "clientCapabilities")
                         .isObject()) {
-            throw new Refused(
+            throw new RpcException(
                     400,
                     JsonRpc.INVALID_PARAMS,
                     "KON-1455",
                     "expected _meta with " + META + "protocolVersion and " + META + "clientCapabilities");
         }
-        same(VERSION, call, told);
-        same(METHOD, call, message.method());
+        requireHeader(VERSION, call, inBody);
+        requireHeader(METHOD, call, message.method());
         if (message.method().equals(CALL)) {
-            same(NAME, call, message.params().path("name").asText());
+            requireHeader(NAME, call, message.params().path("name").asText());
         }
     }
 
-    private static void same(HeaderName header, Call call, String value) {
+    private static void requireHeader(HeaderName header, Call call, String value) {
         var given = call.header(header);
         if (given == null || !decoded(given).equals(value)) {
-            throw new Refused(
+            throw new RpcException(
                     400,
-                    JsonRpc.HEADERS_DIFFER,
+                    JsonRpc.HEADER_MISMATCH,
                     "KON-1452",
                     "the header " + header.defaultCase() + " is " + (given == null ? "missing" : "'" + given + "'")
                             + ", the body says '" + value + "'");

@@ -25,16 +25,16 @@ import kontor.kernel.run.RunState;
  */
 public final class NodeMeters implements Meters {
     private static final String OTHER = "other";
-    private static final int MOST_KINDS = 64;
-    private static final int MOST_OPERATIONS = 256;
+    private static final int MAX_KINDS = 64;
+    private static final int MAX_OPERATIONS = 256;
     private static final List<RunState> ENDED =
             List.of(RunState.COMPLETED, RunState.FAILED, RunState.REFUSED, RunState.CANCELLED);
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final Spans spans;
-    private final Named<Counter> accepted;
-    private final Named<Counter> written;
-    private final Named<OfRule> rules;
+    private final MetersByName<Counter> accepted;
+    private final MetersByName<Counter> written;
+    private final MetersByName<RuleMeters> rules;
     private final Map<String, Counter> kinds = new ConcurrentHashMap<>();
     private final Map<String, Map<String, Map<Called, Timer>>> calls = new ConcurrentHashMap<>();
     private final Counter records;
@@ -43,9 +43,9 @@ public final class NodeMeters implements Meters {
     private final Timer reads;
 
     /** Meters that are looked up by a name of the model. */
-    private record Named<T>(Map<String, T> known, T other, Function<String, T> meter) {
-        static <T> Named<T> of(Function<String, T> meter) {
-            return new Named<>(new ConcurrentHashMap<>(), meter.apply(OTHER), meter);
+    private record MetersByName<T>(Map<String, T> known, T other, Function<String, T> meter) {
+        static <T> MetersByName<T> of(Function<String, T> meter) {
+            return new MetersByName<>(new ConcurrentHashMap<>(), meter.apply(OTHER), meter);
         }
 
         void add(String name) {
@@ -57,7 +57,7 @@ public final class NodeMeters implements Meters {
         }
     }
 
-    private record OfRule(
+    private record RuleMeters(
             Map<RunState, Counter> ended, Counter retries, Counter skipped, Timer duration, AtomicLong queued) {}
 
     /** Meters for what the model names, all at zero; nothing is told of single messages. */
@@ -68,10 +68,10 @@ public final class NodeMeters implements Meters {
     /** Meters for what the model names, all at zero, and where single messages and runs are told of. */
     public NodeMeters(Model model, Spans spans) {
         this.spans = spans;
-        accepted = Named.of(type -> counter("messages.accepted", "Messages that were accepted", "type", type));
-        written = Named.of(noun -> counter("entity.writes", "Events of entities that are durable", "noun", noun));
+        accepted = MetersByName.of(type -> counter("messages.accepted", "Messages that were accepted", "type", type));
+        written = MetersByName.of(noun -> counter("entity.writes", "Events of entities that are durable", "noun", noun));
 
-        rules = Named.of(this::ofRule);
+        rules = MetersByName.of(this::ruleMeters);
         records = counter("journal.records", "Records of shards that are durable");
         events = counter("journal.events", "Events in records of shards that are durable");
         commits = timer("store.commit", "How long the store took to make a batch of writes durable", Buckets.SHORT);
@@ -91,7 +91,7 @@ public final class NodeMeters implements Meters {
         return registry;
     }
 
-    private OfRule ofRule(String rule) {
+    private RuleMeters ruleMeters(String rule) {
         var ended = new EnumMap<RunState, Counter>(RunState.class);
         for (var state : ENDED) {
             ended.put(state, counter("runs.ended", "Runs that have ended", "rule", rule, "state", state.word()));
@@ -110,7 +110,7 @@ public final class NodeMeters implements Meters {
                 .description("Runs that flow control holds back")
                 .tag("rule", rule)
                 .register(registry);
-        return new OfRule(ended, retries, skipped, took, queued);
+        return new RuleMeters(ended, retries, skipped, took, queued);
     }
 
     private Counter counter(String name, String description, String... tags) {
@@ -169,7 +169,7 @@ public final class NodeMeters implements Meters {
     public void began(String kind) {
         var counter = kinds.get(kind);
         if (counter == null) {
-            var name = kinds.size() < MOST_KINDS ? kind : OTHER;
+            var name = kinds.size() < MAX_KINDS ? kind : OTHER;
             counter = kinds.computeIfAbsent(
                     name, _ -> counter("steps", "Steps that were carried out, replayed ones not", "kind", name));
         }
@@ -192,12 +192,12 @@ public final class NodeMeters implements Meters {
             return timers;
         }
         var all = calls.values().stream().mapToInt(Map::size).sum();
-        var name = all < MOST_OPERATIONS ? operation : OTHER;
+        var name = all < MAX_OPERATIONS ? operation : OTHER;
         return calls.computeIfAbsent(connector, _ -> new ConcurrentHashMap<>())
-                .computeIfAbsent(name, _ -> ofCall(connector, name));
+                .computeIfAbsent(name, _ -> callTimers(connector, name));
     }
 
-    private Map<Called, Timer> ofCall(String connector, String operation) {
+    private Map<Called, Timer> callTimers(String connector, String operation) {
         var timers = new EnumMap<Called, Timer>(Called.class);
         for (var outcome : Called.values()) {
             timers.put(

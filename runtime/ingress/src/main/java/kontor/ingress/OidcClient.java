@@ -29,7 +29,7 @@ import kontor.sdk.KontorException;
  * with PKCE (RFC 7636). The nonce is a hash of the verifier, which ties an ID token to one browser without state in the node.
  */
 final class OidcClient {
-    private static final Pattern OWN_MACHINE =
+    private static final Pattern LOCALHOST =
             Pattern.compile("https?://(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d{1,5})?(/[\\w./~%-]*)?");
     private static final Pattern ERROR = Pattern.compile("[a-z_]{1,40}");
     private static final Pattern ACCESS_TOKEN = Pattern.compile("[!-~]+");
@@ -37,7 +37,7 @@ final class OidcClient {
 
     private final OidcSettings settings;
     private final OidcProvider provider;
-    private final SecureRandom chance = new SecureRandom();
+    private final SecureRandom secureRandom = new SecureRandom();
 
     /** The provider's page to go to, and the values that the browser keeps until it is back. */
     record Start(String url, String state, String verifier, String redirect) {}
@@ -95,7 +95,7 @@ final class OidcClient {
         if (settings.redirectUrl() != null) {
             return settings.redirectUrl().toString();
         }
-        if (!OWN_MACHINE.matcher(console).matches()) {
+        if (!LOCALHOST.matcher(console).matches()) {
             throw failed("the console is not opened at localhost, and http.oidc.redirect-url is empty; set it to the"
                     + " console's address");
         }
@@ -110,7 +110,7 @@ final class OidcClient {
         if (verified == null) {
             throw failed("the provider's ID token is missing, expired, for another client, or not signed by it");
         }
-        var claims = new Claims(verified.getClaims());
+        var claims = new JwtClaims(verified.getClaims());
         if (!nonce(verifier).equals(claims.text("nonce"))) {
             throw failed("the ID token belongs to another sign-in; sign in again");
         }
@@ -149,7 +149,7 @@ final class OidcClient {
     }
 
     // Some providers put nothing but the subject into the ID token.
-    private Claims withUserInfo(Claims claims, OidcProvider.Endpoints endpoints, String accessToken) {
+    private JwtClaims withUserInfo(JwtClaims claims, OidcProvider.Endpoints endpoints, String accessToken) {
         var names = settings.claims();
         var whole = claims.has(names.name()) && (claims.has(names.roles()) || claims.has(names.groups()));
         URI endpoint = endpoints.userInfo();
@@ -166,16 +166,16 @@ final class OidcClient {
                 all.remove("email_verified");
             }
             all.putAll(claims.values());
-            return new Claims(all);
+            return new JwtClaims(all);
         } catch (ParseException e) {
             throw provider.unusable("its user info is no JSON object");
         }
     }
 
-    private Person person(Claims claims) {
+    private Person person(JwtClaims claims) {
         var names = settings.claims();
         var name = claims.text(names.name());
-        if (name == null || !Claims.isName(name)) {
+        if (name == null || !JwtClaims.isName(name)) {
             throw failed("the provider sends no name in the claim '" + names.name()
                     + "'; ask for it in http.oidc.scopes, or name another in http.oidc.name-claim");
         }
@@ -193,7 +193,7 @@ final class OidcClient {
 
     private String random() {
         var bytes = new byte[RANDOM_BYTES];
-        chance.nextBytes(bytes);
+        secureRandom.nextBytes(bytes);
         return Base64URL.encode(bytes).toString();
     }
 

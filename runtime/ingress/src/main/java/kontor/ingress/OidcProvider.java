@@ -24,19 +24,19 @@ import org.slf4j.LoggerFactory;
 /** The connection to an OpenID Connect provider: its discovery document, and bounded calls of its endpoints. */
 final class OidcProvider {
     private static final Logger LOG = LoggerFactory.getLogger(OidcProvider.class);
-    private static final Duration FRESH = Duration.ofHours(1);
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration CACHE_TTL = Duration.ofHours(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration SKEW = Duration.ofSeconds(60);
-    private static final int LARGEST_ANSWER = 256 * 1024;
+    private static final int MAX_RESPONSE_BYTES = 256 * 1024;
     private static final Set<String> ALGORITHMS =
             Set.of("RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512");
 
     /** Anybody can begin a sign-in, so the calls that they cause are bounded. */
-    private static final int MOST_CALLS = 32;
+    private static final int MAX_CALLS = 32;
 
     private final OidcSettings settings;
     private final InstantSource clock;
-    private final Semaphore free = new Semaphore(MOST_CALLS);
+    private final Semaphore free = new Semaphore(MAX_CALLS);
     private volatile @Nullable Endpoints endpoints;
 
     /**
@@ -46,10 +46,10 @@ final class OidcProvider {
      * @param secretInBody whether the provider takes the client's secret only in the form
      */
     record Endpoints(
-            URI authorization, URI token, @Nullable URI userInfo, Jwts idTokens, boolean secretInBody, Instant until) {}
+            URI authorization, URI token, @Nullable URI userInfo, JwtVerifier idTokens, boolean secretInBody, Instant until) {}
 
     /** An answer in JSON. */
-    record Answer(int status, JsonNode body) {}
+    record Response(int status, JsonNode body) {}
 
     OidcProvider(OidcSettings settings, InstantSource clock) {
         this.settings = settings;
@@ -86,9 +86,9 @@ final class OidcProvider {
                 address(document, "authorization_endpoint"),
                 address(document, "token_endpoint"),
                 document.hasNonNull("userinfo_endpoint") ? address(document, "userinfo_endpoint") : null,
-                new Jwts(new JwtSettings(named, settings.clientId(), keys, "sub", SKEW), clock),
+                new JwtVerifier(new JwtSettings(named, settings.clientId(), keys, "sub", SKEW), clock),
                 methods.contains("client_secret_post") && !methods.contains("client_secret_basic"),
-                clock.instant().plus(FRESH));
+                clock.instant().plus(CACHE_TTL));
     }
 
     private static String withoutSlash(String url) {
@@ -108,7 +108,7 @@ final class OidcProvider {
     }
 
     /** Calls an endpoint. Redirects are not followed: the request may carry the client's secret. */
-    Answer call(HttpRequest.Builder request) {
+    Response call(HttpRequest.Builder request) {
         if (!free.tryAcquire()) {
             throw new KontorException("KON-1663", "too many sign-ins are in progress; try again in a moment");
         }
@@ -116,13 +116,13 @@ final class OidcProvider {
         try {
             var response = http.sendAsync(
                             request.header("Accept", "application/json").build(),
-                            BodyHandlers.limiting(BodyHandlers.ofByteArray(), LARGEST_ANSWER))
-                    .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-            return new Answer(response.statusCode(), json(response.body()));
+                            BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES))
+                    .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            return new Response(response.statusCode(), json(response.body()));
         } catch (ExecutionException e) {
             throw unusable("it cannot be reached (" + e.getCause() + ")");
         } catch (TimeoutException e) {
-            throw unusable("it did not answer within " + PATIENCE.toSeconds() + " s");
+            throw unusable("it did not answer within " + TIMEOUT.toSeconds() + " s");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw unusable("the node is stopping");

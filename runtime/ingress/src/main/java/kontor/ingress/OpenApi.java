@@ -35,7 +35,7 @@ final class OpenApi {
         var paths = document.putObject("paths");
         for (var route : routes) {
             for (var noun : nouns(route)) {
-                if (route.need().isMetBy(rights, noun)) {
+                if (route.access().isMetBy(rights, noun)) {
                     path(paths, route, noun);
                 }
             }
@@ -75,21 +75,21 @@ final class OpenApi {
     }
 
     private ObjectNode operation(String method, String path, Route route, String noun) {
-        var about = route.about();
+        var doc = route.doc();
         var operation = Json.object()
                 .put(
                         "operationId",
                         method + path.replaceAll("[^A-Za-z0-9]+", "_").replaceAll("_$", ""))
-                .put("summary", about.summary());
+                .put("summary", doc.summary());
         operation.putArray("tags").add(noun.isEmpty() ? tag(path) : noun);
-        var parameters = parameters(path, about.parameters());
+        var parameters = parameters(path, doc.parameters());
         if (!parameters.isEmpty()) {
             operation.set("parameters", parameters);
         }
-        if (about.body() != null && !method.equals("get") && !method.equals("delete")) {
-            operation.set("requestBody", body(about.body(), noun));
+        if (doc.body() != null && !method.equals("get") && !method.equals("delete")) {
+            operation.set("requestBody", body(doc.body(), noun));
         }
-        operation.set("responses", responses(about, noun));
+        operation.set("responses", responses(doc, noun));
         return operation;
     }
 
@@ -125,19 +125,19 @@ final class OpenApi {
         var content = body.putObject("content");
         content.set(Reply.JSON, schema(name, noun));
         if (name.equals("Event")) {
-            content.set(MediaTypes.STRUCTURED, schema("CloudEvent", noun));
-            content.set(MediaTypes.BATCH, schema("CloudEvents", noun));
+            content.set(MediaType.STRUCTURED, schema("CloudEvent", noun));
+            content.set(MediaType.BATCH, schema("CloudEvents", noun));
         }
         return body;
     }
 
-    private static ObjectNode responses(Route.About about, String noun) {
+    private static ObjectNode responses(Route.Doc doc, String noun) {
         var responses = Json.object();
-        var success = responses.putObject(Integer.toString(about.status())).put("description", about.summary());
-        if (about.answer() != null) {
-            success.putObject("content").set(Reply.JSON, schema(about.answer(), noun));
+        var success = responses.putObject(Integer.toString(doc.status())).put("description", doc.summary());
+        if (doc.response() != null) {
+            success.putObject("content").set(Reply.JSON, schema(doc.response(), noun));
         }
-        if (about.parameters().contains("Prefer") && about.status() == 202) {
+        if (doc.parameters().contains("Prefer") && doc.status() == 202) {
             responses
                     .putObject("200")
                     .put("description", "All runs are done")

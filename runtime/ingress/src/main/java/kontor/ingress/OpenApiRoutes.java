@@ -18,8 +18,8 @@ final class OpenApiRoutes {
     }
 
     List<Route> routes() {
-        var about = new Route.About("This description", List.of(), null, 200, "AnyObject");
-        return List.of(Route.of("GET", "/openapi.json", about, this::describe).needs(Need.ANY_CALLER));
+        var doc = new Route.Doc("This description", List.of(), null, 200, "AnyObject");
+        return List.of(Route.of("GET", "/openapi.json", doc, this::describe).needs(RequiredAccess.ANY_CALLER));
     }
 
     private Reply describe(Call call) {

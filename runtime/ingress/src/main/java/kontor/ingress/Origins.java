@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Origins {
     private static final HeaderName FORWARDED_HOST = HeaderNames.create("X-Forwarded-Host");
-    private static final Pattern OWN_MACHINE =
+    private static final Pattern LOCALHOST =
             Pattern.compile("localhost|[a-z0-9-]+\\.localhost|127(\\.\\d{1,3}){3}|\\[::1]");
 
     private Origins() {}
@@ -29,7 +29,7 @@ final class Origins {
         var host = host(origin);
         var own = Stream.of(call.header(HeaderNames.HOST), call.header(FORWARDED_HOST))
                 .anyMatch(name -> name != null && host(name).equals(host));
-        if (host.isEmpty() || !(own || OWN_MACHINE.matcher(host).matches())) {
+        if (host.isEmpty() || !(own || LOCALHOST.matcher(host).matches())) {
             throw new KontorException(
                     "KON-1403",
                     "the request comes from a page of another site, " + origin

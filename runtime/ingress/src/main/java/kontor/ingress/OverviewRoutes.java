@@ -13,39 +13,39 @@ import kontor.kernel.model.RuleModel.Listens;
 
 /** What a person wants to see of the whole: the rules and what they do, figures over the last hour, the nodes. */
 final class OverviewRoutes {
-    private final Node node;
-    private final Samples samples;
+    private final ApiContext context;
+    private final Sampler sampler;
     private final Function<RuleModel, List<Does>> does;
 
-    OverviewRoutes(Node node, Samples samples, Function<RuleModel, List<Does>> does) {
-        this.node = node;
-        this.samples = samples;
+    OverviewRoutes(ApiContext context, Sampler sampler, Function<RuleModel, List<Does>> does) {
+        this.context = context;
+        this.sampler = sampler;
         this.does = does;
     }
 
     List<Route> routes() {
         return List.of(
                 Route.get("/rules", "Every rule: what it listens to, what it does, its open runs", "Rules", this::rules)
-                        .needs(Need.SEE_SOME_BUSINESS),
+                        .needs(RequiredAccess.SEE_SOME_BUSINESS),
                 Route.get("/figures", "This node's figures over the last hour", "Figures", this::figures, "after")
-                        .needs(Need.READ_NODE),
+                        .needs(RequiredAccess.READ_NODE),
                 Route.get("/cluster", "The nodes, their shards and the store", "Cluster", _ -> cluster())
-                        .needs(Need.READ_NODE));
+                        .needs(RequiredAccess.READ_NODE));
     }
 
     private Reply rules(Call call) {
-        var filter = new RoleFilter(node, call);
-        var open = Stages.join(node.store().openRuns());
-        var flow = Stages.join(node.gateway().flow());
+        var filter = new RoleFilter(context, call);
+        var open = Futures.join(context.store().openRuns());
+        var flow = Futures.join(context.gateway().flow());
         var items = new ArrayList<ObjectNode>();
-        for (var rule : BuiltIns.rules(node.model())) {
+        for (var rule : BuiltIns.rules(context.model())) {
             if (filter.seesRule(rule.name())) {
                 items.add(rule(rule, open)
                         .put(
                                 "queued",
                                 flow.queued(
-                                        node.model().lineage().part(rule.name()).names()))
-                        .set("flow", filter.gates(rule, FlowViews.gates(node.model(), rule, flow))));
+                                        context.model().lineage().part(rule.name()).names()))
+                        .set("flow", filter.gates(rule, FlowViews.gates(context.model(), rule, flow))));
             }
         }
         return Reply.json(200, Views.list(items, null, item -> item).put("complete", flow.complete()));
@@ -68,28 +68,28 @@ final class OverviewRoutes {
                 .forEach(one -> list.addObject().put("kind", one.kind()).put("target", one.target()));
         return view.put(
                 "open",
-                node.model().lineage().part(rule.name()).names().stream()
+                context.model().lineage().part(rule.name()).names().stream()
                         .mapToLong(name -> open.getOrDefault(name, 0L))
                         .sum());
     }
 
     private Reply figures(Call call) {
         var after = call.query().number("after", 0);
-        var series = samples.series(after == null ? 0 : after);
+        var series = sampler.series(after == null ? 0 : after);
         var body = Json.object()
-                .put("time", node.clock().instant().getEpochSecond())
-                .put("every", Samples.EVERY_SECONDS);
+                .put("time", context.clock().instant().getEpochSecond())
+                .put("every", Sampler.EVERY_SECONDS);
         body.set("times", Json.of(series.times()));
         body.set("series", Json.of(series.series()));
-        body.set("now", Json.of(samples.now()));
+        body.set("now", Json.of(sampler.now()));
         return Reply.json(200, body);
     }
 
     private Reply cluster() {
-        var trouble = node.store().trouble();
-        var body = Views.list(node.gateway().members(), null, Json::of);
+        var trouble = context.store().trouble();
+        var body = Views.list(context.gateway().members(), null, Json::of);
         body.putObject("store")
-                .put("kind", node.store().kind())
+                .put("kind", context.store().kind())
                 .put("answers", trouble == null)
                 .put("trouble", trouble);
         return Reply.json(200, body);

@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 /** The header {@code Prefer: wait=0…60} (RFC 7240). A preference that cannot be read is ignored, as the RFC wants. */
 final class Prefer {
     /** The longest that anybody may wait. */
-    static final Duration LONGEST = Duration.ofSeconds(60);
+    static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
     private static final HeaderName PREFER = HeaderNames.create("Prefer");
 
     private Prefer() {}
 
     /** How long the caller is willing to wait, at most 60 seconds; null when it does not say. */
-    static @Nullable Duration waiting(Headers headers) {
+    static @Nullable Duration waitTime(Headers headers) {
         if (!headers.contains(PREFER)) {
             return null;
         }
@@ -39,7 +39,7 @@ final class Prefer {
         }
         try {
             long seconds = Long.parseLong(pair[1].strip().replace("\"", ""));
-            return seconds < 0 ? null : Duration.ofSeconds(Math.min(seconds, LONGEST.toSeconds()));
+            return seconds < 0 ? null : Duration.ofSeconds(Math.min(seconds, MAX_WAIT.toSeconds()));
         } catch (NumberFormatException e) {
             return null;
         }

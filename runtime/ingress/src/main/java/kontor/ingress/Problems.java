@@ -19,7 +19,7 @@ final class Problems {
     static final String TYPE = "application/problem+json";
 
     private static final Logger LOG = LoggerFactory.getLogger(Problems.class);
-    private static final SecureRandom CHANCE = new SecureRandom();
+    private static final SecureRandom RANDOM = new SecureRandom();
     private static final String REFUSED_BY_BUSINESS = "KON-2500";
     private static final String RETRY_AFTER_SECONDS = "1";
 
@@ -132,7 +132,7 @@ final class Problems {
         if (failure instanceof KontorException known && status(known.code()) != 500) {
             return of(known);
         }
-        var id = HexFormat.of().toHexDigits(CHANCE.nextLong());
+        var id = HexFormat.of().toHexDigits(RANDOM.nextLong());
         LOG.error("error {} while answering a request", id, failure);
         return of(
                 500,

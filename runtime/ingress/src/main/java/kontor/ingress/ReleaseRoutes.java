@@ -9,12 +9,12 @@ import kontor.kernel.release.Inventory;
 
 /** {@code /releases} for people, and {@code /inventory} for {@code kontor check} and {@code kontor export --runs}. */
 final class ReleaseRoutes {
-    private final Node node;
+    private final ApiContext context;
     private final Inventory inventory;
     private final Supplier<List<String>> problems;
 
-    ReleaseRoutes(Node node, Inventory inventory, Supplier<List<String>> problems) {
-        this.node = node;
+    ReleaseRoutes(ApiContext context, Inventory inventory, Supplier<List<String>> problems) {
+        this.context = context;
         this.inventory = inventory;
         this.problems = problems;
     }
@@ -22,19 +22,19 @@ final class ReleaseRoutes {
     List<Route> routes() {
         return List.of(
                 Route.get("/releases", "The releases that are kept, newest first", "Releases", _ -> releases())
-                        .needs(Need.READ_ALL),
+                        .needs(RequiredAccess.READ_ALL),
                 Route.get(
                                 "/inventory",
                                 "The store's releases, nouns and open runs, for kontor check",
                                 "AnyObject",
                                 _ -> overview())
-                        .needs(Need.READ_ALL),
+                        .needs(RequiredAccess.READ_ALL),
                 Route.get(
                                 "/inventory/releases/{id}",
                                 "The nouns, verbs and rules of a release",
                                 "AnyObject",
                                 call -> json(inventory.manifest(call.variable("id"))))
-                        .needs(Need.READ_ALL),
+                        .needs(RequiredAccess.READ_ALL),
                 Route.get(
                                 "/inventory/runs/{id}",
                                 "The open runs of a rule, as they are recorded",
@@ -42,7 +42,7 @@ final class ReleaseRoutes {
                                 call -> json(inventory.runs(
                                         call.variable("id"), call.query().text("cursor"))),
                                 "cursor")
-                        .needs(Need.READ_ALL),
+                        .needs(RequiredAccess.READ_ALL),
                 Route.get(
                                 "/inventory/rows/{id}",
                                 "The rows of a table, as they are stored",
@@ -50,7 +50,7 @@ final class ReleaseRoutes {
                                 call -> json(inventory.rows(
                                         call.variable("id"), call.query().text("cursor"))),
                                 "cursor")
-                        .needs(Need.READ_ALL));
+                        .needs(RequiredAccess.READ_ALL));
     }
 
     private static Reply json(Object value) {
@@ -77,7 +77,7 @@ final class ReleaseRoutes {
                             .put("bytes", jar.bytes()));
             return view;
         });
-        body.put("running", node.model().release()).set("report", Json.of(catalog.report()));
+        body.put("running", context.model().release()).set("report", Json.of(catalog.report()));
         return Reply.json(200, body.set("problems", Json.of(problems.get())));
     }
 }

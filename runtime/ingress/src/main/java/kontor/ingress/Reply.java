@@ -27,10 +27,10 @@ record Reply(int status, List<Field> headers, Content content) {
     /** What follows the headers. */
     sealed interface Content {
         /** Bytes that are there; none for an answer without content. */
-        record Whole(byte[] bytes) implements Content {}
+        record Buffered(byte[] bytes) implements Content {}
 
         /** Bytes that are written as they come. */
-        record Flow(Writer writer) implements Content {}
+        record Streamed(Writer writer) implements Content {}
     }
 
     /** Writes a reply's content as it comes; returns at its end. */
@@ -41,7 +41,7 @@ record Reply(int status, List<Field> headers, Content content) {
 
     /** A status without content. */
     static Reply empty(int status) {
-        return new Reply(status, List.of(), new Content.Whole(new byte[0]));
+        return new Reply(status, List.of(), new Content.Buffered(new byte[0]));
     }
 
     /** JSON. */
@@ -56,12 +56,12 @@ record Reply(int status, List<Field> headers, Content content) {
 
     /** Bytes of a media type. */
     static Reply of(int status, String type, byte[] bytes) {
-        return new Reply(status, List.of(typed(type)), new Content.Whole(bytes));
+        return new Reply(status, List.of(typed(type)), new Content.Buffered(bytes));
     }
 
     /** A flow of a media type. */
-    static Reply flow(String type, Writer writer) {
-        return new Reply(200, List.of(typed(type)), new Content.Flow(writer));
+    static Reply streamed(String type, Writer writer) {
+        return new Reply(200, List.of(typed(type)), new Content.Streamed(writer));
     }
 
     private static Field typed(String type) {

@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
 /** Limits messages, runs and steps to those that the caller of one request may see. */
 final class RoleFilter {
     /** Reads of the store for one page. A page that is still short has a cursor. */
-    private static final int MOST_READS = 20;
+    private static final int MAX_READS = 20;
 
     private final Call call;
     private final Requirements requirements;
 
-    RoleFilter(Node node, Call call) {
+    RoleFilter(ApiContext context, Call call) {
         this.call = call;
-        this.requirements = new Requirements(node.model());
+        this.requirements = new Requirements(context.model());
     }
 
     /** A list of the store. */
@@ -41,12 +41,12 @@ final class RoleFilter {
         int limit = call.query().limit();
         var cursor = call.query().text("cursor");
         if (call.rights().hasAll(READ)) {
-            return Stages.join(pages.read(limit, cursor));
+            return Futures.join(pages.read(limit, cursor));
         }
         var items = new ArrayList<T>();
-        for (int i = 0; i < MOST_READS; i++) {
+        for (int i = 0; i < MAX_READS; i++) {
             int wanted = limit - items.size();
-            var page = Stages.join(pages.read(wanted, cursor));
+            var page = Futures.join(pages.read(wanted, cursor));
             page.items().stream().filter(visible).forEach(items::add);
             cursor = page.cursor();
             // The store cuts a page short where its items are large.

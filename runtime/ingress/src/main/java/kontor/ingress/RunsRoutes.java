@@ -17,19 +17,19 @@ import org.jspecify.annotations.Nullable;
 /** {@code /runs}: what runs, slept, failed; and operating it. */
 final class RunsRoutes {
     /** How far the runs of a state are counted. */
-    private static final int MOST_COUNTED = 10_000;
+    private static final int MAX_COUNTED = 10_000;
 
-    private final Node node;
-    private final Answers answers;
+    private final ApiContext context;
+    private final IdempotentReplies replies;
 
     private enum Flag {
         TRUE,
         FALSE
     }
 
-    RunsRoutes(Node node, Answers answers) {
-        this.node = node;
-        this.answers = answers;
+    RunsRoutes(ApiContext context, IdempotentReplies replies) {
+        this.context = context;
+        this.replies = replies;
     }
 
     List<Route> routes() {
@@ -44,11 +44,11 @@ final class RunsRoutes {
                                 "release",
                                 "limit",
                                 "cursor")
-                        .needs(Need.SEE_SOME_BUSINESS),
+                        .needs(RequiredAccess.SEE_SOME_BUSINESS),
                 Route.get("/runs/states", "How many runs are in each state", "RunStates", this::states, "rule")
-                        .needs(Need.SEE_SOME_BUSINESS),
+                        .needs(RequiredAccess.SEE_SOME_BUSINESS),
                 Route.get("/runs/{id}", "A run with every step", "Run", this::one)
-                        .needs(Need.SEE_SOME_BUSINESS),
+                        .needs(RequiredAccess.SEE_SOME_BUSINESS),
                 operation("retry", "Tries a failed run again", Operation.RETRY),
                 operation("cancel", "Cancels a run at its next step, or dismisses a failed one", Operation.CANCEL),
                 operation("wake", "Ends a run's sleep, or its wait with a timeout, now", Operation.WAKE));
@@ -58,7 +58,7 @@ final class RunsRoutes {
         return Route.of(
                         "POST",
                         "/runs/{id}/" + word,
-                        new Route.About(
+                        new Route.Doc(
                                 summary,
                                 operation == Operation.RETRY
                                         ? List.of("Idempotency-Key", "retry:newest")
@@ -66,17 +66,17 @@ final class RunsRoutes {
                                 null,
                                 200,
                                 "RunState"),
-                        call -> answers.once(call, one -> operate(one, operation)))
-                .needs(Need.OPERATE_SOME_BUSINESS);
+                        call -> replies.once(call, one -> operate(one, operation)))
+                .needs(RequiredAccess.OPERATE_SOME_BUSINESS);
     }
 
     private Reply operate(Call call, Operation operation) {
         var id = call.variable("id");
         if (!call.rights().hasAll(Permission.Operation.OPERATE)) {
-            new RoleFilter(node, call).requireOperating(found(id).run().rule());
+            new RoleFilter(context, call).requireOperating(requireRun(id).run().rule());
         }
         var newest = call.query().choice("newest", Flag.class) == Flag.TRUE;
-        var state = Stages.join(node.gateway().operate(id, newest ? Operation.NEWEST : operation, call.by()));
+        var state = Futures.join(context.gateway().operate(id, newest ? Operation.NEWEST : operation, call.by()));
         return Reply.json(200, Json.object().put("id", id).put("state", state.word()));
     }
 
@@ -85,12 +85,12 @@ final class RunsRoutes {
         var state = query.choice("state", RunState.class);
         var release = query.text("release");
         var rule = query.text("rule");
-        var filter = new RoleFilter(node, call);
+        var filter = new RoleFilter(context, call);
         filter.requireRule(rule);
         var page = filter.page(
                 (limit, cursor) -> release == null
-                        ? node.store().runs(state, rule, limit, cursor)
-                        : node.store().runsOf(release, state, rule, limit, cursor),
+                        ? context.store().runs(state, rule, limit, cursor)
+                        : context.store().runsOf(release, state, rule, limit, cursor),
                 run -> filter.seesRule(run.rule()));
         return Reply.json(200, Views.page(page, run -> filter.run(run, Views.run(run))));
     }
@@ -99,54 +99,54 @@ final class RunsRoutes {
         var rules = countedRules(call);
         var counts = Stream.of(RunState.values())
                 .map(state -> rules.stream()
-                        .map(rule -> node.store().countRuns(state, rule, MOST_COUNTED))
+                        .map(rule -> context.store().countRuns(state, rule, MAX_COUNTED))
                         .toList())
                 .toList();
         return Reply.json(200, Views.list(List.of(RunState.values()), null, state -> {
-            var counted = counts.get(state.ordinal()).stream().map(Stages::join).toList();
+            var counted = counts.get(state.ordinal()).stream().map(Futures::join).toList();
             long count = counted.stream().mapToLong(Counted::count).sum();
             return Json.object()
                     .put("state", state.word())
-                    .put("count", Math.min(count, MOST_COUNTED))
-                    .put("more", count > MOST_COUNTED || counted.stream().anyMatch(Counted::more));
+                    .put("count", Math.min(count, MAX_COUNTED))
+                    .put("more", count > MAX_COUNTED || counted.stream().anyMatch(Counted::more));
         }));
     }
 
     /** The rules whose runs are counted; null stands for all. */
     private List<@Nullable String> countedRules(Call call) {
         var rule = call.query().text("rule");
-        var filter = new RoleFilter(node, call);
+        var filter = new RoleFilter(context, call);
         filter.requireRule(rule);
         return rule != null || filter.seesAllRules()
                 ? Collections.<@Nullable String>singletonList(rule)
-                : Collections.<@Nullable String>unmodifiableList(node.model().rules().stream()
+                : Collections.<@Nullable String>unmodifiableList(context.model().rules().stream()
                         .map(RuleModel::name)
                         .filter(filter::seesRule)
                         .toList());
     }
 
-    private RunWithSteps found(String id) {
-        return Stages.join(node.store().run(id))
+    private RunWithSteps requireRun(String id) {
+        return Futures.join(context.store().run(id))
                 .orElseThrow(
                         () -> new KontorException("KON-1404", "there is no run '" + id + "'; GET /runs lists them"));
     }
 
     private Reply one(Call call) {
         var id = call.variable("id");
-        var found = found(id);
-        var filter = new RoleFilter(node, call);
+        var found = requireRun(id);
+        var filter = new RoleFilter(context, call);
         filter.requireRule(found.run().rule());
-        var message = Stages.join(
-                node.store().message(found.run().source(), found.run().message()));
+        var message = Futures.join(
+                context.store().message(found.run().source(), found.run().message()));
         var view = Views.run(found, message.map(LoggedMessage::message).orElse(null));
         if (!found.run().state().ended()) {
-            Stages.join(node.store().openEach(id)).ifPresent(each -> view.set("each", Views.each(each)));
+            Futures.join(context.store().openEach(id)).ifPresent(each -> view.set("each", Views.each(each)));
         }
         if (found.run().state() == RunState.WAITING && found.run().wakeAt() == null) {
             var gate =
-                    Stages.join(node.gateway().placeOf(found.run().shard(), id)).gate();
+                    Futures.join(context.gateway().placeOf(found.run().shard(), id)).gate();
             if (gate != null) {
-                view.set("queuedAt", FlowViews.place(node.model(), found.run().rule(), gate));
+                view.set("queuedAt", FlowViews.queuedAt(context.model(), found.run().rule(), gate));
             }
         }
         return Reply.json(200, filter.run(found.run(), found.steps(), view));

@@ -8,7 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import kontor.ingress.Samples.Sample;
+import kontor.ingress.Sampler.Sample;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,14 +20,14 @@ import org.slf4j.LoggerFactory;
  */
 final class SampleFile {
     private static final Logger LOG = LoggerFactory.getLogger(SampleFile.class);
-    private static final String HEAD = "kontor-figures 1 time " + String.join(" ", Samples.SERIES);
-    private static final int MOST_LINES = 2 * Samples.KEPT;
-    private static final long MOST_BYTES = 1L << 20;
+    private static final String HEADER = "kontor-figures 1 time " + String.join(" ", Sampler.SERIES);
+    private static final int MAX_LINES = 2 * Sampler.MAX_SAMPLES;
+    private static final long MAX_BYTES = 1L << 20;
 
     private final Path folder;
     private final Path file;
     // Until it was written once, nobody knows how the file ends.
-    private int lines = MOST_LINES;
+    private int lines = MAX_LINES;
     private boolean failing;
 
     SampleFile(Path folder, String name) {
@@ -42,7 +42,7 @@ final class SampleFile {
             if (Files.notExists(file)) {
                 return List.of();
             }
-            if (Files.isRegularFile(file) && Files.size(file) <= MOST_BYTES) {
+            if (Files.isRegularFile(file) && Files.size(file) <= MAX_BYTES) {
                 // One character a byte, so that any bytes can be read.
                 return parse(Files.readString(file, StandardCharsets.ISO_8859_1));
             }
@@ -56,7 +56,7 @@ final class SampleFile {
     private List<Sample> parse(String text) {
         // What follows the last line break was not written to its end.
         var found = text.split("\n", -1);
-        if (found.length < 2 || !found[0].equals(HEAD)) {
+        if (found.length < 2 || !found[0].equals(HEADER)) {
             LOG.warn("{} holds no figures that this release knows, they begin again", file);
             return List.of();
         }
@@ -76,7 +76,7 @@ final class SampleFile {
 
     private static @Nullable Sample sample(String line) {
         var parts = line.split(" ", -1);
-        if (parts.length != Samples.SERIES.size() + 1) {
+        if (parts.length != Sampler.SERIES.size() + 1) {
             return null;
         }
         try {
@@ -91,9 +91,9 @@ final class SampleFile {
     }
 
     /** Keeps the newest of these samples; the others are kept already, or are kept again. */
-    void keep(List<Sample> samples) {
+    void save(List<Sample> samples) {
         try {
-            if (lines >= MOST_LINES || Files.notExists(file)) {
+            if (lines >= MAX_LINES || Files.notExists(file)) {
                 replace(samples);
             } else {
                 Files.writeString(file, line(samples.getLast()), StandardOpenOption.APPEND);
@@ -101,7 +101,7 @@ final class SampleFile {
             }
             failing = false;
         } catch (IOException e) {
-            lines = MOST_LINES;
+            lines = MAX_LINES;
             if (!failing) {
                 LOG.warn("figures of the last hour are in memory only and end with the node: {}", e.toString());
             }
@@ -110,7 +110,7 @@ final class SampleFile {
     }
 
     private void replace(List<Sample> samples) throws IOException {
-        var text = new StringBuilder(HEAD).append('\n');
+        var text = new StringBuilder(HEADER).append('\n');
         samples.forEach(sample -> text.append(line(sample)));
         var fresh = folder.resolve(file.getFileName() + ".new");
         try {

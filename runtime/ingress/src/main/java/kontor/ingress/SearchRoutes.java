@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code POST /db/{noun}/search}: the rows that are nearest in meaning to a text, or to a vector. */
 final class SearchRoutes {
-    static final int USUAL_LIMIT = 20;
-    static final int HIGHEST_LIMIT = 1_000;
+    static final int DEFAULT_LIMIT = 20;
+    static final int MAX_LIMIT = 1_000;
     private static final List<String> MEMBERS = List.of("text", "embedding", "limit", "where");
 
     private final Function<String, NounModel> nouns;
@@ -44,14 +44,14 @@ final class SearchRoutes {
     }
 
     List<Route> routes() {
-        var about = new Route.About(
+        var doc = new Route.Doc(
                 "Rows nearest in meaning to a text or an embedding", List.of(), "Search", 200, "{noun}Found");
         return List.of(
-                Route.of("POST", "/db/{noun}/search", about, this::search).needs(Need.noun(READ)));
+                Route.of("POST", "/db/{noun}/search", doc, this::search).needs(RequiredAccess.noun(READ)));
     }
 
     /** What is searched for; one of text and vector is there. */
-    private record Wanted(@Nullable String text, float @Nullable [] vector, int limit, Filter where) {}
+    private record SearchRequest(@Nullable String text, float @Nullable [] vector, int limit, Filter where) {}
 
     private Reply search(Call call) {
         var noun = nouns.apply(call.variable("noun"));
@@ -61,9 +61,9 @@ final class SearchRoutes {
                     noun.name() + " has no @Searchable field, so its meaning is not known; mark a text field, or use"
                             + " GET /db/" + noun.name() + "?where=");
         }
-        var wanted = read(call.json(Admission.MAX_DATA), noun);
-        var vector = wanted.vector != null ? wanted.vector : embedder.embed(String.valueOf(wanted.text));
-        var found = Stages.join(store.nearest(noun.name(), vector, wanted.where, wanted.limit));
+        var request = read(call.json(Admission.MAX_DATA), noun);
+        var vector = request.vector != null ? request.vector : embedder.embed(String.valueOf(request.text));
+        var found = Futures.join(store.nearest(noun.name(), vector, request.where, request.limit));
         return Reply.json(
                 200,
                 Views.list(
@@ -74,7 +74,7 @@ final class SearchRoutes {
 
     // --- the body
 
-    private Wanted read(JsonNode body, NounModel noun) {
+    private SearchRequest read(JsonNode body, NounModel noun) {
         if (!body.isObject()) {
             throw Refusal.at(
                     "KON-1422", "", "expected an object with text or embedding, and limit and where if wanted");
@@ -95,7 +95,7 @@ final class SearchRoutes {
         if (!problems.isEmpty()) {
             throw Refusal.misfit("KON-1422", "the search", problems);
         }
-        return new Wanted(text, vector, limit, where(body, noun));
+        return new SearchRequest(text, vector, limit, where(body, noun));
     }
 
     private static boolean isGiven(JsonNode body, String member) {
@@ -134,11 +134,11 @@ final class SearchRoutes {
 
     private static int limit(JsonNode body, List<Problem> problems) {
         if (!isGiven(body, "limit")) {
-            return USUAL_LIMIT;
+            return DEFAULT_LIMIT;
         }
         var limit = body.path("limit");
-        if (!limit.isInt() || limit.intValue() < 1 || limit.intValue() > HIGHEST_LIMIT) {
-            problems.add(new Problem("/limit", "expected a whole number from 1 to " + HIGHEST_LIMIT));
+        if (!limit.isInt() || limit.intValue() < 1 || limit.intValue() > MAX_LIMIT) {
+            problems.add(new Problem("/limit", "expected a whole number from 1 to " + MAX_LIMIT));
         }
         return limit.intValue();
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * its id. In place of a long text stands the row's version, from which the text can be read again: {@code [{"at":3},"a-1"]}.
  */
 final class ShortCursors {
-    private static final String MARK = "~";
+    private static final String PREFIX = "~";
     private static final int LONG_CURSOR = 800;
     private static final int LONG_TEXT = 100;
 
@@ -40,7 +40,7 @@ final class ShortCursors {
 
     /** The cursor to hand out for a page. */
     @Nullable
-    String of(Page<EntityRow> page) {
+    String shorten(Page<EntityRow> page) {
         var cursor = page.cursor();
         if (cursor == null || cursor.length() < LONG_CURSOR || !(decoded(cursor) instanceof ArrayNode keys)) {
             return cursor;
@@ -51,16 +51,16 @@ final class ShortCursors {
                 keys.set(i, at);
             }
         }
-        return MARK + encoded(keys);
+        return PREFIX + encoded(keys);
     }
 
     /** The store's own cursor for one that was handed out; refused (KON-3422) when it belongs to another list. */
     @Nullable
-    String whole(@Nullable String given) {
-        if (given == null || !given.startsWith(MARK)) {
+    String expand(@Nullable String given) {
+        if (given == null || !given.startsWith(PREFIX)) {
             return given;
         }
-        if (!(decoded(given.substring(MARK.length())) instanceof ArrayNode keys) || keys.size() != sorts.size() + 1) {
+        if (!(decoded(given.substring(PREFIX.length())) instanceof ArrayNode keys) || keys.size() != sorts.size() + 1) {
             throw refused();
         }
         var id = keys.get(sorts.size()).asText();

@@ -21,50 +21,50 @@ import org.jspecify.annotations.Nullable;
  * the two steps, so any node of a cluster can answer either. No cookie is set, so no other site can act for a person.
  */
 final class SignInRoutes {
-    private static final int LARGEST_BODY = 16 * 1024;
+    private static final int MAX_BODY_BYTES = 16 * 1024;
 
     /** The areas that the console offers only to callers who may use them. */
-    private static final Map<String, Need> AREAS = Map.of(
-            "administer", Need.ADMINISTER,
-            "everything", Need.READ_ALL,
-            "node", Need.READ_NODE,
-            "entities", Need.READ_SOME_NOUN,
-            "messages", Need.READ_SOME_MESSAGE,
-            "send", Need.SEND_SOME_VERB,
-            "runs", Need.SEE_SOME_BUSINESS,
-            "operate", Need.OPERATE_SOME_BUSINESS,
-            "tasks", Need.of(Permission.noun(READ, "Task")),
-            "deliveries", Need.of(Permission.noun(READ, "Delivery")));
+    private static final Map<String, RequiredAccess> AREAS = Map.of(
+            "administer", RequiredAccess.ADMINISTER,
+            "everything", RequiredAccess.READ_ALL,
+            "node", RequiredAccess.READ_NODE,
+            "entities", RequiredAccess.READ_SOME_NOUN,
+            "messages", RequiredAccess.READ_SOME_MESSAGE,
+            "send", RequiredAccess.SEND_SOME_VERB,
+            "runs", RequiredAccess.SEE_SOME_BUSINESS,
+            "operate", RequiredAccess.OPERATE_SOME_BUSINESS,
+            "tasks", RequiredAccess.of(Permission.noun(READ, "Task")),
+            "deliveries", RequiredAccess.of(Permission.noun(READ, "Delivery")));
 
-    private final Node node;
+    private final ApiContext context;
     private final Keys keys;
     private final @Nullable OidcClient provider;
 
-    SignInRoutes(Node node, Keys keys, @Nullable OidcClient provider) {
-        this.node = node;
+    SignInRoutes(ApiContext context, Keys keys, @Nullable OidcClient provider) {
+        this.context = context;
         this.keys = keys;
         this.provider = provider;
     }
 
     List<Route> routes() {
         return List.of(
-                Route.get("/auth", "Whether people can sign in", "AnyObject", _ -> ways())
-                        .needs(Need.NO_CREDENTIAL),
+                Route.get("/auth", "Whether people can sign in", "AnyObject", _ -> options())
+                        .needs(RequiredAccess.NO_CREDENTIAL),
                 Route.get("/auth/me", "The caller, with its roles and permissions", "Caller", this::me)
-                        .needs(Need.ANY_CALLER),
+                        .needs(RequiredAccess.ANY_CALLER),
                 post("/auth/start", "Begins a sign-in with OpenID Connect", this::start)
-                        .needs(Need.NO_CREDENTIAL),
+                        .needs(RequiredAccess.NO_CREDENTIAL),
                 post("/auth/finish", "Exchanges the provider's code for a session", this::finish)
-                        .needs(Need.NO_CREDENTIAL),
+                        .needs(RequiredAccess.NO_CREDENTIAL),
                 post("/auth/sign-out", "Ends the caller's session", this::signOut)
-                        .needs(Need.ANY_CALLER));
+                        .needs(RequiredAccess.ANY_CALLER));
     }
 
     private static Route post(String pattern, String summary, Route.Handler handler) {
-        return Route.of("POST", pattern, new Route.About(summary, List.of(), "AnyObject", 200, "AnyObject"), handler);
+        return Route.of("POST", pattern, new Route.Doc(summary, List.of(), "AnyObject", 200, "AnyObject"), handler);
     }
 
-    private Reply ways() {
+    private Reply options() {
         return reply(Json.object().put("signIn", provider != null));
     }
 
@@ -76,9 +76,9 @@ final class SignInRoutes {
                 .put("expiresAt", Views.time(caller.expiresAt()));
         caller.roles().forEach(view.putArray("roles")::add);
         var permissions = view.putArray("permissions");
-        node.settings().access().roles().permissions(caller.roles()).forEach(one -> permissions.add(one.toString()));
+        context.settings().access().roles().permissions(caller.roles()).forEach(one -> permissions.add(one.toString()));
         AREAS.keySet().stream()
-                .filter(area -> AREAS.getOrDefault(area, Need.ADMINISTER).isMetBy(call.rights(), ""))
+                .filter(area -> AREAS.getOrDefault(area, RequiredAccess.ADMINISTER).isMetBy(call.rights(), ""))
                 .sorted()
                 .forEach(view.putArray("areas")::add);
         return reply(view);
@@ -100,7 +100,7 @@ final class SignInRoutes {
                 JsonMembers.required(body, "code", ""),
                 JsonMembers.required(body, "verifier", ""),
                 JsonMembers.required(body, "redirect", ""));
-        var roles = node.settings()
+        var roles = context.settings()
                 .access()
                 .roles()
                 .ofPerson(person.verified() ? person.name() : null, person.roles(), person.groups());
@@ -133,7 +133,7 @@ final class SignInRoutes {
     }
 
     private static ObjectNode body(Call call) {
-        if (call.json(LARGEST_BODY) instanceof ObjectNode body) {
+        if (call.json(MAX_BODY_BYTES) instanceof ObjectNode body) {
             return body;
         }
         throw Refusal.at("KON-1422", "", "expected an object");

@@ -14,14 +14,14 @@ final class StreamRoutes {
     private static final HeaderName LAST_EVENT_ID = HeaderNames.create("Last-Event-ID");
     private static final HeaderName BUFFERING = HeaderNames.create("X-Accel-Buffering");
 
-    private final Node node;
-    private final Streams streams;
-    private final Access access;
+    private final ApiContext context;
+    private final EventStreams streams;
+    private final Authenticator authenticator;
 
-    StreamRoutes(Node node, Streams streams, Access access) {
-        this.node = node;
+    StreamRoutes(ApiContext context, EventStreams streams, Authenticator authenticator) {
+        this.context = context;
         this.streams = streams;
-        this.access = access;
+        this.authenticator = authenticator;
     }
 
     List<Route> routes() {
@@ -34,17 +34,17 @@ final class StreamRoutes {
                         "newest",
                         "lastEventId",
                         "Last-Event-ID")
-                .needs(Need.READ_SOME_MESSAGE));
+                .needs(RequiredAccess.READ_SOME_MESSAGE));
     }
 
     private Reply stream(Call call) {
         var type = call.query().text("type");
-        new RoleFilter(node, call).requireType(type);
+        new RoleFilter(context, call).requireType(type);
         var newest = call.query().number("newest", 1);
-        if (newest != null && newest > Stream.PAGE) {
+        if (newest != null && newest > EventStream.PAGE) {
             throw new KontorException(
                     "KON-1442",
-                    "the parameter 'newest' is " + newest + "; at most " + Stream.PAGE + " are sent at a time");
+                    "the parameter 'newest' is " + newest + "; at most " + EventStream.PAGE + " are sent at a time");
         }
         var last = call.header(LAST_EVENT_ID);
         long from = from(last == null ? call.query().text("lastEventId") : last);
@@ -52,25 +52,25 @@ final class StreamRoutes {
             return Reply.text(200, "text/event-stream", "");
         }
         streams.reserve();
-        Streams.Body body = newest == null
+        EventStreams.Body body = newest == null
                 ? stream -> follow(call, stream, from, type)
                 : stream -> watch(call, stream, from, type, newest.intValue());
-        return Reply.flow("text/event-stream", out -> streams.run(out, body))
+        return Reply.streamed("text/event-stream", out -> streams.run(out, body))
                 .with(HeaderNames.CACHE_CONTROL, "no-cache")
                 .with(BUFFERING, "no");
     }
 
     private long from(@Nullable String last) {
         if (last == null || last.isEmpty()) {
-            return Stages.join(node.store().lastPosition());
+            return Futures.join(context.store().lastPosition());
         }
-        var position = EventIds.position(last);
+        var position = StreamEventIds.position(last);
         if (position != null) {
             // A log that was restored from a backup may end before it.
-            return Math.min(position, Stages.join(node.store().lastPosition()));
+            return Math.min(position, Futures.join(context.store().lastPosition()));
         }
-        return Stages.join(node.store().message(Message.EVENTS, last))
-                .or(() -> Stages.join(node.store().message(last)))
+        return Futures.join(context.store().message(Message.EVENTS, last))
+                .or(() -> Futures.join(context.store().message(last)))
                 .map(LoggedMessage::position)
                 .orElseThrow(() -> new KontorException(
                         "KON-1404",
@@ -82,20 +82,20 @@ final class StreamRoutes {
      * Reads the log again and again from where it has come. The gateway only wakes it, so a slow reader costs no memory
      * and nothing is missed between the past and the present.
      */
-    private void follow(Call call, Stream stream, long from, @Nullable String type) throws IOException {
-        var filter = new RoleFilter(node, call);
+    private void follow(Call call, EventStream stream, long from, @Nullable String type) throws IOException {
+        var filter = new RoleFilter(context, call);
         listening(stream, () -> {
             long position = from;
             while (stream.open()) {
-                var page = Stages.join(node.store().messagesAfter(position, Stream.PAGE));
+                var page = Futures.join(context.store().messagesAfter(position, EventStream.PAGE));
                 // After the read, so that nothing accepted after a revocation is sent.
-                if (!access.isStillValid(call.bearerToken())) {
+                if (!authenticator.isStillValid(call.bearerToken())) {
                     return;
                 }
                 for (var logged : page) {
                     position = logged.position();
                     if ((type == null || type.equals(logged.message().type())) && filter.sees(logged)) {
-                        stream.send(EventIds.of(logged), Views.message(logged));
+                        stream.send(StreamEventIds.of(logged), Views.message(logged));
                     }
                 }
                 stream.flush();
@@ -110,13 +110,13 @@ final class StreamRoutes {
      * For somebody who watches: looks at most a few times a second, and passes over all but the newest. What is read and
      * sent does not grow with what comes in.
      */
-    private void watch(Call call, Stream stream, long from, @Nullable String type, int newest) throws IOException {
-        var filter = new RoleFilter(node, call);
+    private void watch(Call call, EventStream stream, long from, @Nullable String type, int newest) throws IOException {
+        var filter = new RoleFilter(context, call);
         listening(stream, () -> {
             long position = from;
             while (stream.open()) {
-                var page = Stages.join(node.store().messages(type, null, newest, null));
-                if (!access.isStillValid(call.bearerToken())) {
+                var page = Futures.join(context.store().messages(type, null, newest, null));
+                if (!authenticator.isStillValid(call.bearerToken())) {
                     return;
                 }
                 long seen = position;
@@ -131,7 +131,7 @@ final class StreamRoutes {
                 for (var logged : fresh) {
                     position = logged.position();
                     if (filter.sees(logged)) {
-                        stream.send(EventIds.of(logged), Views.message(logged));
+                        stream.send(StreamEventIds.of(logged), Views.message(logged));
                     }
                 }
                 stream.flush();
@@ -147,8 +147,8 @@ final class StreamRoutes {
         void run() throws IOException;
     }
 
-    private void listening(Stream stream, Loop loop) throws IOException {
-        try (var _ = node.gateway().listen(_ -> stream.wake())) {
+    private void listening(EventStream stream, Loop loop) throws IOException {
+        try (var _ = context.gateway().listen(_ -> stream.wake())) {
             stream.comment("kontor");
             loop.run();
         } catch (IOException | RuntimeException e) {

@@ -38,20 +38,20 @@ final class SubscriptionRoutes {
     private static final String NOUN = $.WebhookSubscription.name();
 
     /** An event takes three steps of one run for each of its subscriptions. */
-    private static final int MOST = 1_000;
+    private static final int MAX_SUBSCRIPTIONS = 1_000;
 
-    private static final int MOST_QUEUES = 256;
-    private static final int MOST_BYTES = 16 * 1024;
-    private static final int MOST_GROUPS = 10_000;
-    private static final Duration LONGEST_OVERLAP = Duration.ofDays(30);
+    private static final int MAX_QUEUES = 256;
+    private static final int MAX_BODY_BYTES = 16 * 1024;
+    private static final int MAX_GROUPS = 10_000;
+    private static final Duration MAX_OVERLAP = Duration.ofDays(30);
 
-    private final Node node;
+    private final ApiContext context;
     private final Subscribers subscribers;
 
     private record Empty() {}
 
-    SubscriptionRoutes(Node node, Subscribers subscribers) {
-        this.node = node;
+    SubscriptionRoutes(ApiContext context, Subscribers subscribers) {
+        this.context = context;
         this.subscribers = subscribers;
     }
 
@@ -90,24 +90,24 @@ final class SubscriptionRoutes {
 
     private Route route(
             String method, String pattern, String summary, @Nullable String body, int status, Operation operation) {
-        var about = new Route.About(
+        var doc = new Route.Doc(
                 summary, List.of("Idempotency-Key"), body, status, status == 204 ? null : "Subscription");
         var record = body == null ? Empty.class : Objects.requireNonNull(SubscriptionBodies.SCHEMAS.get(body));
-        return Route.of(method, pattern, about, call -> manage(call, operation, body(call, record), status));
+        return Route.of(method, pattern, doc, call -> manage(call, operation, body(call, record), status));
     }
 
     // --- reading
 
     private Reply list(Call call) {
         var query = call.query();
-        var page = Stages.join(node.store().rows(NOUN, Filter.EVERY, List.of(), query.limit(), query.text("cursor")));
+        var page = Futures.join(context.store().rows(NOUN, Filter.EVERY, List.of(), query.limit(), query.text("cursor")));
         var backlog = backlog();
         return Reply.json(200, Views.page(page, row -> view(Json.of(row.entity().state()), backlog, null)));
     }
 
     private Reply one(Call call) {
         var id = call.variable("id");
-        var found = Stages.join(node.store().entity(NOUN, id))
+        var found = Futures.join(context.store().entity(NOUN, id))
                 .filter(entity -> entity.exists())
                 .orElseThrow(() -> new KontorException("KON-1404", noSubscription(id)));
         return Reply.json(200, view(Json.of(found.state()), backlog(), null));
@@ -132,15 +132,15 @@ final class SubscriptionRoutes {
 
     private <E> Map<String, Long> bySubscription(
             Noun<E> noun, Condition<E> condition, Aggregation.Function function, @Nullable String field) {
-        var filter = Filters.of(node.noun(noun.name()), Do.where(condition));
-        var what = new Aggregation(function, field, "subscription");
-        var figures = new HashMap<String, Long>();
-        for (var figure : Stages.join(node.store().aggregate(noun.name(), filter, what, MOST_GROUPS))) {
-            figures.put(
-                    String.valueOf(figure.group()),
-                    figure.value() == null ? 0 : figure.value().longValue());
+        var filter = Filters.of(context.noun(noun.name()), Do.where(condition));
+        var aggregation = new Aggregation(function, field, "subscription");
+        var totals = new HashMap<String, Long>();
+        for (var total : Futures.join(context.store().aggregate(noun.name(), filter, aggregation, MAX_GROUPS))) {
+            totals.put(
+                    String.valueOf(total.group()),
+                    total.value() == null ? 0 : total.value().longValue());
         }
-        return figures;
+        return totals;
     }
 
     private static JsonNode view(JsonNode state, Backlog backlog, @Nullable String secret) {
@@ -165,24 +165,24 @@ final class SubscriptionRoutes {
         var key = call.idempotencyKey();
         var id = operation == Operation.CREATE ? newId(call.source(SOURCE), key) : call.variable("id");
         data.put("id", id).put("operation", Json.wireName(operation));
-        var inbound = node.inbound(call, SOURCE, $.WebhookSubscription.manage.name(), data);
-        var admitted = node.waiters().submitAndWait(call, Admission.admitInternal(node.model(), inbound));
+        var inbound = context.inbound(call, SOURCE, $.WebhookSubscription.manage.name(), data);
+        var admitted = context.submitter().submitAndWait(call, Admission.admitInternal(context.model(), inbound));
         return switch (admitted.answer()) {
             case Outcome.Done(var state) -> done(call, operation, state, status);
             case Outcome.Refused(var code, var detail) -> Problems.ofRefusedVerb(code, detail);
             case null ->
                 Problems.of(
                         "KON-1505",
-                        "the change is stored, but was not carried out within " + Prefer.LONGEST.toSeconds()
-                                + " seconds; see GET " + PATH + "/" + Paths.encode(id));
+                        "the change is stored, but was not carried out within " + Prefer.MAX_WAIT.toSeconds()
+                                + " seconds; see GET " + PATH + "/" + UrlPaths.encode(id));
         };
     }
 
     private String newId(String source, @Nullable String key) {
-        if (Stages.join(node.store().count(NOUN, Filter.EVERY)) >= MOST) {
-            throw new KontorException("KON-1611", "there are " + MOST + " subscriptions already; delete one first");
+        if (Futures.join(context.store().count(NOUN, Filter.EVERY)) >= MAX_SUBSCRIPTIONS) {
+            throw new KontorException("KON-1611", "there are " + MAX_SUBSCRIPTIONS + " subscriptions already; delete one first");
         }
-        return node.ids().forEntity(source, key);
+        return context.ids().forEntity(source, key);
     }
 
     private Reply done(Call call, Operation operation, JsonNode state, int status) {
@@ -193,13 +193,13 @@ final class SubscriptionRoutes {
         var secret = operation == Operation.CREATE || operation == Operation.ROTATE ? subscribers.secret(id) : null;
         var reply = Reply.json(status, view(state, backlog(), secret)).with(HeaderNames.CACHE_CONTROL, "no-store");
         return operation == Operation.CREATE
-                ? reply.with(HeaderNames.LOCATION, call.prefix() + PATH + "/" + Paths.encode(id))
+                ? reply.with(HeaderNames.LOCATION, call.prefix() + PATH + "/" + UrlPaths.encode(id))
                 : reply;
     }
 
     private ObjectNode body(Call call, Class<?> record) {
-        var bytes = call.body(MOST_BYTES);
-        var media = MediaTypes.of(call);
+        var bytes = call.body(MAX_BODY_BYTES);
+        var media = MediaType.of(call);
         if (bytes.length > 0) {
             media.requireJson();
         }
@@ -212,8 +212,8 @@ final class SubscriptionRoutes {
         if (data.hasNonNull("events")) {
             data.set("events", events(data.get("events")));
         }
-        if (data.path("queues").asInt() > MOST_QUEUES) {
-            throw Refusal.at("KON-1422", "/queues", "expected 1 to " + MOST_QUEUES + ", got " + data.get("queues"));
+        if (data.path("queues").asInt() > MAX_QUEUES) {
+            throw Refusal.at("KON-1422", "/queues", "expected 1 to " + MAX_QUEUES + ", got " + data.get("queues"));
         }
         if (data.hasNonNull("overlap")) {
             checkOverlap(Duration.parse(data.get("overlap").asText()));
@@ -241,9 +241,9 @@ final class SubscriptionRoutes {
         for (var one : given) {
             var pattern = one.asText().strip();
             if (!pattern.equals("*")
-                    && EventPatterns.types(node.model(), List.of(pattern)).isEmpty()) {
+                    && EventPatterns.types(context.model(), List.of(pattern)).isEmpty()) {
                 var hint = Nearest.hint(
-                        pattern, EventPatterns.offered(node.model()), "expected one as Order.created, Order.* or *");
+                        pattern, EventPatterns.offered(context.model()), "expected one as Order.created, Order.* or *");
                 throw Refusal.at("KON-1610", "/events/" + events.size(), "'" + pattern + "' names no event; " + hint);
             }
             events.add(pattern);
@@ -252,7 +252,7 @@ final class SubscriptionRoutes {
     }
 
     private static void checkOverlap(Duration overlap) {
-        if (overlap.isNegative() || overlap.compareTo(LONGEST_OVERLAP) > 0) {
+        if (overlap.isNegative() || overlap.compareTo(MAX_OVERLAP) > 0) {
             throw Refusal.at("KON-1422", "/overlap", "expected PT0S to P30D, got " + overlap);
         }
     }

@@ -15,22 +15,22 @@ import kontor.kernel.port.Gateway.Admitted;
 /** {@code POST /db/Task/{id}/complete} and the like: a verb of a noun, about one entity. */
 final class VerbRoutes {
 
-    private final Node node;
+    private final ApiContext context;
 
-    VerbRoutes(Node node) {
-        this.node = node;
+    VerbRoutes(ApiContext context) {
+        this.context = context;
     }
 
     List<Route> routes() {
         var routes = new ArrayList<Route>();
-        for (var verb : node.model().verbs()) {
+        for (var verb : context.model().verbs()) {
             var parts = verb.name().split("\\.", -1);
             var subject = verb.subject();
             if (subject != null
                     && parts.length == 2
                     && verb.external()
-                    && isOneOf(parts[0], subject)
-                    && !isTaken(parts[0], parts[1])) {
+                    && isEntityId(parts[0], subject)
+                    && !isReserved(parts[0], parts[1])) {
                 routes.add(route("/db/" + parts[0] + "/id/{id}/" + parts[1], verb, subject));
                 routes.add(route("/db/" + parts[0] + "/{id}/" + parts[1], verb, subject));
             }
@@ -39,35 +39,35 @@ final class VerbRoutes {
     }
 
     // The address that forgets a person is the node's own.
-    private boolean isTaken(String noun, String verb) {
-        return verb.equals("forget") && node.model().personal().persons().contains(noun);
+    private boolean isReserved(String noun, String verb) {
+        return verb.equals("forget") && context.model().personal().persons().contains(noun);
     }
 
     // Whether the noun has entities, and the subject is the id of one of them.
-    private boolean isOneOf(String noun, String subject) {
+    private boolean isEntityId(String noun, String subject) {
         var named = Character.toLowerCase(noun.charAt(0)) + noun.substring(1);
-        return node.model().noun(noun) != null && (subject.equals("id") || subject.equals(named));
+        return context.model().noun(noun) != null && (subject.equals("id") || subject.equals(named));
     }
 
     private Route route(String pattern, VerbModel verb, String subject) {
-        var about = new Route.About(
+        var doc = new Route.Doc(
                 "Sends " + verb.name() + " about one entity, and waits for what comes of it",
                 List.of("Idempotency-Key", "Prefer", "traceparent"),
                 "AnyObject",
                 200,
                 "Done");
-        return Route.of("POST", pattern, about, call -> send(call, verb, subject))
-                .needs(Need.of(Permission.verb(WRITE, verb.name())));
+        return Route.of("POST", pattern, doc, call -> send(call, verb, subject))
+                .needs(RequiredAccess.of(Permission.verb(WRITE, verb.name())));
     }
 
     private Reply send(Call call, VerbModel verb, String subject) {
-        var body = call.json(node.maxBodyBytes());
+        var body = call.json(context.maxBodyBytes());
         if (!(body instanceof ObjectNode object)) {
             throw Refusal.at("KON-1422", "", "expected an object with the fields of " + verb.name());
         }
-        var inbound = node.inbound(
+        var inbound = context.inbound(
                 call, "/http/" + verb.name(), verb.name(), object.deepCopy().put(subject, call.variable("id")));
-        return answer(node.waiters().submitAsPreferred(call, Admission.admit(node.model(), inbound)));
+        return answer(context.submitter().submitAsPreferred(call, Admission.admit(context.model(), inbound)));
     }
 
     private static Reply answer(Admitted admitted) {

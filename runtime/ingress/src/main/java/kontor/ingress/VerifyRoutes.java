@@ -5,10 +5,10 @@ import kontor.kernel.model.Json;
 
 /** Whether the stored histories are as they were written. */
 final class VerifyRoutes {
-    private final Node node;
+    private final ApiContext context;
 
-    VerifyRoutes(Node node) {
-        this.node = node;
+    VerifyRoutes(ApiContext context) {
+        this.context = context;
     }
 
     List<Route> routes() {
@@ -18,13 +18,13 @@ final class VerifyRoutes {
                         "Verification",
                         this::verify,
                         "noun")
-                .needs(Need.READ_ALL));
+                .needs(RequiredAccess.READ_ALL));
     }
 
     private Reply verify(Call call) {
         var name = call.query().text("noun");
-        var problems = Stages.join(
-                node.store().problems(name == null ? null : node.noun(name).name()));
+        var problems = Futures.join(
+                context.store().problems(name == null ? null : context.noun(name).name()));
         return Reply.json(200, Json.object().put("intact", problems.isEmpty()).set("problems", Json.of(problems)));
     }
 }

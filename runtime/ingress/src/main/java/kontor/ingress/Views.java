@@ -94,8 +94,8 @@ final class Views {
     }
 
     private static @Nullable String trace(Cause cause) {
-        var place = TraceContext.parse(cause.traceparent());
-        return place == null ? null : place.id();
+        var trace = TraceContext.parse(cause.traceparent());
+        return trace == null ? null : trace.id();
     }
 
     // --- messages

@@ -12,10 +12,10 @@ final class WebServers {
     private WebServers() {}
 
     /** Returns a server, not yet started, that passes every request to the handler. */
-    static WebServer create(IngressSettings settings, IoWatch watch, Exchange exchange) {
+    static WebServer create(IngressSettings settings, IoWatchdog watchdog, RequestHandler handler) {
         var direct = DirectHandlers.builder();
         for (var event : DirectHandler.EventType.values()) {
-            direct.addHandler(event, new Unrouted());
+            direct.addHandler(event, new ProtocolErrorHandler());
         }
         return WebServer.builder()
                 .host(settings.host())
@@ -24,12 +24,12 @@ final class WebServers {
                 .featuresDiscoverServices(false)
                 .protocolsDiscoverServices(false)
                 .addConnectionSelector(
-                        new Connections(settings.limits().headerBytes(), watch, Connections.Patience.USUAL))
+                        new ConnectionSelector(settings.limits().headerBytes(), watchdog, ConnectionSelector.Timeouts.DEFAULT))
                 .maxTcpConnections(settings.limits().connections())
                 .connectionOptions(SocketOptions.builder().tcpNoDelay(true).build())
                 .directHandlers(direct.build())
                 .errorHandling(ErrorHandling.builder().includeEntity(true).build())
-                .addRouting(HttpRouting.builder().addFilter(exchange))
+                .addRouting(HttpRouting.builder().addFilter(handler))
                 .build();
     }
 }

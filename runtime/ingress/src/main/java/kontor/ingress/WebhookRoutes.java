@@ -19,26 +19,26 @@ import kontor.sdk.KontorException;
 /** {@code POST /webhooks/{name}}: the signature of a provider stands in for a key. */
 final class WebhookRoutes {
     /** A body may be larger than its message: it may be indented, and is compressed. */
-    private static final int MOST_BYTES = 4 * Limits.MESSAGE;
+    private static final int MAX_BODY_BYTES = 4 * Limits.MESSAGE;
 
-    private final Node node;
+    private final ApiContext context;
     private final Map<String, IncomingWebhook> webhooks;
-    private final KeptHeaders kept = new KeptHeaders(List.of(KeptHeaders.ANY));
+    private final HeaderFilter headerFilter = new HeaderFilter(List.of(HeaderFilter.ANY));
 
-    WebhookRoutes(Node node, Map<String, IncomingWebhook> webhooks) {
-        this.node = node;
-        this.webhooks = WebhookWords.receives(node.model()) ? webhooks : Map.of();
+    WebhookRoutes(ApiContext context, Map<String, IncomingWebhook> webhooks) {
+        this.context = context;
+        this.webhooks = WebhookWords.receives(context.model()) ? webhooks : Map.of();
     }
 
     List<Route> routes() {
-        var about = new Route.About(
+        var doc = new Route.Doc(
                 "Takes a provider's signed webhook, without a key; 200 where it is a duplicate",
                 List.of(),
                 "AnyObject",
                 202,
                 "Accepted");
         return List.of(
-                Route.of("POST", "/webhooks/{name}", about, this::receive).needs(Need.NO_CREDENTIAL));
+                Route.of("POST", "/webhooks/{name}", doc, this::receive).needs(RequiredAccess.NO_CREDENTIAL));
     }
 
     private Reply receive(Call call) {
@@ -49,14 +49,14 @@ final class WebhookRoutes {
             throw new KontorException(
                     "KON-1404", "there is no webhook '" + name + "'; configure it under kontor.webhooks");
         }
-        var bytes = call.body(MOST_BYTES);
-        var now = node.clock().instant();
+        var bytes = call.body(MAX_BODY_BYTES);
+        var now = context.clock().instant();
         var verified = webhook.verify(header -> call.header(HeaderNames.create(header)), bytes, now);
         if (verified.challenge() != null) {
             return Reply.json(200, Json.object().put("challenge", verified.challenge()));
         }
         var data = Json.object().put("name", name).put("id", verified.id()).put("type", verified.type());
-        data.set("headers", kept.of(call.headers()).without(webhook.secretHeaders()));
+        data.set("headers", headerFilter.apply(call.headers()).without(webhook.secretHeaders()));
         data.set("body", verified.body());
         if (!RawBodies.add(data, bytes)) {
             throw new KontorException(
@@ -75,8 +75,8 @@ final class WebhookRoutes {
                 "",
                 "webhook:" + name);
         // The id alone decides: a provider's retry has another time and signature, and may have another body.
-        var message = Admission.admitInternal(node.model(), inbound).identifiedBy(Ids.hash(id));
-        var admitted = node.waiters().submit(message, Duration.ZERO, false);
+        var message = Admission.admitInternal(context.model(), inbound).identifiedBy(Ids.hash(id));
+        var admitted = context.submitter().submit(message, Duration.ZERO, false);
         return webhook.emptyAnswer()
                 ? Reply.empty(200)
                 : Reply.json(admitted.duplicate() ? 200 : 202, Views.accepted(admitted));
@@ -94,10 +94,10 @@ final class WebhookRoutes {
         var source = IncomingWebhook.SOURCE + name + ":content";
         var data = Json.object().put("name", name).put("id", verified.id());
         var seen = new Message(hash, source, IncomingWebhook.SEEN, hash, now, now, data, hash, null, 0, null);
-        if (!node.waiters().submit(seen, Duration.ZERO, false).duplicate()) {
+        if (!context.submitter().submit(seen, Duration.ZERO, false).duplicate()) {
             return verified.id();
         }
-        return Stages.join(node.store().message(source, hash))
+        return Futures.join(context.store().message(source, hash))
                 .map(first -> first.message().data().path("id").asText())
                 .orElse(verified.id());
     }

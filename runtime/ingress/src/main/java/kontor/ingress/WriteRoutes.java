@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code /db}, writing: each write is a message whose run carries it out, like any other write. */
 final class WriteRoutes {
-    private final Node node;
-    private final Versions versions;
+    private final ApiContext context;
+    private final EntityVersions versions;
 
-    WriteRoutes(Node node, Versions versions) {
-        this.node = node;
+    WriteRoutes(ApiContext context, EntityVersions versions) {
+        this.context = context;
         this.versions = versions;
     }
 
@@ -40,81 +40,81 @@ final class WriteRoutes {
             routes.add(Route.of(
                             "DELETE",
                             entity,
-                            new Route.About(
+                            new Route.Doc(
                                     "Deletes an entity; its history stays",
                                     List.of("Idempotency-Key", "If-Match", "Prefer", "traceparent", "forget"),
                                     null,
                                     204,
                                     null),
                             this::delete)
-                    .needs(Need.noun(WRITE)));
+                    .needs(RequiredAccess.noun(WRITE)));
         }
         return routes;
     }
 
     /** They come after the routes of verbs, so that a noun without personal data keeps a verb of this name. */
     List<Route> forgetRoutes() {
-        var about = new Route.About(
+        var doc = new Route.Doc(
                 "Destroys the key of a person's data, for good",
                 List.of("Idempotency-Key", "Prefer", "traceparent"),
                 null,
                 204,
                 null);
         return List.of(
-                Route.of("POST", "/db/{noun}/id/{id}/forget", about, this::forget)
-                        .needs(Need.noun(ADMINISTER)),
-                Route.of("POST", "/db/{noun}/{id}/forget", about, this::forget).needs(Need.noun(ADMINISTER)));
+                Route.of("POST", "/db/{noun}/id/{id}/forget", doc, this::forget)
+                        .needs(RequiredAccess.noun(ADMINISTER)),
+                Route.of("POST", "/db/{noun}/{id}/forget", doc, this::forget).needs(RequiredAccess.noun(ADMINISTER)));
     }
 
     private static Route route(
             String method, String pattern, String summary, @Nullable String body, int status, Route.Handler handler) {
-        var answer = status == 204 ? null : "{noun}Row";
+        var response = status == 204 ? null : "{noun}Row";
         var parameters = List.of("Idempotency-Key", "If-Match", "Prefer", "traceparent");
-        return Route.of(method, pattern, new Route.About(summary, parameters, body, status, answer), handler)
-                .needs(Need.noun(WRITE));
+        return Route.of(method, pattern, new Route.Doc(summary, parameters, body, status, response), handler)
+                .needs(RequiredAccess.noun(WRITE));
     }
 
     // --- the three writes
 
     private Reply create(Call call) {
-        var noun = node.noun(call.variable("noun"));
+        var noun = context.noun(call.variable("noun"));
         var body = json(call);
         var id = id(call, body);
         var write = new Write(call, noun, id);
         var message = HttpWrite.create(noun, id, body, write.asked());
-        return write.carriedOut(message);
+        return write.submit(message);
     }
 
     private Reply update(Call call) {
-        var noun = node.noun(call.variable("noun"));
+        var noun = context.noun(call.variable("noun"));
         var id = call.variable("id");
         var write = new Write(call, noun, id);
-        return write.carriedOut(HttpWrite.update(noun, id, withoutSameId(json(call), id), write.asked()));
+        return write.submit(HttpWrite.update(noun, id, withoutSameId(json(call), id), write.asked()));
     }
 
     private Reply delete(Call call) {
-        var noun = node.noun(call.variable("noun"));
+        var noun = context.noun(call.variable("noun"));
         var id = call.variable("id");
         var write = new Write(call, noun, id);
         if (!call.query().flag("forget")) {
-            return write.carriedOut(HttpWrite.delete(noun, id, write.asked()));
+            return write.submit(HttpWrite.delete(noun, id, write.asked()));
         }
         call.require(Permission.noun(ADMINISTER, noun.name()));
-        if (!node.model().personal().isPerson(noun)) {
-            throw Erasure.noPerson(node.model().personal(), noun).thrown();
+        if (!context.model().personal().isPerson(noun)) {
+            throw Erasure.noPerson(context.model().personal(), noun).thrown();
         }
-        return write.carriedOut(HttpWrite.forget(noun, id, true, write.asked()));
+        return write.submit(HttpWrite.forget(noun, id, true, write.asked()));
     }
 
     private Reply forget(Call call) {
-        var noun = node.noun(call.variable("noun"));
+        var noun = context.noun(call.variable("noun"));
         var id = call.variable("id");
         var write = new Write(call, noun, id);
-        return write.carriedOut(HttpWrite.forget(noun, id, false, write.asked()));
+        return write.submit(HttpWrite.forget(noun, id, false, write.asked()));
     }
 
     private JsonNode json(Call call) {
-        return call.json(node.maxBodyBytes());
+        return call.json(context.maxBodyBytes());
     }
 
     /** The id of an entity to be created: from the path, from the body, or a new one. */
@@ -131,7 +131,7 @@ final class WriteRoutes {
         if (inPath != null) {
             return inPath;
         }
-        return inBody != null ? inBody : node.ids().forEntity(call.source(HttpWrite.SOURCE), call.idempotencyKey());
+        return inBody != null ? inBody : context.ids().forEntity(call.source(HttpWrite.SOURCE), call.idempotencyKey());
     }
 
     private static JsonNode withoutSameId(JsonNode body, String id) {
@@ -157,19 +157,19 @@ final class WriteRoutes {
 
         HttpWrite.Asked asked() {
             return new HttpWrite.Asked(
-                    node.ids().forMessage(call),
-                    node.clock().instant(),
+                    context.ids().forMessage(call),
+                    context.clock().instant(),
                     call.by(),
-                    Conditions.ifMatch(call),
+                    Preconditions.ifMatch(call),
                     call.traceparent());
         }
 
-        Reply carriedOut(Message write) {
+        Reply submit(Message write) {
             var message = write.from(call.source(HttpWrite.SOURCE));
-            if (Conditions.ifNoneMatch(call) && !call.method().equals("POST")) {
-                refuseIfThere();
+            if (Preconditions.ifNoneMatch(call) && !call.method().equals("POST")) {
+                refuseIfExists();
             }
-            var admitted = node.waiters().submitAsPreferred(call, message);
+            var admitted = context.submitter().submitAsPreferred(call, message);
             return switch (admitted.answer()) {
                 case Outcome.Done(var value) -> answer(value);
                 case Outcome.Refused(var code, var detail) -> Problems.of(code, detail);
@@ -177,9 +177,9 @@ final class WriteRoutes {
             };
         }
 
-        private void refuseIfThere() {
-            if (node.entity(noun, id).exists()) {
-                throw Conditions.failed(noun.name() + " '" + id + "' is there, and If-None-Match: * was asked for");
+        private void refuseIfExists() {
+            if (context.entity(noun, id).exists()) {
+                throw Preconditions.failed(noun.name() + " '" + id + "' is there, and If-None-Match: * was asked for");
             }
         }
 
@@ -199,20 +199,20 @@ final class WriteRoutes {
             return status == 201
                     ? row.with(
                             HeaderNames.LOCATION,
-                            call.prefix() + "/db/" + Paths.encode(noun.name()) + "/id/" + Paths.encode(id))
+                            call.prefix() + "/db/" + UrlPaths.encode(noun.name()) + "/id/" + UrlPaths.encode(id))
                     : row;
         }
 
         /** The entity as the write left it, also when it has been written again since. */
         private EntityState written(long version) {
-            var now = node.entity(noun, id);
+            var now = context.entity(noun, id);
             return now.version() == version && now.exists()
                     ? now
                     : versions.at(noun, id, version).orElse(now);
         }
 
         private Reply problem(int status, JsonNode value) {
-            var exists = status == 409 && Conditions.ifNoneMatch(call);
+            var exists = status == 409 && Preconditions.ifNoneMatch(call);
             var code = exists ? "KON-2412" : value.path("code").asText();
             var body = Problems.body(
                     exists ? 412 : status, code, value.path("detail").asText(), List.of());
@@ -231,8 +231,8 @@ final class WriteRoutes {
             return Reply.json(202, Views.accepted(admitted))
                     .with(
                             HeaderNames.LOCATION,
-                            call.prefix() + "/events/" + Paths.encode(admitted.id()) + "?source="
-                                    + Paths.encode(call.source(HttpWrite.SOURCE)));
+                            call.prefix() + "/events/" + UrlPaths.encode(admitted.id()) + "?source="
+                                    + UrlPaths.encode(call.source(HttpWrite.SOURCE)));
         }
     }
 }

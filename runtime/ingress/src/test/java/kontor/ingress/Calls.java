@@ -31,7 +31,7 @@ final class Calls {
         }
         var bytes = body.getBytes(StandardCharsets.UTF_8);
         var call = new Call(
-                method, Paths.split(path), query, given, most -> Arrays.copyOf(bytes, Math.min(most, bytes.length)));
+                method, UrlPaths.split(path), query, given, max -> Arrays.copyOf(bytes, Math.min(max, bytes.length)));
         call.caller(Principal.LOCAL, Rights.ALL);
         return call;
     }

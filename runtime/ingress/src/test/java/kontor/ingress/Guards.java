@@ -9,8 +9,8 @@ final class Guards {
     private Guards() {}
 
     /** Returns a guard that knows the configured keys only. */
-    static Gate of(IngressSettings settings, Rates rates) {
+    static RequestGuard of(IngressSettings settings, RateLimiter rateLimiter) {
         var clock = InstantSource.system();
-        return new Gate(settings, rates, new Access(settings, new Keys(KeyRingStore.NONE, clock), null, clock));
+        return new RequestGuard(settings, rateLimiter, new Authenticator(settings, new Keys(KeyRingStore.NONE, clock), null, clock));
     }
 }

@@ -28,7 +28,7 @@ class McpRoutesTest {
     private final List<String> made = new ArrayList<>();
 
     private final List<Route> api = List.of(
-            Route.of("POST", "/events", new Route.About("", List.of(), null, 200, null), this::event),
+            Route.of("POST", "/events", new Route.Doc("", List.of(), null, 200, null), this::event),
             Route.get("/db/{noun}", "", "", this::answer),
             Route.get("/db/{noun}/id/{id}", "", "", this::answer),
             Route.get("/runs", "", "", _ -> {
@@ -83,7 +83,7 @@ class McpRoutesTest {
     }
 
     private static JsonNode json(Reply reply) {
-        return Json.parse(((Reply.Content.Whole) reply.content()).bytes());
+        return Json.parse(((Reply.Content.Buffered) reply.content()).bytes());
     }
 
     private JsonNode ask(String method, String params, String... headers) {
@@ -133,7 +133,7 @@ class McpRoutesTest {
                 "{'jsonrpc':'2.0','id':1,'result':{}}")) {
             var reply = post(body, "Mcp-Protocol-Version: 2025-11-25");
             assertThat(reply.status()).as(body).isEqualTo(202);
-            assertThat(((Reply.Content.Whole) reply.content()).bytes()).isEmpty();
+            assertThat(((Reply.Content.Buffered) reply.content()).bytes()).isEmpty();
         }
     }
 
@@ -152,7 +152,7 @@ class McpRoutesTest {
 
     @Test
     void whatIsNoMessageIsRefused() {
-        refused(post("{"), 400, JsonRpc.NOT_JSON, "KON-1400");
+        refused(post("{"), 400, JsonRpc.PARSE_ERROR, "KON-1400");
         for (var body : List.of(
                 "[]",
                 "[{'jsonrpc':'2.0','id':1,'method':'ping'}]",
@@ -170,7 +170,7 @@ class McpRoutesTest {
     @Test
     void anUnknownMethodIsToldInTheBodyOnly() {
         var reply = post("{'jsonrpc':'2.0','id':'a','method':'prompts/list'}");
-        refused(reply, 200, JsonRpc.UNKNOWN_METHOD, "KON-1453");
+        refused(reply, 200, JsonRpc.METHOD_NOT_FOUND, "KON-1453");
         assertThat(json(reply).path("id").asText()).isEqualTo("a");
     }
 
@@ -223,11 +223,11 @@ class McpRoutesTest {
         var body = "{'jsonrpc':'2.0','id':1,'method':'tools/call','params':{'name':'list_Invoice'," + META + "}}";
         var method = "Mcp-Method: tools/call";
         var name = "Mcp-Name: list_Invoice";
-        refused(post(body, STATELESS, method), 400, JsonRpc.HEADERS_DIFFER, "KON-1452");
-        refused(post(body, STATELESS, name), 400, JsonRpc.HEADERS_DIFFER, "KON-1452");
-        refused(post(body, method, name), 400, JsonRpc.HEADERS_DIFFER, "KON-1452");
-        refused(post(body, STATELESS, method, "Mcp-Name: get_Invoice"), 400, JsonRpc.HEADERS_DIFFER, "KON-1452");
-        refused(post(body, "Mcp-Protocol-Version: 2025-11-25", method, name), 400, JsonRpc.HEADERS_DIFFER, "KON-1452");
+        refused(post(body, STATELESS, method), 400, JsonRpc.HEADER_MISMATCH, "KON-1452");
+        refused(post(body, STATELESS, name), 400, JsonRpc.HEADER_MISMATCH, "KON-1452");
+        refused(post(body, method, name), 400, JsonRpc.HEADER_MISMATCH, "KON-1452");
+        refused(post(body, STATELESS, method, "Mcp-Name: get_Invoice"), 400, JsonRpc.HEADER_MISMATCH, "KON-1452");
+        refused(post(body, "Mcp-Protocol-Version: 2025-11-25", method, name), 400, JsonRpc.HEADER_MISMATCH, "KON-1452");
         assertThat(made).isEmpty();
         assertThat(post(body, STATELESS, method, name).status()).isEqualTo(200);
     }
@@ -240,7 +240,7 @@ class McpRoutesTest {
                 JsonRpc.INVALID_PARAMS,
                 "KON-1455");
         var ping = "{'jsonrpc':'2.0','id':1,'method':'ping','params':{" + META + "}}";
-        refused(post(ping, STATELESS, "Mcp-Method: ping"), 404, JsonRpc.UNKNOWN_METHOD, "KON-1453");
+        refused(post(ping, STATELESS, "Mcp-Method: ping"), 404, JsonRpc.METHOD_NOT_FOUND, "KON-1453");
     }
 
     // --- tools

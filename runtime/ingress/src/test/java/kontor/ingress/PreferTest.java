@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class PreferTest {
     private static @Nullable Duration waiting(String... headers) {
-        return Prefer.waiting(Calls.get("/events", headers).headers());
+        return Prefer.waitTime(Calls.get("/events", headers).headers());
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class ProblemsTest {
     private static JsonNode body(Reply reply) {
-        return Json.parse(((Reply.Content.Whole) reply.content()).bytes());
+        return Json.parse(((Reply.Content.Buffered) reply.content()).bytes());
     }
 
     private static boolean has(Reply reply, io.helidon.http.HeaderName name) {

@@ -17,11 +17,11 @@ class RouterTest {
     private final Router router = new Router(List.of(COUNT, ENTITY, CREATE, ANY, ROOT));
 
     private static Route route(String method, String pattern) {
-        return Route.of(method, pattern, new Route.About("", List.of(), null, 200, null), _ -> Reply.empty(200));
+        return Route.of(method, pattern, new Route.Doc("", List.of(), null, 200, null), _ -> Reply.empty(200));
     }
 
     private Match find(String method, String path) {
-        return router.find(method, Paths.split(path));
+        return router.find(method, UrlPaths.split(path));
     }
 
     @Test

@@ -80,7 +80,7 @@ class SearchRoutesTest {
         var call = Calls.post("/db/" + noun + "/search", Json.text(body), JSON);
         call.variables(Map.of("noun", noun));
         var reply = routes.routes().getFirst().handler().handle(call);
-        return Json.parse(((Reply.Content.Whole) reply.content()).bytes());
+        return Json.parse(((Reply.Content.Buffered) reply.content()).bytes());
     }
 
     private static JsonNode body(String json) {

@@ -34,17 +34,17 @@ class ShortCursorsTest {
     @Test
     void aLongTextIsReadAgainFromItsRow() {
         var page = page(TITLE, "k", "t-1");
-        var given = cursors.of(page);
+        var given = cursors.shorten(page);
         assertThat(given).hasSizeLessThan(100).isNotNull();
-        assertThat(cursors.whole(given)).isEqualTo(page.cursor());
+        assertThat(cursors.expand(given)).isEqualTo(page.cursor());
     }
 
     @Test
     void anyOtherCursorStaysAsItIs() {
         var page = page("call back", "k", "t-1");
-        assertThat(cursors.of(page)).isEqualTo(page.cursor());
-        assertThat(cursors.whole(page.cursor())).isEqualTo(page.cursor());
-        assertThat(cursors.whole(null)).isNull();
+        assertThat(cursors.shorten(page)).isEqualTo(page.cursor());
+        assertThat(cursors.expand(page.cursor())).isEqualTo(page.cursor());
+        assertThat(cursors.expand(null)).isNull();
     }
 
     @Test
@@ -53,7 +53,7 @@ class ShortCursorsTest {
                 "~nonsense",
                 "~" + page("t-1").cursor(),
                 "~" + page(Json.object().put("at", 9), "k", "t-1").cursor())) {
-            assertThatThrownBy(() -> cursors.whole(cursor)).as(cursor).hasFieldOrPropertyWithValue("code", "KON-3422");
+            assertThatThrownBy(() -> cursors.expand(cursor)).as(cursor).hasFieldOrPropertyWithValue("code", "KON-3422");
         }
     }
 }

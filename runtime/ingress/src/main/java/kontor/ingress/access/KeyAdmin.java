@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds, lists, rotates and revokes keys, for {@code /keys} and for {@code kontor keys} on a store. Results are the API's JSON. */
 public final class KeyAdmin {
-    private static final int MOST_ROLES = 100;
-    private static final Duration LONGEST_GRACE = Duration.ofDays(30);
+    private static final int MAX_ROLES = 100;
+    private static final Duration MAX_GRACE = Duration.ofDays(30);
 
     /** Half of what one write of a store takes: sessions and revocations always have room. */
-    private static final int LARGEST = 1024 * 1024;
+    private static final int MAX_RING_BYTES = 1024 * 1024;
 
     private final Keys keys;
     private final Roles roles;
@@ -41,10 +41,10 @@ public final class KeyAdmin {
     /** Makes a key. The answer has its secret as {@code key}, which is never shown again. */
     public ObjectNode add(String name, List<String> wanted, @Nullable Instant expiresAt, @Nullable String by) {
         refuseConfigured(name);
-        if (wanted.isEmpty() || wanted.size() > MOST_ROLES) {
+        if (wanted.isEmpty() || wanted.size() > MAX_ROLES) {
             throw new KontorException(
                     "KON-1651",
-                    "a key has 1 to " + MOST_ROLES + " roles, as reader or write:Customer.signup; this one has "
+                    "a key has 1 to " + MAX_ROLES + " roles, as reader or write:Customer.signup; this one has "
                             + wanted.size());
         }
         var change = new Change("add", by, keys.now());
@@ -64,7 +64,7 @@ public final class KeyAdmin {
     }
 
     private static KeyRing bounded(KeyRing ring) {
-        if (Wire.write(new KeyRing(false, ring.keys(), List.of()), KeyRing.class).length > LARGEST) {
+        if (Wire.write(new KeyRing(false, ring.keys(), List.of()), KeyRing.class).length > MAX_RING_BYTES) {
             throw new KontorException(
                     "KON-1654",
                     "the keys and their roles would take more than 1 MiB; name long lists of permissions in http.roles");
@@ -74,7 +74,7 @@ public final class KeyAdmin {
 
     /** Gives a key a new secret; the old one works for the grace period. */
     public ObjectNode rotate(String name, Duration grace, @Nullable String by) {
-        if (grace.isNegative() || grace.compareTo(LONGEST_GRACE) > 0) {
+        if (grace.isNegative() || grace.compareTo(MAX_GRACE) > 0) {
             throw new KontorException(
                     "KON-1653", "the grace period is " + grace.toSeconds() + " s; expected 0 to 30 days");
         }

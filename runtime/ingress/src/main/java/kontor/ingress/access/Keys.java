@@ -35,7 +35,7 @@ public final class Keys implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Keys.class);
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final int SECRET_BYTES = 32;
-    private static final int ATTEMPTS = 20;
+    private static final int MAX_ATTEMPTS = 20;
 
     private final KeyRingStore store;
     private final InstantSource clock;
@@ -157,7 +157,7 @@ public final class Keys implements AutoCloseable {
     /** Changes the ring durably, and returns the result. The change is applied again where another node was faster. */
     public KeyRing change(UnaryOperator<KeyRing> change) {
         synchronized (writing) {
-            for (int i = 0; i < ATTEMPTS; i++) {
+            for (int i = 0; i < MAX_ATTEMPTS; i++) {
                 var before = read();
                 var next = change.apply(before.ring());
                 if (next.equals(before.ring())) {

@@ -1,0 +1,74 @@
+package kontor.ingress;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import kontor.sdk.KontorException;
+
+/**
+ * The answers to operations (retry, cancel, pause, …) that carried an {@code Idempotency-Key}: the same key gets the
+ * same answer. Kept in memory only, because each operation can be done again without harm.
+ */
+final class IdempotentReplies {
+    private static final int MAX_ENTRIES = 10_000;
+
+    private final Map<String, Entry> entries = new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Entry> eldest) {
+            return size() > MAX_ENTRIES;
+        }
+    };
+
+    private record Entry(String operation, CompletableFuture<Reply> reply) {}
+
+    /** Carries out an operation once for its key; refused (KON-1409) when the key named another operation before. */
+    Reply once(Call call, Route.Handler handler) throws Exception {
+        var key = call.idempotencyKey();
+        if (key == null) {
+            return handler.handle(call);
+        }
+        var owned = Call.sourceOf("", call.by()) + "/" + key;
+        var operation = String.join("/", call.path());
+        var mine = new Entry(operation, new CompletableFuture<>());
+        Entry first;
+        synchronized (entries) {
+            first = entries.putIfAbsent(owned, mine);
+        }
+        if (first == null) {
+            return execute(owned, mine, call, handler);
+        }
+        if (!first.operation.equals(operation)) {
+            throw new KontorException(
+                    "KON-1409", "the Idempotency-Key '" + key + "' was used for another operation; use a new one");
+        }
+        return waitFor(first);
+    }
+
+    private Reply execute(String key, Entry mine, Call call, Route.Handler handler) throws Exception {
+        try {
+            var reply = handler.handle(call);
+            mine.reply.complete(reply);
+            return reply;
+        } catch (Exception e) {
+            // A refusal is an answer; what failed may be tried again under the same key.
+            if (!(e instanceof KontorException refusal) || Problems.status(refusal.code()) >= 500) {
+                synchronized (entries) {
+                    entries.remove(key);
+                }
+            }
+            mine.reply.completeExceptionally(e);
+            throw e;
+        }
+    }
+
+    private static Reply waitFor(Entry first) throws Exception {
+        try {
+            return first.reply.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof Exception cause ? cause : e;
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package kontor.ingress;
+
+import io.helidon.http.HeaderNames;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import kontor.sdk.KontorException;
+import kontor.sdk.RawBody;
+
+/**
+ * The media type of a request's body.
+ *
+ * @param type the type in lower case, empty when none is given
+ * @param charset the charset in lower case, {@code utf-8} when none is given
+ */
+record MediaType(String type, String charset) {
+    /** A CloudEvent as a JSON object. */
+    static final String STRUCTURED = "application/cloudevents+json";
+    /** A list of CloudEvents. */
+    static final String BATCH = "application/cloudevents-batch+json";
+
+    static MediaType of(Call call) {
+        var given = call.header(HeaderNames.CONTENT_TYPE);
+        return parse(given == null ? "" : given);
+    }
+
+    static MediaType parse(String header) {
+        // The usual case, for which nothing is taken apart.
+        if (header.equals(Reply.JSON)) {
+            return new MediaType(header, "utf-8");
+        }
+        var parts = header.toLowerCase(Locale.ROOT).split(";", -1);
+        var charset = "utf-8";
+        for (int i = 1; i < parts.length; i++) {
+            var part = parts[i].strip();
+            if (part.startsWith("charset=")) {
+                charset = part.substring("charset=".length()).replaceAll("[\"' ]", "");
+            }
+        }
+        return new MediaType(parts[0].strip(), charset);
+    }
+
+    /** Whether a body of this type is JSON; one without a type is taken as JSON. */
+    boolean isJson() {
+        return type.isEmpty() || type.equals(Reply.JSON) || type.endsWith("+json");
+    }
+
+    /** Whether a body is no text, by its type and by its bytes. */
+    boolean isBinary(byte[] body) {
+        var text = isJson()
+                || !charset.equals("utf-8")
+                || type.startsWith("text/")
+                || type.endsWith("xml")
+                || type.endsWith("urlencoded");
+        return !text && RawBody.of(body).encoding() != RawBody.Encoding.TEXT;
+    }
+
+    /** Refuses (KON-1415) what is not JSON. */
+    void requireJson() {
+        if (!isJson()) {
+            throw new KontorException("KON-1415", "the Content-Type is " + type + "; expected application/json");
+        }
+    }
+
+    /** The body in UTF-8; refused where nobody knows the charset (KON-1415), or the body is not in it (KON-1400 for JSON). */
+    byte[] utf8(byte[] body) {
+        var given = javaCharset();
+        if (given.equals(StandardCharsets.US_ASCII) || body.length == 0) {
+            given = StandardCharsets.UTF_8;
+        }
+        try {
+            var decoded = given.newDecoder().decode(ByteBuffer.wrap(body));
+            if (given.equals(StandardCharsets.UTF_8)) {
+                return body;
+            }
+            var text = decoded.toString().replaceFirst("^\uFEFF", "");
+            // All JSON begins in ASCII: anything else was written in another charset than the header says.
+            if (isJson() && text.strip().chars().limit(1).anyMatch(first -> first > 0x7f)) {
+                throw new KontorException(
+                        "KON-1415", "the body is not in " + given + ", as its Content-Type says; expected utf-8");
+            }
+            return text.getBytes(StandardCharsets.UTF_8);
+        } catch (CharacterCodingException e) {
+            throw new KontorException(
+                    isJson() ? "KON-1400" : "KON-1415",
+                    "the body is not in " + given + "; send it in UTF-8, or name its charset, as in"
+                            + " Content-Type: application/json; charset=windows-1252",
+                    e);
+        }
+    }
+
+    private Charset javaCharset() {
+        try {
+            return Charset.forName(charset);
+        } catch (IllegalArgumentException e) {
+            throw new KontorException("KON-1415", "the charset '" + charset + "' is unknown; expected utf-8", e);
+        }
+    }
+}

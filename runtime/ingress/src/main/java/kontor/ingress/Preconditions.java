@@ -1,0 +1,61 @@
+package kontor.ingress;
+
+import io.helidon.http.HeaderNames;
+import java.util.stream.Stream;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/** The headers {@code If-Match} and {@code If-None-Match} on writes; an entity's tag is its version in quotes. */
+final class Preconditions {
+    private static final String ANY = "*";
+    private static final long ANY_VERSION = -1;
+
+    private Preconditions() {}
+
+    /** The version asked for, -1 for any, null for no condition; refused (KON-2412) when it can be no version. */
+    static @Nullable Long ifMatch(Call call) {
+        var given = call.header(HeaderNames.IF_MATCH);
+        if (given == null || given.isBlank()) {
+            return null;
+        }
+        var tag = given.strip();
+        if (tag.equals(ANY)) {
+            return ANY_VERSION;
+        }
+        try {
+            long version = Long.parseLong(
+                    tag.startsWith("\"") && tag.endsWith("\"") && tag.length() > 2
+                            ? tag.substring(1, tag.length() - 1)
+                            : tag);
+            if (version >= 0) {
+                return version;
+            }
+        } catch (NumberFormatException e) {
+            // Told below, together with negative numbers.
+        }
+        throw failed("If-Match is " + given + ", which is no version; expected one as \"3\", or *");
+    }
+
+    /** Whether the entity must not be there. */
+    static boolean ifNoneMatch(Call call) {
+        var given = call.header(HeaderNames.IF_NONE_MATCH);
+        return given != null && given.strip().equals(ANY);
+    }
+
+    /** The reply to a read; 304 without a body where the caller has this version already. */
+    static Reply conditionalGet(Call call, Reply reply) {
+        var given = call.header(HeaderNames.IF_NONE_MATCH);
+        var tag = reply.header(HeaderNames.ETAG);
+        var reads = call.method().equals("GET") || call.method().equals("HEAD");
+        if (!reads || reply.status() != 200 || given == null || tag == null) {
+            return reply;
+        }
+        // A proxy that compresses makes a weak tag of ours: the same version all the same.
+        var tags = Stream.of(given.split(",", -1)).map(one -> one.strip().replaceFirst("^W/", ""));
+        return tags.anyMatch(one -> one.equals(ANY) || one.equals(tag)) ? reply.withoutContent(304) : reply;
+    }
+
+    static KontorException failed(String detail) {
+        return new KontorException("KON-2412", detail);
+    }
+}

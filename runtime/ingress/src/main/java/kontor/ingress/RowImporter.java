@@ -1,0 +1,123 @@
+package kontor.ingress;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.message.Admission;
+import kontor.kernel.message.HttpWrite;
+import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.message.Refusal;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Problem;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/** Takes one row of an import: compares it with the entity, and has written what differs. */
+final class RowImporter {
+    /** How often a row is compared again because somebody else wrote the entity in between. */
+    private static final int MAX_ATTEMPTS = 8;
+    /** Refusals that say that the entity is not any more as it was read. */
+    private static final Set<String> CONFLICTS = Set.of("KON-2404", "KON-2409", "KON-2410", "KON-2412");
+
+    private final ApiContext context;
+
+    RowImporter(ApiContext context) {
+        this.context = context;
+    }
+
+    /**
+     * Where rows come from.
+     *
+     * @param name the name of the file; the cause of each write begins with it
+     * @param by who asks, null when nobody is known
+     * @param traceparent where in which trace it comes from
+     * @param dryRun whether nothing is written
+     */
+    record Source(
+            String name, @Nullable String by, @Nullable String traceparent, boolean dryRun) {}
+
+    /** Returns the row's outcome: created, changed or unchanged; throws what it is refused with. */
+    ObjectNode importRow(NounModel noun, JsonNode row, Source source) {
+        var id = id(noun, row);
+        KontorException conflict = null;
+        for (int i = 0; i < MAX_ATTEMPTS; i++) {
+            var now = context.entity(noun, id);
+            var wanted = RowMerge.of(noun, now, (ObjectNode) row);
+            if (wanted.isEmpty() && now.exists()) {
+                return outcome(id, "unchanged", now.version());
+            }
+            var done = now.exists() ? "changed" : "created";
+            if (source.dryRun) {
+                return outcome(id, done, now.version());
+            }
+            try {
+                return outcome(id, done, write(message(noun, id, now, wanted, source)));
+            } catch (KontorException refusal) {
+                if (!CONFLICTS.contains(refusal.code())) {
+                    throw refusal;
+                }
+                conflict = refusal;
+            }
+        }
+        throw conflict == null ? new IllegalStateException("no attempt was made") : conflict;
+    }
+
+    private static String id(NounModel noun, JsonNode row) {
+        if (!row.isObject()) {
+            throw Refusal.at("KON-1422", "", "expected an object with fields of " + noun.name());
+        }
+        var id = row.get("id");
+        if (id == null || !id.isTextual()) {
+            throw Refusal.at("KON-1422", "/id", "missing; expected the id as text, by which the row is known again");
+        }
+        Admission.checkId(id.textValue(), "/id");
+        return id.textValue();
+    }
+
+    private static ObjectNode outcome(String id, String outcome, long version) {
+        return Json.object().put("id", id).put("outcome", outcome).put("version", version);
+    }
+
+    // --- writing
+
+    private Message message(NounModel noun, String id, EntityState now, ObjectNode wanted, Source source) {
+        var key = "import/" + source.name + "/" + context.ids().next();
+        var version = now.exists() ? now.version() : null;
+        var asked = new HttpWrite.Asked(key, context.clock().instant(), source.by, version, source.traceparent);
+        if (!now.exists()) {
+            return HttpWrite.create(noun, id, wanted, asked);
+        }
+        var changes = Json.object();
+        wanted.properties().forEach(field -> changes.putObject(field.getKey()).set("$set", field.getValue()));
+        return HttpWrite.update(noun, id, changes, asked);
+    }
+
+    /** Returns the version that the write made. */
+    private long write(Message message) {
+        var admitted = context.submitter().submit(message, Prefer.MAX_WAIT, true);
+        return switch (admitted.answer()) {
+            case Outcome.Done(var value)
+            when value.path("status").asInt() < 400 -> value.path("version").asLong();
+            case Outcome.Done(var value) ->
+                throw new Refusal(
+                        value.path("code").asText(), value.path("detail").asText(), problems(value.path("errors")));
+            case Outcome.Refused(var code, var detail) -> throw new KontorException(code, detail);
+            case null ->
+                throw new KontorException(
+                        "KON-1503",
+                        "the write was taken, but is not done yet; send the row again to see what became of it");
+        };
+    }
+
+    private static List<Problem> problems(JsonNode errors) {
+        var problems = new ArrayList<Problem>();
+        errors.forEach(error -> problems.add(
+                new Problem(error.path("pointer").asText(), error.path("detail").asText())));
+        return problems;
+    }
+}

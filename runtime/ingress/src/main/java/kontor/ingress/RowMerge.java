@@ -1,0 +1,100 @@
+package kontor.ingress;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.message.Refusal;
+import kontor.kernel.model.Fit;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Shape;
+import kontor.kernel.model.Shape.FieldShape;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/** What a row of an import changes: fields that it does not have stay as they are, also those of records in records. */
+final class RowMerge {
+    // 5 and 5.00 are the same number, however they are written.
+    private static final Comparator<JsonNode> BY_VALUE = (one, other) -> one.isNumber() && other.isNumber()
+            ? one.decimalValue().compareTo(other.decimalValue())
+            : one.equals(other) ? 0 : 1;
+
+    private RowMerge() {}
+
+    /**
+     * Returns the whole state for an entity that is not there, else only the fields that change. Refused (KON-1422) when
+     * they do not fit.
+     */
+    static ObjectNode of(NounModel noun, EntityState now, ObjectNode row) {
+        var before = now.exists() && now.state() != null ? now.state() : Json.object();
+        var merged = merged(noun.shape(), before, row);
+        merged.put("id", row.path("id").textValue());
+        if (!now.exists()) {
+            return fitting(noun, noun.shape(), merged);
+        }
+        var change = fitting(noun, given(noun.shape(), row), merged);
+        change.properties().removeIf(field -> isUnchanged(noun, before, field.getKey(), field.getValue()));
+        if (!change.isEmpty() && noun.fact()) {
+            throw new KontorException(
+                    "KON-2409", "it is there already with other values, and a " + noun.name() + " never changes");
+        }
+        return change;
+    }
+
+    private static ObjectNode fitting(NounModel noun, Shape.Struct shape, ObjectNode merged) {
+        var fit = Fit.whole(merged, shape, "");
+        if (!fit.fits()) {
+            throw Refusal.misfit("KON-1422", noun.name(), fit.problems());
+        }
+        return (ObjectNode) fit.value();
+    }
+
+    /** The shape with the fields that a row has: what it says nothing of is not checked. */
+    private static Shape.Struct given(Shape.Struct shape, ObjectNode row) {
+        var fields = new ArrayList<FieldShape>();
+        shape.fields().stream().filter(field -> row.has(field.name())).forEach(fields::add);
+        return new Shape.Struct(shape.type(), fields, shape.open());
+    }
+
+    // Stores may write a time shorter than it comes from a request: 09:30 for 09:30:00.
+    private static boolean isUnchanged(NounModel noun, ObjectNode before, String name, JsonNode after) {
+        var there = before.get(name);
+        var field = noun.shape().field(name);
+        return same(there, after)
+                || (there != null
+                        && field != null
+                        && same(Fit.field(there, field, "").value(), after));
+    }
+
+    private static boolean same(@Nullable JsonNode before, JsonNode after) {
+        return before == null ? after.isNull() : before.equals(BY_VALUE, after);
+    }
+
+    // The members of the row, each joined with what is there.
+    private static ObjectNode merged(Shape.Struct shape, JsonNode before, ObjectNode row) {
+        var merged = Json.object();
+        for (var member : row.properties()) {
+            var field = shape.field(member.getKey());
+            merged.set(
+                    member.getKey(),
+                    field == null ? member.getValue() : value(field, before.get(member.getKey()), member.getValue()));
+        }
+        return merged;
+    }
+
+    private static JsonNode value(FieldShape field, @Nullable JsonNode before, JsonNode given) {
+        if (!(field.shape() instanceof Shape.Struct struct) || !(given instanceof ObjectNode members)) {
+            return given;
+        }
+        var there = before instanceof ObjectNode object ? object : Json.object();
+        var whole = there.deepCopy();
+        whole.setAll(merged(struct, there, members));
+        var nothing = !field.required()
+                && whole.properties().stream().allMatch(one -> one.getValue().isNull());
+        // A record of which nothing is left is none, unless it was one like that before.
+        return nothing && !same(before, whole) ? NullNode.getInstance() : whole;
+    }
+}

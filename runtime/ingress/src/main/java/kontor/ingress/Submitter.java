@@ -1,0 +1,64 @@
+package kontor.ingress;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import kontor.kernel.message.Message;
+import kontor.kernel.port.Gateway;
+import kontor.kernel.port.Gateway.Admitted;
+import kontor.sdk.KontorException;
+
+/** Hands messages to the gateway, and bounds how many requests wait for the runs of theirs. */
+final class Submitter {
+    private final Gateway gateway;
+    private final Semaphore free;
+    private final int maxWaiting;
+
+    Submitter(Gateway gateway, int maxWaiting) {
+        this.gateway = gateway;
+        this.free = new Semaphore(maxWaiting);
+        this.maxWaiting = maxWaiting;
+    }
+
+    /**
+     * Takes messages; returns when they are durable, and after that waits for their runs as long as is said.
+     *
+     * @param fresh whether their ids were made just now, so that nobody can have sent them before
+     */
+    List<Admitted> submit(List<Message> messages, Duration wait, boolean fresh) {
+        if (wait.isZero()) {
+            return Futures.join(gateway.submit(messages, wait, fresh));
+        }
+        if (!free.tryAcquire()) {
+            throw new KontorException(
+                    "KON-1504",
+                    maxWaiting + " requests are waiting for their runs already (http.limits.waiters); send it"
+                            + " without Prefer: wait, or again later. Nothing was stored");
+        }
+        try {
+            return Futures.join(gateway.submit(messages, wait, fresh));
+        } finally {
+            free.release();
+        }
+    }
+
+    /** Takes one message. */
+    Admitted submit(Message message, Duration wait, boolean fresh) {
+        return submit(List.of(message), wait, fresh).getFirst();
+    }
+
+    /** Submits the message of a request, whose id is from {@link IdGenerator#forMessage}, and waits as long as is allowed. */
+    Admitted submitAndWait(Call call, Message message) {
+        return submit(message, Prefer.MAX_WAIT, call.idempotencyKey() == null);
+    }
+
+    /** Like {@link #submitAndWait}, but the header {@code Prefer} can shorten the wait. */
+    Admitted submitAsPreferred(Call call, Message message) {
+        var wait = Prefer.waitTime(call.headers());
+        return submit(message, wait == null ? Prefer.MAX_WAIT : wait, call.idempotencyKey() == null);
+    }
+
+    int waiting() {
+        return maxWaiting - free.availablePermits();
+    }
+}
