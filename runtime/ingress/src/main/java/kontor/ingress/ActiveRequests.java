@@ -5,13 +5,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Counts the requests that are being answered, and lets a shutdown wait for the last one. */
+/** Counts the requests in progress, so that a shutdown can wait for the last one. */
 final class ActiveRequests {
     private final AtomicInteger count = new AtomicInteger();
     private final CountDownLatch none = new CountDownLatch(1);
     private volatile boolean closed;
 
-    /** Whether new requests are still taken. */
+    /** Whether new requests are still accepted. */
     boolean open() {
         return !closed;
     }
@@ -37,7 +37,7 @@ final class ActiveRequests {
         }
     }
 
-    /** Waits until no request is being answered; false when the time was up before. */
+    /** Waits until no request is in progress; returns false on timeout. */
     boolean awaitNone(Duration timeout) throws InterruptedException {
         return none.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }

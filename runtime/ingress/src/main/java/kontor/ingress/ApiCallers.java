@@ -6,7 +6,7 @@ import kontor.kernel.model.RuleModel;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** Who calls a business's own API, and how often. */
+/** Authenticates and rate-limits the callers of a business's own API. */
 final class ApiCallers {
 
     private final ApiTokens tokens;
@@ -20,21 +20,24 @@ final class ApiCallers {
     }
 
     /**
-     * Who calls.
+     * A caller of {@code /api}.
      *
-     * @param account the account, null where the token stands for none
+     * @param account the account; null if the token belongs to none
      * @param token the token's hash
      */
     record Caller(@Nullable String account, String token) {
-        /** Whose idempotency keys these are; strangers share none. */
+        /** The scope of the caller's idempotency keys. Callers without an account do not share one. */
         String owner() {
             return account == null ? token : account;
         }
     }
 
     /**
-     * Finds out who calls the rule that answers, null where there is none (KON-1423). Refused with KON-1401 without a token, or with a wrong one where the rule answers accounts only, and
-     * with KON-1429 over the rate of the account; strangers share the rate of their address.
+     * Authenticates a caller. Refused with KON-1401 without a token, or with an invalid one if the rule requires an
+     * account, and with KON-1429 over the account's rate limit. Callers without an account share the limit of their
+     * address.
+     *
+     * @param rule the rule that answers the call; null if there is none, which is refused with KON-1423
      */
     Caller authenticate(Call call, @Nullable RuleModel rule) {
         var token = token(call);

@@ -13,15 +13,15 @@ import kontor.kernel.port.Queries;
 import kontor.sdk.KontorException;
 
 /**
- * What the routes work with.
+ * The dependencies that the routes of one release share.
  *
- * @param settings how the HTTP side is set up
- * @param model what the node knows of its businesses
- * @param gateway the way in
- * @param store where everything is kept; only read here
- * @param clock the time
- * @param submitter the bound on who waits
- * @param ids ids for what comes without one
+ * @param settings the server's settings
+ * @param model the nouns, verbs and rules of the release
+ * @param gateway the node's shards, for operations and live state
+ * @param store the read side of the store
+ * @param clock the node's clock
+ * @param submitter passes messages to the gateway
+ * @param ids generates missing ids
  */
 record ApiContext(
         IngressSettings settings,
@@ -31,7 +31,7 @@ record ApiContext(
         InstantSource clock,
         Submitter submitter,
         IdGenerator ids) {
-    /** The noun of this name; refused (KON-1404) with the nearest ones when there is none. */
+    /** Returns a noun by its name. Refused (KON-1404) with the closest names if there is none. */
     NounModel noun(String name) {
         var noun = model.noun(name);
         if (noun == null) {

@@ -17,12 +17,15 @@ import kontor.kernel.port.Gateway.Admitted;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /api/**}: a business's own API. The call becomes {@code $.API.called}, the rule's reply is the response. */
+/**
+ * {@code /api/**}: a business's own API. The request becomes {@code $.API.called}, and the rule's reply is the
+ * response.
+ */
 final class ApiRoutes {
     /** The source of the messages. */
     static final String SOURCE = "/api";
 
-    /** Response headers that are the server's own business. */
+    /** Response headers that only the server may set. */
     private static final Set<String> SERVER_HEADERS = Set.of(
             "connection", "content-length", "transfer-encoding", "keep-alive", "upgrade", "trailer", "te", "date");
 
@@ -53,7 +56,7 @@ final class ApiRoutes {
         };
     }
 
-    // --- in
+    // --- the request
 
     private Message message(Call call, ApiCallers.Caller caller) {
         var path = "/" + String.join("/", call.path().subList(1, call.path().size()));
@@ -89,7 +92,7 @@ final class ApiRoutes {
         return message.identifiedBy(content(data));
     }
 
-    // A retry may come with a renewed token, and proxies number requests: neither makes another call of it.
+    // The hash ignores the token and the headers: a retry may carry a renewed token, and proxies number requests.
     private static String content(ObjectNode data) {
         var ignored =
                 data.get("body").isNull() ? List.of("token", "headers") : List.of("token", "headers", RawBodies.RAW);
@@ -110,7 +113,7 @@ final class ApiRoutes {
                 : Json.of(new String(bytes, StandardCharsets.UTF_8));
     }
 
-    // --- out
+    // --- the response
 
     private static Reply response(JsonNode value) {
         int status = value.path("status").asInt();
@@ -150,7 +153,7 @@ final class ApiRoutes {
         return null;
     }
 
-    // A header's value must not break out of its line.
+    // Control characters in a value would allow header injection.
     private static String sanitize(String value) {
         return value.replaceAll("\\p{Cntrl}", " ");
     }

@@ -9,12 +9,9 @@ import kontor.kernel.port.Queries;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Bearer tokens of a business's own API. A token never gets further than here: what is stored is the account that it
- * stands for, and its hash.
- */
+/** The bearer tokens of a business's own API. A token is never stored; only its account and its hash are. */
 final class ApiTokens {
-    /** The call of a business's API. */
+    /** The message type of a call to a business's API. */
     static final String CALLED = "API.called";
 
     private static final String KEYS = "ApiKey";
@@ -27,8 +24,8 @@ final class ApiTokens {
     }
 
     /**
-     * The account of a key, {@code <id>.<secret>}, or of a JWT, which has another dot; null when it stands for nobody. A key
-     * is looked up each time, so that one that was deleted is refused at once.
+     * Returns the account of a key ({@code <id>.<secret>}) or of a JWT, which has a second dot; null if the token is
+     * invalid. Keys are not cached, so a deleted key is refused at once.
      */
     @Nullable
     String account(String token) {
@@ -52,8 +49,8 @@ final class ApiTokens {
     }
 
     /**
-     * The data of an {@code API.called} without its token; refused (KON-1401) when it names neither an account nor a
-     * token. An account that is given counts as authenticated by whoever posts it.
+     * Returns the data of an {@code API.called} with its token replaced by the hash. Refused (KON-1401) if it has
+     * neither an account nor a token. A given account is trusted: the sender has authenticated it.
      */
     JsonNode withoutToken(JsonNode data) {
         if (!(data instanceof ObjectNode called)) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Authenticates the caller of a request, by a stored key, a session, a configured key or a JSON Web Token, and finds its rights. */
+/** Authenticates a caller by a stored key, a session, a configured key or a JSON Web Token, and resolves its rights. */
 final class Authenticator {
     private static final Logger LOG = LoggerFactory.getLogger(Authenticator.class);
 
@@ -108,7 +108,7 @@ final class Authenticator {
         return found;
     }
 
-    // Sessions end with the configuration of their provider.
+    // A session is invalid once the identity provider is removed from the configuration.
     private @Nullable Principal storedHolder(String token) {
         var holder = keys.holder(token);
         var orphaned = holder != null
@@ -120,7 +120,7 @@ final class Authenticator {
     private @Nullable Principal configured(String token) {
         var given = token.getBytes(StandardCharsets.UTF_8);
         Principal found = null;
-        // Every key is compared, in constant time, so that the time tells nothing about any of them.
+        // Every key is compared, in constant time, so that the timing reveals nothing about any of them.
         for (var entry : configured.entrySet()) {
             if (MessageDigest.isEqual(entry.getValue(), given)) {
                 found = entry.getKey();

@@ -7,14 +7,14 @@ import kontor.kernel.model.Problem;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** What is wrong with the events of a batch: a batch is all or nothing, so each of them is named at once. */
+/** Collects the refusals of a batch's events. A batch is all or nothing, so one response lists all of them. */
 final class BatchRefusals {
     private final List<Problem> problems = new ArrayList<>();
     private int events;
     private @Nullable String code;
     private String firstDetail = "";
 
-    /** Does something for an event of the batch, and keeps what it is refused with. */
+    /** Runs an action for one event of the batch, and records its refusal, if any. */
     void collect(int index, Runnable event) {
         try {
             event.run();
@@ -43,7 +43,7 @@ final class BatchRefusals {
         }
     }
 
-    /** Refuses the batch where an event was refused: with the code of the first, and the places of all. */
+    /** Refuses the batch if any event was refused, with the code of the first refusal and the pointers of all. */
     void throwIfAny() {
         if (code != null) {
             var more = events == 1 ? "" : " (" + events + " events are refused; errors names all)";

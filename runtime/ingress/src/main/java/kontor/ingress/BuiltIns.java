@@ -21,7 +21,7 @@ final class BuiltIns {
     private BuiltIns() {}
 
     static boolean has(RuleModel rule) {
-        // Only nodes with texts to search by meaning have the rule that embeds them.
+        // Only nodes with searchable fields have the rule that computes embeddings.
         return BUILT_IN.rule(rule.name()) != null || rule.name().equals(EmbedRule.NAME);
     }
 
@@ -33,7 +33,7 @@ final class BuiltIns {
         return BUILT_IN.verb(verb.name()) != null;
     }
 
-    /** The names of the businesses, the built-in one last. */
+    /** Returns the names of the businesses, the built-in one last. */
     static List<String> businesses(Model model) {
         return builtInLast(model.businesses(), name -> BUILT_IN.businesses().contains(name));
     }
@@ -50,7 +50,7 @@ final class BuiltIns {
         return builtInLast(model.verbs(), BuiltIns::has);
     }
 
-    // Otherwise in their own order: the sort is stable.
+    // The sort is stable, so both groups keep their order.
     private static <T> List<T> builtInLast(Collection<T> all, Predicate<T> builtIn) {
         return all.stream().sorted(Comparator.comparing(builtIn::test)).toList();
     }

@@ -18,7 +18,7 @@ import kontor.kernel.port.Tracing;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** One request as a handler sees it. */
+/** One HTTP request, as a route's handler sees it. */
 final class Call {
     static final HeaderName IDEMPOTENCY_KEY = HeaderNames.create("Idempotency-Key");
     static final HeaderName TRACEPARENT = HeaderNames.create(Tracing.HEADER);
@@ -28,10 +28,10 @@ final class Call {
     private static final String BEARER = "bearer ";
     private static final Pattern PREFIX = Pattern.compile("(/[A-Za-z0-9._~%-]+)+/?");
 
-    /** Where the bytes of the body come from. */
+    /** The source of the body's bytes. */
     @FunctionalInterface
     interface Body {
-        /** The first bytes, at most this many. */
+        /** Reads the body from its start, up to this many bytes. */
         byte[] read(int maxBytes) throws IOException;
     }
 
@@ -59,7 +59,7 @@ final class Call {
         return method;
     }
 
-    /** The decoded parts of the path. */
+    /** The decoded segments of the path. */
     List<String> path() {
         return path;
     }
@@ -68,19 +68,19 @@ final class Call {
         return headers;
     }
 
-    /** The header, null when it is absent. */
+    /** Returns a header's value; null if it is absent. */
     @Nullable
     String header(HeaderName name) {
         return headers.contains(name) ? HeaderText.of(headers.get(name).get()) : null;
     }
 
-    /** The path at which a proxy has put the node, as {@code /kontor}; empty at the root. */
+    /** The path under which a proxy serves the node, such as {@code /kontor}; empty at the root. */
     String prefix() {
         var given = header(FORWARDED_PREFIX);
         return given != null && PREFIX.matcher(given).matches() ? given.replaceFirst("/$", "") : "";
     }
 
-    /** Who asks; null when nobody is known. */
+    /** The caller's name; null if the caller is anonymous. */
     @Nullable
     String by() {
         return principal == null ? null : principal.name();
@@ -118,12 +118,12 @@ final class Call {
                         + "; ask an administrator for that permission");
     }
 
-    /** The path's {@code {noun}}, empty where the route has none. */
+    /** The path variable {@code {noun}}; empty if the route has none. */
     String noun() {
         return variables.getOrDefault("noun", "");
     }
 
-    /** The address that the call comes from: that of the last proxy, where there is one. */
+    /** The peer's address. Behind proxies it is that of the last proxy. */
     String remote() {
         return remote;
     }
@@ -136,7 +136,7 @@ final class Call {
         this.variables = found;
     }
 
-    /** The part of the path that a route calls by this name. */
+    /** Returns the value of a path variable. */
     String variable(String name) {
         var value = variables.get(name);
         if (value == null) {
@@ -165,7 +165,7 @@ final class Call {
                 : null;
     }
 
-    /** The {@code Idempotency-Key}, null when there is none; refused (KON-1425) when it is no id. */
+    /** Returns the {@code Idempotency-Key}, or null. Refused (KON-1425) if it is not a valid id. */
     @Nullable
     String idempotencyKey() {
         var key = header(IDEMPOTENCY_KEY);
@@ -176,21 +176,21 @@ final class Call {
     }
 
     /**
-     * The source of a message that an {@code Idempotency-Key} names: keys belong to their callers, so that the same key of
-     * two callers names two messages. Without a key, or where nobody is known, it is the source itself.
+     * Returns the source of this request's message. Idempotency keys are scoped to their caller, so the same key from
+     * two callers identifies two messages. Without a key, or for an anonymous caller, the given source is unchanged.
      */
     String source(String source) {
         return header(IDEMPOTENCY_KEY) == null ? source : sourceOf(source, by());
     }
 
-    /** The source of what a key of this owner names. */
+    /** Returns the source under which this owner's idempotency keys are stored. */
     static String sourceOf(String source, @Nullable String owner) {
         return owner == null ? source : source + "/" + UrlPaths.encode(owner);
     }
 
     /**
-     * Where in which trace the caller is, as it says, with its {@code tracestate}: for {@link TraceContext#parse}. Null when
-     * it says nothing, or several things.
+     * Returns the caller's {@code traceparent} with its {@code tracestate}, for {@link TraceContext#parse}. Null if the
+     * header is absent or repeated.
      */
     @Nullable
     String traceparent() {
@@ -202,7 +202,9 @@ final class Call {
                         parent, String.join(",", headers.get(TRACESTATE).allValues()));
     }
 
-    /** The body; refused (KON-1413) before it is read when it is longer than {@code most} bytes. */
+    /**
+     * Returns the body. Refused (KON-1413) if it exceeds {@code maxBytes}, before it is read if its length is declared.
+     */
     byte[] body(int maxBytes) {
         var declared = headers.contentLength();
         if (declared.isPresent() && declared.getAsLong() > maxBytes) {
@@ -219,12 +221,12 @@ final class Call {
         }
     }
 
-    /** The body as JSON; refused when it is too large, no JSON, or of another media type (KON-1415). */
+    /** Returns the body as JSON. Refused if it is too large, malformed, or of another media type (KON-1415). */
     JsonNode json(int maxBytes) {
         return Json.parseWhole(jsonBytes(maxBytes));
     }
 
-    /** The bytes of a JSON body in UTF-8, whatever charset it came in; refused like {@link #json}. */
+    /** Returns a JSON body in UTF-8, whatever its charset. Refused like {@link #json}. */
     byte[] jsonBytes(int maxBytes) {
         var media = MediaType.of(this);
         media.requireJson();

@@ -20,13 +20,13 @@ import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's connection: its first line tells the protocol, and it ends when the client is silent where a request is due.
- * Left to itself, the server keeps connections that say nothing, or half of a request's head, for ever. Silence within a
- * body is the business of whoever reads the body.
+ * A client's connection. It detects the protocol from the first line, and is closed when the client stays silent while
+ * a request is expected. Helidon alone would never close a connection that sends nothing or half a request head.
+ * Timeouts within a body are up to the body's reader.
  */
 final class ClientConnection implements ServerConnection, ConnectionContext, InterruptableTask<Void> {
     private static final String HTTP2 = "PRI * HTTP/2.0";
-    /** The connection that this thread serves; unbound where a stream of HTTP/2 is answered. */
+    /** The connection that this thread serves; unbound on the thread of an HTTP/2 stream. */
     private static final ScopedValue<ClientConnection> CURRENT = ScopedValue.newInstance();
 
     private final ConnectionContext socket;
@@ -34,12 +34,12 @@ final class ClientConnection implements ServerConnection, ConnectionContext, Int
     private final DataReader reader = new HeaderReader(this::next);
     private final long opened = System.nanoTime();
 
-    /** The bytes that told the protocol, which are read again as part of the request. */
+    /** The bytes that were read to detect the protocol. They are read again as part of the request. */
     private byte @Nullable [] first;
 
-    /** Until when the head of a request must be complete; null while none has begun. */
+    /** The deadline of the current request head, in {@link System#nanoTime}; null between requests. */
     private @Nullable Long headDeadline;
-    /** Whether a request is being answered, or the protocol has its own way with silence. */
+    /** Whether the timeouts are off, because a request is being handled or the protocol has its own. */
     private boolean unwatched;
 
     private boolean http10;
@@ -53,7 +53,7 @@ final class ClientConnection implements ServerConnection, ConnectionContext, Int
         this.headDeadline = opened + protocols.timeouts().head().toNanos();
     }
 
-    // --- what comes in
+    // --- reading
 
     private byte @Nullable [] next() {
         var bytes = first;
@@ -97,16 +97,16 @@ final class ClientConnection implements ServerConnection, ConnectionContext, Int
         return unwatched ? protocols.http2(this) : protocols.http1(this);
     }
 
-    // --- what those tell who answer
+    // --- calls from the request handler
 
-    /** Says that this thread has read the head of a request: what comes next is its body. */
+    /** Reports that this thread has read a request's head, so the next bytes are its body. */
     static void requestStarted() {
         if (CURRENT.isBound()) {
             CURRENT.get().unwatched = true;
         }
     }
 
-    /** Says that the request has been answered. The next one may take its time. */
+    /** Reports that the response has been sent. The idle timeout applies until the next request. */
     static void requestFinished() {
         if (CURRENT.isBound()) {
             CURRENT.get().unwatched = false;
@@ -114,17 +114,20 @@ final class ClientConnection implements ServerConnection, ConnectionContext, Int
         }
     }
 
-    /** Whether this thread answers a client that knows no chunks: the end of the connection is the end of the answer. */
+    /**
+     * Returns the socket's writer if this thread serves an HTTP/1.0 client, else null. HTTP/1.0 has no chunked
+     * encoding, so closing the connection ends the response.
+     */
     static @Nullable DataWriter http10Writer() {
         return CURRENT.isBound() && CURRENT.get().http10 ? CURRENT.get().dataWriter() : null;
     }
 
-    /** Says that the connection has become one of HTTP/2. */
+    /** Reports that the connection was upgraded to HTTP/2. */
     void upgraded() {
         unwatched = true;
     }
 
-    // --- the server's side
+    // --- called by Helidon
 
     @Override
     public void handle(Limit limit) throws InterruptedException {
@@ -164,7 +167,7 @@ final class ClientConnection implements ServerConnection, ConnectionContext, Int
         }
     }
 
-    // --- the rest is as it was
+    // --- delegated to the socket's context
 
     @Override
     public DataReader dataReader() {

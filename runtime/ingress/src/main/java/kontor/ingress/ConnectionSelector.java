@@ -20,8 +20,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The protocols of the port: HTTP/1.1, HTTP/1.0, and HTTP/2 from its preface or an upgrade. Each connection begins as a
- * {@link ClientConnection}, which finds out what its client speaks.
+ * The protocols of the port: HTTP/1.1, HTTP/1.0, and HTTP/2 by preface or upgrade. Each connection begins as a
+ * {@link ClientConnection}, which detects the protocol.
  */
 final class ConnectionSelector implements ServerConnectionSelector {
     private final ServerConnectionSelector http1;
@@ -31,10 +31,10 @@ final class ConnectionSelector implements ServerConnectionSelector {
     private final Timeouts timeouts;
 
     /**
-     * How long a client may be silent.
+     * The limits on a client's silence.
      *
-     * @param head until the head of a request is complete, from its first byte on or from when the connection was opened
-     * @param idle between two requests
+     * @param head the time to complete a request head, from its first byte or from the opening of the connection
+     * @param idle the time between two requests
      */
     record Timeouts(Duration head, Duration idle) {
         /** Load balancers keep idle connections for a minute or more and expect the same of the node. */
@@ -50,7 +50,7 @@ final class ConnectionSelector implements ServerConnectionSelector {
                 .config(Http1Config.builder()
                         .maxPrologueLength(headerBytes)
                         .maxHeadersSize(headerBytes)
-                        // Paths and queries are taken apart here, which also says better what is wrong with them.
+                        // Kontor parses paths and queries itself, with better error messages.
                         .validatePath(false)
                         .validatePrologue(false)
                         .build())
@@ -62,7 +62,7 @@ final class ConnectionSelector implements ServerConnectionSelector {
         this.timeouts = timeouts;
     }
 
-    /** A client that asks for HTTP/2 without its settings is answered in HTTP/1.1 (RFC 7540, 3.2.1). */
+    /** Stays on HTTP/1.1 if a client requests HTTP/2 without its settings (RFC 7540, 3.2.1). */
     private record Upgrade(Http1Upgrader upgrader) implements Http1Upgrader {
         private static final HeaderName SETTINGS = HeaderNames.create("HTTP2-Settings");
 
@@ -84,7 +84,7 @@ final class ConnectionSelector implements ServerConnectionSelector {
                 }
                 return upgraded;
             } catch (IllegalArgumentException | Http2Exception e) {
-                // Settings that cannot be read are none.
+                // Malformed settings count as missing.
                 return null;
             }
         }
@@ -110,14 +110,14 @@ final class ConnectionSelector implements ServerConnectionSelector {
         return timeouts;
     }
 
-    // --- the server asks
+    // --- called by Helidon
 
     @Override
     public ServerConnection connection(ConnectionContext context) {
         return new ClientConnection(context, this);
     }
 
-    // The only selector of the port is taken without a look at the first bytes.
+    // Helidon uses a port's only selector without inspecting the first bytes.
     @Override
     public int bytesToIdentifyConnection() {
         return 0;

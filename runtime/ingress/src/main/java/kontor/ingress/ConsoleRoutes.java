@@ -14,7 +14,9 @@ import kontor.kernel.message.Ids;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** The console's own files: the page at the root and what it loads. Everything it shows comes through the API. */
+/**
+ * Serves the console's static files: the page at the root and its assets. The console gets all its data from the API.
+ */
 final class ConsoleRoutes {
     private static final String FOLDER = "kontor/console/";
     private static final String LIBRARIES = "META-INF/resources/webjars/";
@@ -30,7 +32,7 @@ final class ConsoleRoutes {
             "css", "text/css; charset=utf-8",
             "svg", "image/svg+xml");
 
-    /** Nothing from elsewhere, no script but the console's own. Mails bring their own styles. */
+    /** Allows no other origin and no inline script. Inline styles are allowed, because emails have their own. */
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline';"
             + " img-src 'self' data:; connect-src 'self'; frame-src 'self'; base-uri 'none'; form-action 'none';"
             + " frame-ancestors 'none'";
@@ -86,7 +88,7 @@ final class ConsoleRoutes {
             throw unknown(name);
         }
         if (name.equals("lib/hooks.js")) {
-            // Browsers know no package names.
+            // Browsers cannot resolve an import by package name.
             bytes = new String(bytes, StandardCharsets.UTF_8)
                     .replace("from\"preact\"", "from\"./preact.js\"")
                     .getBytes(StandardCharsets.UTF_8);

@@ -17,7 +17,7 @@ import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.sdk.KontorException;
 
-/** {@code /db}, reading: nouns, rows, one entity now or as it was. */
+/** Reads under {@code /db}: nouns, rows, and one entity in its current or an earlier version. */
 final class DbRoutes {
     private final ApiContext context;
     private final EntityVersions versions;
@@ -96,7 +96,7 @@ final class DbRoutes {
         return Reply.json(200, Views.list(page.items(), cursors.shorten(page), row -> Views.row(row.id(), row.entity())));
     }
 
-    // The newest version is at hand; an older one is folded from the history.
+    // The newest version is the stored row; an older one is folded from the history.
     private EntityState at(NounModel noun, String id, long version) {
         var now = context.entity(noun, id);
         return now.exists() && now.version() == version
@@ -110,7 +110,7 @@ final class DbRoutes {
         return Reply.json(200, Json.object().put("count", count));
     }
 
-    /** The parameter {@code where}; every row when it is absent. */
+    /** Parses the parameter {@code where}; without it, every row matches. */
     static Filter where(Call call, NounModel noun) {
         var where = call.query().json("where");
         return where == null ? Filter.EVERY : Filters.parse(where, noun);
@@ -149,7 +149,7 @@ final class DbRoutes {
         return Problems.of(410, problem.put("version", entity.version()));
     }
 
-    /** A row with its version as the entity tag. */
+    /** Returns a row with its version as the ETag. */
     static Reply row(String id, EntityState entity) {
         return row(200, id, entity);
     }

@@ -9,11 +9,11 @@ import kontor.kernel.release.Inventory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The release that the HTTP side serves.
+ * The release that the HTTP API serves.
  *
  * @param model its nouns, verbs and rules
- * @param does what a rule's code does, for the console's picture
- * @param inventory the store with its releases; null where none are kept
+ * @param does returns the effects of a rule's code, for the console's diagram
+ * @param inventory the store with its releases; null if releases are not stored
  * @param webhooks the node's webhooks
  */
 public record Deployed(
@@ -21,12 +21,12 @@ public record Deployed(
         Function<RuleModel, List<Does>> does,
         @Nullable Inventory inventory,
         Webhooks webhooks) {
-    /** Without webhooks. */
+    /** Creates one without webhooks. */
     public Deployed(Model model, Function<RuleModel, List<Does>> does, @Nullable Inventory inventory) {
         this(model, does, inventory, Webhooks.NONE);
     }
 
-    /** The same with these webhooks. */
+    /** Returns a copy with these webhooks. */
     public Deployed with(Webhooks other) {
         return new Deployed(model, does, inventory, other);
     }

@@ -11,7 +11,7 @@ import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Queries;
 
-/** Entities as they were: their history, folded as far as is asked for. */
+/** Reconstructs earlier versions of entities by folding their histories. */
 final class EntityVersions {
     private static final int PAGE = 500;
     private final Queries store;
@@ -20,13 +20,13 @@ final class EntityVersions {
         this.store = store;
     }
 
-    /** The entity at a version; empty when it was not there then. */
+    /** Returns the entity at a version; empty if it did not exist then. */
     Optional<EntityState> at(NounModel noun, String id, long version) {
         var state = fold(noun, id, event -> event.version() <= version);
         return state.exists() && state.version() == version ? Optional.of(state) : Optional.empty();
     }
 
-    /** The entity at an instant, events of that very instant included; empty when it was not there then. */
+    /** Returns the entity at an instant, including the events of that instant; empty if it did not exist then. */
     Optional<EntityState> at(NounModel noun, String id, Instant instant) {
         var state = fold(noun, id, event -> !event.time().isAfter(instant));
         return state.exists() ? Optional.of(state) : Optional.empty();
@@ -47,7 +47,7 @@ final class EntityVersions {
         return state;
     }
 
-    /** Hands over every event after a version, in order, holding one page at a time. */
+    /** Passes every event after a version to the consumer, in order, with one page in memory at a time. */
     void forEachEvent(NounModel noun, String id, long after, Consumer<EntityEvent> consumer) {
         var page = page(noun, id, after);
         while (!page.isEmpty()) {

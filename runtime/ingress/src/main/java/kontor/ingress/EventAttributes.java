@@ -11,9 +11,9 @@ import kontor.kernel.message.Refusal;
 import kontor.kernel.text.TimeText;
 import org.jspecify.annotations.Nullable;
 
-/** The members of an event beside its data; what does not fit is refused with a pointer that begins with {@code at}. */
+/** Validates an event's source, subject and time. A refusal has a pointer that begins with {@code at}. */
 final class EventAttributes {
-    /** Sources of the node's own messages, which nobody else may claim. */
+    /** The sources of the node's own messages, which callers may not use. */
     private static final Set<String> RESERVED_SOURCES =
             Set.of(Message.RUNS, Message.DB, Message.SCHEDULES, HttpWrite.SOURCE, ApiRoutes.SOURCE);
 

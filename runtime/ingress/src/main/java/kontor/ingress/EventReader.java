@@ -30,10 +30,9 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what is posted to {@code /events}: the plain form, or CloudEvents 1.0 structured, binary or as a batch
+ * Parses a {@code POST /events}: the plain form, or CloudEvents 1.0 in structured, binary or batched mode
  * (<a href="https://github.com/cloudevents/spec/blob/v1.0.2/cloudevents/bindings/http-protocol-binding.md">HTTP
- * binding</a>). Attributes that are extensions are accepted and dropped, but for {@code traceparent} and
- * {@code tracestate}.
+ * binding</a>). Extension attributes are accepted and dropped, except for {@code traceparent} and {@code tracestate}.
  */
 final class EventReader {
     private static final List<String> PLAIN = List.of("type", "data", "id", "subject", "time", "source");
@@ -56,25 +55,23 @@ final class EventReader {
         this.ids = ids;
     }
 
-    /**
-     * What was posted.
-     *
-     * @param events the events
-     * @param form how they came
-     */
+    /** The events of one request. */
     record PostedEvents(List<Inbound> events, Form form) {}
 
-    /** How events come. */
+    /** The form of a request. */
     enum Form {
-        /** One, whose id was made here. */
+        /** One event, whose id was generated here. */
         FRESH,
-        /** One, with an id of its own. */
+        /** One event with an id from the caller. */
         SINGLE,
-        /** A list, answered by a list. */
+        /** A list of events; the response is a list too. */
         BATCH
     }
 
-    /** The same; hands over each event, and tells of all in a batch that are refused there. */
+    /**
+     * Parses a request and passes each event to the consumer. For a batch, the consumer's refusals are reported
+     * together with the parser's.
+     */
     PostedEvents read(Call call, Consumer<Inbound> consumer) {
         var posted = parse(call, consumer);
         if (posted.form() != Form.BATCH) {
@@ -136,7 +133,7 @@ final class EventReader {
         return new PostedEvents(List.of(inbound), id == null ? Form.FRESH : Form.SINGLE);
     }
 
-    // A payload that is left out is an empty one: what it lacks is then told field by field.
+    // A missing payload counts as an empty one, so that each missing field is reported.
     private static JsonNode dataOf(@Nullable JsonNode data) {
         return data == null || data.isNull() ? Json.object() : data;
     }
@@ -209,7 +206,7 @@ final class EventReader {
                 traceparent(call, call.header(CE_TRACEPARENT), call.header(CE_TRACESTATE)));
     }
 
-    // The extension tells where the event began; the header may be of somebody who only passes it on.
+    // The extension has the trace in which the event began; the header may be from an intermediary.
     private static @Nullable String traceparent(Call call, @Nullable String extension, @Nullable String state) {
         return extension == null || TraceContext.parse(extension) == null
                 ? call.traceparent()
@@ -224,7 +221,7 @@ final class EventReader {
         return value;
     }
 
-    // Attributes are percent-encoded where they leave ASCII, and may be quoted.
+    // Attributes may be quoted, and their non-ASCII characters are percent-encoded.
     private static @Nullable String attribute(Call call, HeaderName name) {
         var value = call.header(name);
         if (value == null || value.isBlank()) {

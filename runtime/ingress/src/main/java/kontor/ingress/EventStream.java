@@ -11,15 +11,15 @@ import kontor.kernel.model.Json;
 
 /** One open event stream, written by the request's own thread. */
 final class EventStream {
-    /** Messages that are read at one time. */
+    /** The number of messages in one read. */
     static final int PAGE = 500;
 
-    /** The store is asked this often even when nobody wakes the stream. */
+    /** The store is polled at this interval even if the stream is not woken. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(15);
 
-    /** Whoever only watches is told of what came in this time together. */
+    /** A stream with {@code newest} batches the messages that arrive within this time. */
     private static final Duration PAUSE = Duration.ofMillis(250);
 
     private final OutputStream out;
@@ -36,7 +36,7 @@ final class EventStream {
         return !closed && !thread.isInterrupted();
     }
 
-    /** Tells that there may be something new; called by anybody, never blocks. */
+    /** Signals that there may be new messages. Any thread may call it; it never blocks. */
     void wake() {
         if (!woken.getAndSet(true)) {
             LockSupport.unpark(thread);
@@ -48,7 +48,7 @@ final class EventStream {
         LockSupport.unpark(thread);
     }
 
-    /** Waits until it is woken or it is time to look; keeps the connection alive meanwhile. */
+    /** Sends a keep-alive comment if one is due, then waits until the stream is woken or the poll interval ends. */
     void await() throws IOException {
         if (System.nanoTime() - lastWrite > KEEP_ALIVE.toNanos()) {
             comment("keep-alive");
@@ -59,7 +59,7 @@ final class EventStream {
         woken.set(false);
     }
 
-    /** Lets some more come before the next look. */
+    /** Pauses, so that more messages can arrive before the next read. */
     void pause() {
         long end = System.nanoTime() + PAUSE.toNanos();
         for (long left = PAUSE.toNanos(); left > 0 && open(); left = end - System.nanoTime()) {
@@ -72,12 +72,12 @@ final class EventStream {
         out.flush();
     }
 
-    /** Sends an event. An id has no line breaks, and JSON text none either. */
+    /** Sends an event. Neither an id nor JSON text contains line breaks. */
     void send(String id, JsonNode data) throws IOException {
         write("id: " + id + "\ndata: " + Json.text(data) + "\n\n");
     }
 
-    /** Says that messages were passed over. */
+    /** Tells the client that messages were skipped. */
     void gap() throws IOException {
         write("event: gap\ndata: {}\n\n");
     }

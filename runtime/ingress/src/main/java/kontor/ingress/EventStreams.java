@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import kontor.sdk.KontorException;
 
-/** The event streams that are open: bounded in number, ended together. */
+/** The open event streams. Their number is limited, and a shutdown ends them all. */
 final class EventStreams {
     private final Set<EventStream> open = ConcurrentHashMap.newKeySet();
     private final Semaphore free;
@@ -19,13 +19,13 @@ final class EventStreams {
         this.max = max;
     }
 
-    /** What a stream does while it is open. */
+    /** The work of a stream while it is open. */
     @FunctionalInterface
     interface Body {
         void run(EventStream stream) throws IOException;
     }
 
-    /** Takes one of the places; refused (KON-1504) when all are taken. Given back at the end of {@link #run}. */
+    /** Reserves a slot, which {@link #run} releases when it ends. Refused (KON-1504) if none is free. */
     void reserve() {
         if (!free.tryAcquire()) {
             throw new KontorException(

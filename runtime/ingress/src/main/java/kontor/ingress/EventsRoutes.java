@@ -18,7 +18,7 @@ import kontor.kernel.port.Gateway.Admitted;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.sdk.KontorException;
 
-/** {@code /events}: messages in, and the log of them. */
+/** {@code /events}: accepts messages, and reads the message log. */
 final class EventsRoutes {
     static final HeaderName PREFERENCE_APPLIED = HeaderNames.create("Preference-Applied");
 
@@ -122,7 +122,7 @@ final class EventsRoutes {
         }
     }
 
-    // Names each event whose id was used before with other content.
+    // Reports each event whose id was already used with different content.
     private void refuseReusedIds(List<Message> messages) {
         var refusals = new BatchRefusals();
         for (int i = 0; i < messages.size(); i++) {
@@ -142,13 +142,13 @@ final class EventsRoutes {
     }
 
     /**
-     * The messages of a batch, each identity once.
+     * The messages of a batch without duplicates.
      *
-     * @param messages the distinct ones
-     * @param indexes for each event of the batch the place of its identity among them
+     * @param messages one for each source and id
+     * @param indexes for each event of the batch, the index of its message
      */
     private record DistinctMessages(List<Message> messages, List<Integer> indexes) {
-        /** Refused (KON-1409) when an identity is there twice with different content. */
+        /** Refused (KON-1409) if a source and id occur twice with different content. */
         static DistinctMessages of(List<Message> all) {
             var first = new HashMap<List<String>, Integer>();
             var distinct = new DistinctMessages(new ArrayList<>(all.size()), new ArrayList<>(all.size()));
@@ -210,7 +210,7 @@ final class EventsRoutes {
         return Reply.json(200, Views.message(logged));
     }
 
-    // What an Idempotency-Key names is from a source of its caller's own, below that of the route.
+    // A message with an Idempotency-Key is stored under its caller's own source, below the route's source.
     private Optional<LoggedMessage> from(String source, String id) {
         return Futures.join(context.store().message(source, id))
                 .or(() -> Futures.join(context.store().message(id))

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The first bytes of a connection, read as far as is needed to know what they are. */
+/** Buffers the first bytes of a connection, as far as is needed to detect its protocol. */
 final class FirstBytes {
     private static final String LINE = "\n";
     private static final String HEAD = "\r\n\r\n";
@@ -20,18 +20,18 @@ final class FirstBytes {
         this.maxBytes = maxBytes;
     }
 
-    /** The first line without its end; as much as may be read where it does not end. */
+    /** Returns the first line without its terminator, or all bytes read if it does not end within the limit. */
     String line() {
         return until(LINE).stripTrailing();
     }
 
-    /** Everything up to the first empty line, and what came with it. */
+    /** Reads up to the first empty line, and returns all bytes read, including any after it. */
     byte[] untilEmptyLine() {
         var _ = until(HEAD);
         return bytes;
     }
 
-    /** What has been read. */
+    /** All bytes read so far. */
     byte[] bytes() {
         return bytes;
     }

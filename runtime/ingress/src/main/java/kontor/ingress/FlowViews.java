@@ -12,7 +12,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON shapes of flow control. */
+/** The JSON views of flow control. */
 final class FlowViews {
     private FlowViews() {}
 
@@ -76,7 +76,7 @@ final class FlowViews {
         };
     }
 
-    /** As {@code 1h30m}. */
+    /** Formats a duration like {@code 1h30m}. */
     private static String text(Duration duration) {
         return duration.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
     }

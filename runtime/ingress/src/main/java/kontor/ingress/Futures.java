@@ -3,11 +3,11 @@ package kontor.ingress;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
-/** Waits for what others complete: requests run on virtual threads, which may block. */
+/** Blocking waits for futures. Requests run on virtual threads, which may block. */
 final class Futures {
     private Futures() {}
 
-    /** The stage's value; what it failed with is thrown as it is. */
+    /** Waits for a stage, and returns its value. An unchecked failure is rethrown unwrapped. */
     static <T> T join(CompletionStage<T> stage) {
         try {
             return stage.toCompletableFuture().join();

@@ -9,9 +9,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import kontor.kernel.model.Json;
 
-/** The headers of a call to {@code /api} that are stored with it. Credentials would be read in the console and in backups. */
+/**
+ * Selects the request headers that are stored in a message. Stored credentials would be readable in the console and in
+ * backups.
+ */
 final class HeaderFilter {
-    /** Stands for all headers that do not look like a credential. */
+    /** Selects all headers that do not look like credentials. */
     static final String ANY = "*";
 
     private static final Pattern SECRET_NAME = Pattern.compile(
@@ -30,7 +33,7 @@ final class HeaderFilter {
         this.any = named.contains(ANY);
     }
 
-    /** The kept ones by their names in lower case. */
+    /** Returns the selected headers by their lower-case names. */
     ObjectNode apply(Headers headers) {
         var kept = Json.object();
         for (var header : headers) {

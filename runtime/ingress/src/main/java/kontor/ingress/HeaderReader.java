@@ -8,11 +8,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps each byte of a header's value as one character. The server reads them as ASCII, which makes the same replacement
- * character of all others: two idempotency keys that differ in an umlaut would be one. {@link HeaderText} reads them.
+ * Reads each byte of a header value as one character, for {@link HeaderText} to decode. Helidon reads values as ASCII
+ * and replaces all other bytes with the same character, so two idempotency keys that differ in an umlaut would collide.
  */
 final class HeaderReader extends DataReader {
-    // The method that takes the constructor's place makes no subclasses.
+    // The factory method that replaces this constructor cannot create a subclass.
     @SuppressWarnings({"removal", "deprecation"})
     HeaderReader(Supplier<byte @Nullable []> bytes) {
         super(bytes);

@@ -5,20 +5,20 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import kontor.sdk.KontorException;
 
-/** The text of header values: they are bytes, which clients write in UTF-8 or, as HTTP once said, in Latin-1. */
+/** Decodes header values. Clients send them in UTF-8 or, as HTTP once specified, in Latin-1. */
 final class HeaderText {
     private static final char LATIN_1 = 0xff;
     private static final char REPLACEMENT = '\uFFFD';
 
     private HeaderText() {}
 
-    /** The text of a value that has one character for each of its bytes. */
+    /** Decodes a value that has one character for each byte. */
     static String of(String value) {
         boolean ascii = true;
         for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);
             if (c > LATIN_1) {
-                // HTTP/2 has decoded it.
+                // HTTP/2 has already decoded it.
                 return value;
             }
             ascii &= c < 0x80;
@@ -37,7 +37,7 @@ final class HeaderText {
         }
     }
 
-    /** Refuses (KON-1440) a value of which characters were lost on the way: others would look the same. */
+    /** Refuses (KON-1440) a value that has lost characters in transit, because different values would look the same. */
     static String requireIntact(String name, String value) {
         if (value.indexOf(REPLACEMENT) >= 0) {
             throw new KontorException(

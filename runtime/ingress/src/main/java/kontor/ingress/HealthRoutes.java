@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import kontor.kernel.model.Json;
 
-/** Whether the node lives and can take messages, and its metrics. */
+/** {@code /health} and {@code /metrics}: liveness, readiness, and metrics for Prometheus. */
 final class HealthRoutes {
     private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
 

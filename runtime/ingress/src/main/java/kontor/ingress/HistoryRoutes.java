@@ -20,7 +20,7 @@ import kontor.kernel.model.NounModel;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** An entity's history, and whether it still folds to what is stored and live. */
+/** An entity's history, and its replay, which checks that the events still fold to the stored and the live state. */
 final class HistoryRoutes {
     private static final String NDJSON = "application/x-ndjson";
 
@@ -114,7 +114,7 @@ final class HistoryRoutes {
         if (fold.events == 0 && stored.version() == 0) {
             throw unknown(noun, id);
         }
-        // Events that were written since the fold began, as far as the row that it is compared with has come.
+        // Catches up with events written since the fold began, up to the version of the stored row.
         versions.forEachEvent(noun, id, fold.state.version(), event -> {
             if (event.version() <= stored.version()) {
                 fold.next(event);
@@ -124,7 +124,7 @@ final class HistoryRoutes {
         return Reply.json(200, fold.report(stored, live));
     }
 
-    /** A history being folded: the state so far, and what is wrong with the chain. */
+    /** A fold in progress: the state so far, and the differences found. */
     static final class Fold {
         private final NounModel noun;
         private final ArrayNode diff = (ArrayNode) Json.of(List.of());
@@ -132,7 +132,7 @@ final class HistoryRoutes {
         private int events;
         private String hash = "";
 
-        /** Whether its events are not in the stored form, which the hashes are of. */
+        /** Whether the events are decrypted. The hashes are of the stored form. */
         private final boolean isDecrypted;
 
         Fold(NounModel noun, boolean isDecrypted) {
@@ -164,10 +164,10 @@ final class HistoryRoutes {
             entry.set("replayed", replayed);
         }
 
-        /** What the fold came to, against the row and, where there is one, the live entity. */
+        /** Compares the result with the stored row and, if there is one, with the live entity. */
         ObjectNode report(EntityState stored, @Nullable EntityState live) {
             compare(stored, "");
-            // One that has gone on since the history was read cannot be compared with it.
+            // A live entity that has changed since the history was read cannot be compared.
             if (live != null && live.version() <= state.version()) {
                 compare(live, "live.");
             }
@@ -182,7 +182,7 @@ final class HistoryRoutes {
 
         private void compare(EntityState other, String prefix) {
             compare(prefix + "version", Json.of(other.version()), Json.of(state.version()));
-            // An entity in memory chains its values as they are.
+            // A live entity hashes its unencrypted values.
             if (!isDecrypted || prefix.isEmpty()) {
                 compare(prefix + "hash", Json.of(other.hash()), Json.of(state.hash()));
             }
@@ -200,7 +200,7 @@ final class HistoryRoutes {
             }
         }
 
-        // By what is written, not by the Java type that holds it: 10 as an int and as a BigInteger are the same.
+        // Compares by value, not by Java type: 10 as an int equals 10 as a BigInteger.
         private static boolean same(JsonNode one, JsonNode other) {
             return one.isNumber() && other.isNumber()
                     ? one.decimalValue().compareTo(other.decimalValue()) == 0

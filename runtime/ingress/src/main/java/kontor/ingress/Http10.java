@@ -10,10 +10,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * HTTP/1.0, which proxies and health checks still speak: a request is read as one of HTTP/1.1 that ends its connection.
+ * Supports HTTP/1.0, which proxies and health checks still use, by rewriting a request to HTTP/1.1 with
+ * {@code Connection: close}.
  */
 final class Http10 {
-    /** How a request's first line ends. */
+    /** The end of an HTTP/1.0 request line. */
     static final String VERSION = " HTTP/1.0";
 
     private static final String END = "\r\n";
@@ -21,10 +22,10 @@ final class Http10 {
     private Http10() {}
 
     /**
-     * The same request in HTTP/1.1.
+     * Rewrites a request to HTTP/1.1.
      *
-     * @param head the request up to the end of its headers, and what came with it
-     * @param local this end of the connection: a request need not say to whom it goes
+     * @param head the request up to the end of its headers, and any bytes read after them
+     * @param local this end of the connection, for a request without a {@code Host} header
      */
     static byte[] asHttp11(byte[] head, PeerInfo local) {
         var text = new String(head, StandardCharsets.ISO_8859_1);
@@ -48,7 +49,7 @@ final class Http10 {
         return header.toLowerCase(Locale.ROOT).startsWith(name + ":");
     }
 
-    /** Begins an answer whose end is the end of the connection; returns where its body is written to. */
+    /** Writes the head of a response that ends when the connection closes, and returns the stream for its body. */
     static OutputStream begin(DataWriter out, Reply reply) {
         var head = new StringBuilder("HTTP/1.1 " + reply.status() + " OK" + END);
         reply.headers()

@@ -5,7 +5,7 @@ import java.time.InstantSource;
 import kontor.kernel.message.Ids;
 import org.jspecify.annotations.Nullable;
 
-/** Ids for what comes without one: 26 characters, in the order of time. */
+/** Generates ids for messages and entities that arrive without one: 26 characters that sort by time. */
 final class IdGenerator {
     private static final char[] ALPHABET = "0123456789abcdefghjkmnpqrstvwxyz".toCharArray();
     private static final int TIME_LENGTH = 10;

@@ -7,8 +7,8 @@ import java.util.concurrent.CompletionException;
 import kontor.sdk.KontorException;
 
 /**
- * The answers to operations (retry, cancel, pause, …) that carried an {@code Idempotency-Key}: the same key gets the
- * same answer. Kept in memory only, because each operation can be done again without harm.
+ * Caches the replies to operations (retry, cancel, pause, …) by {@code Idempotency-Key}, so that the same key gets the
+ * same reply. The cache is in memory only, because each operation is safe to repeat.
  */
 final class IdempotentReplies {
     private static final int MAX_ENTRIES = 10_000;
@@ -24,7 +24,7 @@ final class IdempotentReplies {
 
     private record Entry(String operation, CompletableFuture<Reply> reply) {}
 
-    /** Carries out an operation once for its key; refused (KON-1409) when the key named another operation before. */
+    /** Executes an operation once per key. Refused (KON-1409) if the key was already used for another operation. */
     Reply once(Call call, Route.Handler handler) throws Exception {
         var key = call.idempotencyKey();
         if (key == null) {
@@ -53,7 +53,7 @@ final class IdempotentReplies {
             mine.reply.complete(reply);
             return reply;
         } catch (Exception e) {
-            // A refusal is an answer; what failed may be tried again under the same key.
+            // A refusal is cached like any reply; a failure may be retried with the same key.
             if (!(e instanceof KontorException refusal) || Problems.status(refusal.code()) >= 500) {
                 synchronized (entries) {
                     entries.remove(key);

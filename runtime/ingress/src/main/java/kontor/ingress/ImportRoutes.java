@@ -16,8 +16,8 @@ import kontor.kernel.model.NounModel;
 import kontor.sdk.KontorException;
 
 /**
- * {@code /import}: many rows in one request. Each row is written on its own, in a run like any other write, so that one
- * that is refused keeps no other back; a row that is there already, as it is to be, is not written.
+ * {@code /import}: many rows in one request. Each row is written separately, in a run like any other write, so a
+ * refused row does not affect the others. A row that is already up to date is not written.
  */
 final class ImportRoutes {
     private static final int MAX_NAME_LENGTH = 200;
@@ -39,7 +39,7 @@ final class ImportRoutes {
                 "{noun}Import",
                 200,
                 "Imported");
-        // The outcome "unchanged" tells what a row holds.
+        // READ is needed because the outcome "unchanged" reveals a row's content.
         return List.of(Route.of("POST", "/import/{noun}", doc, this::importRows).needs(RequiredAccess.noun(READ, WRITE)));
     }
 

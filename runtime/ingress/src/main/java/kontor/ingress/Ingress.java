@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The HTTP side of a node: started once everything behind it is there, stopped first. */
+/** A node's HTTP server. It is started after all other parts of the node, and stopped first. */
 public final class Ingress implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Ingress.class);
-    /** A client that neither sends nor reads for this long is let go. */
+    /** A client that neither sends nor reads for this long is disconnected. */
     private static final Duration IO_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
@@ -65,7 +65,7 @@ public final class Ingress implements AutoCloseable {
         var ids = new IdGenerator(clock);
         var verifier = settings.jwt() == null ? null : new JwtVerifier(settings.jwt(), clock);
         this.authenticator = new Authenticator(settings, keys, verifier, clock);
-        // Customers of the business call, too: they do not wait for what people ask.
+        // The business's customers send these tokens, so the look-ups must not queue behind people's queries.
         this.tokens = new ApiTokens(store, verifier);
         metrics.gauge("http.waiters", "Requests that wait for their runs", submitter::waiting);
         metrics.gauge("http.streams", "Event streams that are open", streams::count);
@@ -95,7 +95,7 @@ public final class Ingress implements AutoCloseable {
         handler.route(routers.apply(next));
     }
 
-    /** Shows in the console what is wrong with the last edit; nothing for an empty list. */
+    /** Shows the problems of the last edit in the console; an empty list clears them. */
     public void show(List<String> lines) {
         problems = List.copyOf(lines);
     }
@@ -108,17 +108,17 @@ public final class Ingress implements AutoCloseable {
     }
 
     /**
-     * Starts to listen. Refused when the address is not this machine's own and no key is configured (KON-1201), when the
-     * port is taken (KON-1202), or when JWTs could not be trusted (KON-1203).
+     * Starts the server. Refused if the address is not a loopback address and no key is configured (KON-1201), if the
+     * port is in use (KON-1202), or if the JWT settings are unsafe (KON-1203).
      *
-     * @param settings how it is set up
-     * @param model what the node knows of its businesses
-     * @param gateway the way in
-     * @param store where everything is kept
-     * @param clock the time
-     * @param embedder what makes vectors of texts that are searched for
-     * @param does what a rule's code does, for the console's picture
-     * @param meters what was counted since the node began to start; closed with this
+     * @param settings the server's settings
+     * @param model the nouns, verbs and rules of the node's businesses
+     * @param gateway accepts messages and operations
+     * @param store the node's store
+     * @param clock the node's clock
+     * @param embedder computes the embeddings of search texts
+     * @param does returns the effects of a rule's code, for the console's diagram
+     * @param meters the meters that have counted since the node began to start; closed with the server
      */
     public static Ingress start(
             IngressSettings settings,
@@ -132,7 +132,7 @@ public final class Ingress implements AutoCloseable {
         return start(settings, new Deployed(model, does, null), gateway, store, clock, embedder, meters);
     }
 
-    /** The same for a node that keeps releases. */
+    /** Starts the server of a node that stores releases. */
     public static Ingress start(
             IngressSettings settings,
             Deployed deployed,
@@ -144,7 +144,7 @@ public final class Ingress implements AutoCloseable {
         return start(settings, deployed, gateway, store, clock, embedder, meters, new Keys(KeyRingStore.NONE, clock));
     }
 
-    /** The same for a node that stores keys. */
+    /** Starts the server of a node that stores keys. */
     public static Ingress start(
             IngressSettings settings,
             Deployed deployed,
@@ -158,7 +158,7 @@ public final class Ingress implements AutoCloseable {
         var ingress = new Ingress(settings, deployed, gateway, store, clock, embedder, meters, keys);
         try {
             ingress.server.start();
-            // The server logs why it cannot listen, and returns.
+            // Helidon does not throw if it cannot listen; it logs the reason and returns.
             if (!ingress.server.isRunning()) {
                 throw new IllegalStateException("the port is in use, or the address is not one of this machine");
             }
@@ -176,11 +176,11 @@ public final class Ingress implements AutoCloseable {
     }
 
     /**
-     * Keeps the figures of the last hour in a file, so that they survive a restart, and goes on after those that are there.
-     * Without a folder that can be written they end with the node, and the log says so.
+     * Saves the last hour's metrics in a file, so that they survive a restart, and loads those already in it. If the
+     * folder is not writable, they stay in memory only and a warning is logged.
      *
-     * @param folder the data folder; made where it is missing
-     * @param node tells nodes apart that share the folder, null where it is this node's alone
+     * @param folder the data folder; created if it is missing
+     * @param node distinguishes the nodes that share the folder; null if it is not shared
      */
     public void keepFigures(Path folder, @Nullable String node) {
         sampler.persistIn(folder, node == null ? "figures" : "figures-" + node.replaceAll("[^A-Za-z0-9.-]", "_"));
@@ -194,7 +194,7 @@ public final class Ingress implements AutoCloseable {
         return String.valueOf(cause.getMessage());
     }
 
-    // The order counts: a path that two patterns match belongs to the earlier one.
+    // The order matters: if two patterns match a path, the earlier one wins.
     private List<Route> routes(ApiContext context, RateLimiter rateLimiter, Embedder embedder, Deployed deployed) {
         var versions = new EntityVersions(context.store());
         var writes = new WriteRoutes(context, versions);
@@ -233,24 +233,24 @@ public final class Ingress implements AutoCloseable {
         return routes;
     }
 
-    /** The port it listens on. */
+    /** Returns the port that the server listens on. */
     public int port() {
         return server.port();
     }
 
-    /** Where it listens, as {@code http://127.0.0.1:8080}. */
+    /** Returns the server's URL, such as {@code http://127.0.0.1:8080}. */
     public String url() {
         var host = settings.host().contains(":") ? "[" + settings.host() + "]" : settings.host();
         return "http://" + host + ":" + port();
     }
 
-    /** Takes no more requests: they are answered 503, readiness says so, and event streams end. */
+    /** Stops accepting requests: new ones get 503, the readiness check fails, and event streams end. */
     public void stopAccepting() {
         activeRequests.close();
         streams.close();
     }
 
-    /** Lets the requests that are being answered finish, ten seconds at most, and stops. */
+    /** Waits up to ten seconds for the requests in progress, then stops. */
     @Override
     public void close() {
         stopAccepting();

@@ -9,15 +9,15 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the HTTP side of a node is set up.
+ * The settings of a node's HTTP server.
  *
- * @param host the address to listen on, as {@code 127.0.0.1} or {@code 0.0.0.0}
- * @param port the port, 0 for any free one
- * @param keys the bearer keys by the name of who holds them; none leaves a loopback address open to this machine
- * @param limits what a caller may ask for
- * @param jwt which JWTs stand for an account at {@code /api}, null for none
- * @param madeUp what a node for development makes up, as {@code payments}: every answer says so
- * @param access roles, and the identity providers that give them
+ * @param host the address to listen on, such as {@code 127.0.0.1} or {@code 0.0.0.0}
+ * @param port the port; 0 for any free one
+ * @param keys the bearer keys by their holders' names; without any, a loopback address is open to this machine
+ * @param limits the limits on requests
+ * @param jwt the JWTs that identify an account at {@code /api}; null for none
+ * @param madeUp the services that a development node simulates, such as {@code payments}; every response lists them
+ * @param access the roles, and the identity providers that assign them
  */
 public record IngressSettings(
         String host,
@@ -27,7 +27,7 @@ public record IngressSettings(
         @Nullable JwtSettings jwt,
         List<String> madeUp,
         AccessSettings access) {
-    /** The fewest characters that a key may have. */
+    /** The minimum length of a key, in characters. */
     public static final int SHORTEST_KEY = 16;
 
     public IngressSettings {
@@ -35,7 +35,7 @@ public record IngressSettings(
         madeUp = List.copyOf(madeUp);
     }
 
-    /** With the built-in roles only. */
+    /** Creates settings with the built-in roles only. */
     public IngressSettings(
             String host,
             int port,
@@ -46,38 +46,39 @@ public record IngressSettings(
         this(host, port, keys, limits, jwt, madeUp, AccessSettings.USUAL);
     }
 
-    /** Making nothing up. */
+    /** Creates settings without simulated services. */
     public IngressSettings(String host, int port, Map<String, String> keys, Limits limits, @Nullable JwtSettings jwt) {
         this(host, port, keys, limits, jwt, List.of());
     }
 
-    /** Without JWTs. */
+    /** Creates settings without JWTs. */
     public IngressSettings(String host, int port, Map<String, String> keys, Limits limits) {
         this(host, port, keys, limits, null);
     }
 
-    /** The same on another port. */
+    /** Returns a copy with another port. */
     public IngressSettings withPort(int other) {
         return new IngressSettings(host, other, keys, limits, jwt, madeUp, access);
     }
 
-    /** Open to this machine only, with the limits of the contract. */
+    /** Returns settings that are open to this machine only, with the default limits. */
     public static IngressSettings loopback(int port) {
         return new IngressSettings("127.0.0.1", port, Map.of(), Limits.DEFAULT);
     }
 
     /**
-     * What a caller may ask for.
+     * The limits on requests.
      *
-     * @param envelope bytes that a request's body may have beyond one event's data
-     * @param batchBytes bytes that a batch may have
-     * @param batchEvents events that a batch may hold
-     * @param headerBytes bytes that a request's headers may have, and its first line
-     * @param connections connections that may be open at one time; more wait until one ends
-     * @param apiHeaders the headers of a call to {@code /api} that its message keeps; {@code *} for all that hold no credentials
-     * @param waiters requests that may wait for runs at one time
-     * @param streams event streams that may be open at one time
-     * @param perSecond requests a second that one caller may send, 0 for any number
+     * @param envelope the bytes that a request body may have in addition to one event's data
+     * @param batchBytes the maximum size of a batch, in bytes
+     * @param batchEvents the maximum number of events in a batch
+     * @param headerBytes the maximum size of a request's headers, and of its request line, in bytes
+     * @param connections the maximum number of open connections; further ones wait until one closes
+     * @param apiHeaders the headers of a request to {@code /api} that are stored in its message; {@code *} for all
+     *     except credentials
+     * @param waiters the maximum number of requests that wait for runs at a time
+     * @param streams the maximum number of open event streams
+     * @param perSecond the requests per second that one caller may send; 0 for no limit
      */
     public record Limits(
             int envelope,
@@ -95,7 +96,9 @@ public record IngressSettings(
             apiHeaders = List.copyOf(apiHeaders);
         }
 
-        /** With the usual number of connections, and all headers at {@code /api} but credentials. */
+        /**
+         * Creates limits with the default number of connections, and all headers at {@code /api} except credentials.
+         */
         public Limits(
                 int envelope,
                 int batchBytes,
@@ -116,16 +119,24 @@ public record IngressSettings(
                     perSecond);
         }
 
-        /** The limits of the contract; no rate. */
+        /** The default limits, without a rate limit. */
         public static final Limits DEFAULT = new Limits(64 * 1024, 4 * 1024 * 1024, 1_000, 32 * 1024, 10_000, 256, 0);
     }
 
-    /** Whether everybody on this machine may do everything, unless the store has had an administrator's key. */
+    /**
+     * Whether any caller on this machine may do everything, provided that the store has never had an administrator's
+     * key.
+     */
     public boolean open() {
         return keys.isEmpty() && !access.hasProvider();
     }
 
-    /** Refuses (KON-1201) to be open to other machines, and keys that can be guessed; JWTs that are not safe (KON-1203). */
+    /**
+     * Refuses a node that would be open to other machines or has guessable keys (KON-1201), and unsafe JWT settings
+     * (KON-1203).
+     *
+     * @param closed whether the store has ever had an administrator's key
+     */
     void check(boolean closed) {
         if (jwt != null) {
             jwt.check();

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Ends the connection of a client that neither sends what it announced nor reads what it asked for: the server has no
- * timeouts of its own for either. Interrupting a thread that is blocked on a socket closes the socket.
+ * Disconnects a client that stops sending its request or reading the response; Helidon has no timeout for either. It
+ * interrupts the thread that is blocked on the socket, which closes the socket.
  */
 final class IoWatchdog implements AutoCloseable {
     private final Set<Deadline> deadlines = ConcurrentHashMap.newKeySet();
@@ -35,19 +35,19 @@ final class IoWatchdog implements AutoCloseable {
         }
     }
 
-    /** Something that may block on the socket, from now until it is closed, on this thread. */
+    /** Starts a deadline with the default timeout for this thread's next socket operation. Close it afterwards. */
     Deadline deadline() {
         return deadline(timeout);
     }
 
-    /** The same with a time of its own. */
+    /** Starts a deadline with another timeout. */
     Deadline deadline(Duration timeout) {
         var deadline = new Deadline(System.nanoTime() + timeout.toNanos());
         deadlines.add(deadline);
         return deadline;
     }
 
-    /** A step under watch. */
+    /** Interrupts its thread unless it is closed in time. */
     final class Deadline implements AutoCloseable {
         private final Thread thread = Thread.currentThread();
         private final long due;
@@ -70,7 +70,7 @@ final class IoWatchdog implements AutoCloseable {
         }
     }
 
-    /** The same stream, each of whose writes is a step. */
+    /** Wraps a stream so that each write has its own deadline. */
     OutputStream watched(OutputStream out) {
         return new WatchedStream(out);
     }

@@ -16,15 +16,15 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An issuer's published keys, read a few times at once and then at most once a pause. Whoever asks for a key that may have
- * been published just now waits for the next read: tokens with made-up keys slow down only each other, and none that is valid
- * is taken for one of theirs.
+ * Rate-limits the reads of an issuer's published keys: a short burst, then one read per pause. A request for a key that
+ * may just have been published waits for the next read. Tokens with bogus key ids therefore delay only each other, and
+ * a valid token is never mistaken for one of them.
  */
 final class IssuerKeys extends JWKSetSourceWrapper<SecurityContext> {
     private static final int BURST = 4;
 
     private final long pause;
-    // The time at which all reads so far would have been due, one a pause.
+    // The time by which all reads so far would have been made, at one per pause.
     private long due;
     private volatile JWKSet last = new JWKSet();
     private volatile @Nullable Failure failure;
@@ -54,7 +54,7 @@ final class IssuerKeys extends JWKSetSourceWrapper<SecurityContext> {
         }
     }
 
-    /** Takes the next turn; returns when it is. */
+    /** Reserves the next read, and returns its time. */
     private synchronized long reserveRead() {
         due = Math.max(due, System.nanoTime() - BURST * pause) + pause;
         return due;
@@ -69,7 +69,7 @@ final class IssuerKeys extends JWKSetSourceWrapper<SecurityContext> {
         }
     }
 
-    /** Whether a token names a key that is not known, and was signed with one that is: no other key will make it valid. */
+    /** Whether a token names an unknown key but is signed with a known one. No new key can make such a token valid. */
     boolean isMisnamed(SignedJWT token) {
         var known = last;
         var name = token.getHeader().getKeyID();
@@ -84,7 +84,7 @@ final class IssuerKeys extends JWKSetSourceWrapper<SecurityContext> {
                     && token.verify(
                             new DefaultJWSVerifierFactory().createJWSVerifier(token.getHeader(), pair.toPublicKey()));
         } catch (JOSEException | IllegalStateException e) {
-            // Another kind of key.
+            // The key is of another type.
             return false;
         }
     }

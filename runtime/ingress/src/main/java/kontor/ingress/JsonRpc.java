@@ -7,11 +7,11 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message in JSON-RPC 2.0, as the Model Context Protocol uses it.
+ * A JSON-RPC 2.0 message, as the Model Context Protocol uses it.
  *
- * @param method what is asked for
- * @param params with what, empty when nothing is given
- * @param id the request's id, null for a notification
+ * @param method the method's name
+ * @param params the parameters; empty if none are given
+ * @param id the request's id; null for a notification
  */
 record JsonRpc(String method, ObjectNode params, @Nullable JsonNode id) {
     static final int PARSE_ERROR = -32700;
@@ -21,7 +21,7 @@ record JsonRpc(String method, ObjectNode params, @Nullable JsonNode id) {
     static final int HEADER_MISMATCH = -32020;
     static final int UNSUPPORTED_VERSION = -32022;
 
-    /** A refusal by the protocol: a JSON-RPC error, under an HTTP status of its own. */
+    /** A JSON-RPC error, with the HTTP status to send it with. */
     static final class RpcException extends KontorException {
         private static final long serialVersionUID = 1L;
         private final int status;
@@ -35,13 +35,13 @@ record JsonRpc(String method, ObjectNode params, @Nullable JsonNode id) {
             this.data = Json.object().put("code", code);
         }
 
-        /** The same, telling more. */
+        /** Adds a member to the error's data. */
         RpcException with(String name, JsonNode value) {
             data.set(name, value);
             return this;
         }
 
-        /** The answer to the request of this id, null where it could not be read. */
+        /** Returns the error response; {@code id} is null if the request's id could not be read. */
         Reply reply(@Nullable JsonNode id) {
             var answer = Json.object().put("jsonrpc", "2.0");
             if (id != null) {
@@ -55,7 +55,7 @@ record JsonRpc(String method, ObjectNode params, @Nullable JsonNode id) {
         }
     }
 
-    /** Reads a message; null for a response, to which nothing is said. */
+    /** Parses a message; returns null for a response, which needs no reply. */
     static @Nullable JsonRpc read(byte[] body) {
         if (!(parsed(body) instanceof ObjectNode message)) {
             throw invalid("expected one JSON-RPC message, an object; batches are not taken");
@@ -97,7 +97,7 @@ record JsonRpc(String method, ObjectNode params, @Nullable JsonNode id) {
         return new RpcException(400, INVALID_REQUEST, "KON-1450", detail);
     }
 
-    /** The answer to a request. */
+    /** Returns the response to this request. */
     Reply answer(ObjectNode result) {
         var answer = Json.object().put("jsonrpc", "2.0");
         answer.set("id", id);

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The claims of a verified token. A name with dots is a claim of that name, or else a path, as {@code realm_access.roles}. */
+/**
+ * The claims of a verified token. A name with dots is looked up as it is, and then as a path, such as
+ * {@code realm_access.roles}.
+ */
 record JwtClaims(Map<String, Object> values) {
     private static final int MAX_NAME_LENGTH = 255;
 
@@ -28,14 +31,14 @@ record JwtClaims(Map<String, Object> values) {
         return value(name) != null;
     }
 
-    /** A text or a truth value as text; null for anything else. */
+    /** Returns a string or boolean claim as text; null for any other. */
     @Nullable
     String text(String name) {
         var value = value(name);
         return value instanceof String || value instanceof Boolean ? value.toString() : null;
     }
 
-    /** The texts of a list, or a single text. */
+    /** Returns the strings of a list claim, or a string claim as a list of one. */
     List<String> texts(String name) {
         return switch (value(name)) {
             case List<?> list ->
@@ -48,7 +51,7 @@ record JwtClaims(Map<String, Object> values) {
         };
     }
 
-    /** The same, but a single text is split at spaces, as OAuth writes {@code scope}. */
+    /** Like {@link #texts}, but splits a string at spaces, as OAuth writes {@code scope}. */
     List<String> words(String name) {
         return value(name) instanceof String text ? List.of(text.strip().split("\\s+", -1)) : texts(name);
     }

@@ -10,7 +10,10 @@ import kontor.ingress.access.Principal;
 import kontor.kernel.access.Roles;
 import org.jspecify.annotations.Nullable;
 
-/** JSON Web Tokens with a claim of roles, as credentials for the node's own API. A signature is verified once a minute. */
+/**
+ * Accepts JSON Web Tokens with a roles claim as credentials for the node's own API. A verification is cached for a
+ * minute.
+ */
 final class JwtRoles {
     private static final Duration CACHE_TTL = Duration.ofMinutes(1);
     private static final int MAX_CACHED = 10_000;
@@ -30,7 +33,7 @@ final class JwtRoles {
         this.clock = clock;
     }
 
-    /** The token's subject with its roles; null where the token is invalid or lacks the claim. */
+    /** Returns the token's subject with its roles; null if the token is invalid or lacks the claim. */
     @Nullable
     Principal principal(String token) {
         var hash = Keys.hash(token);

@@ -13,25 +13,26 @@ import java.util.Set;
 import kontor.sdk.KontorException;
 
 /**
- * Which JWTs stand for an account at {@code /api}. Which algorithms are taken is settled here, never by the token.
+ * The JWTs that identify an account at {@code /api}. These settings decide the accepted algorithms; the token never
+ * does.
  *
- * @param issuer what the claim {@code iss} must be
- * @param audience what must be among the claim {@code aud}
- * @param keys what signatures are checked with
- * @param accountClaim the claim that names the account, as {@code sub}
- * @param clockSkew how far the issuer's clock may be off
+ * @param issuer the required value of the claim {@code iss}
+ * @param audience a value that the claim {@code aud} must contain
+ * @param keys the keys that verify signatures
+ * @param accountClaim the claim that names the account, such as {@code sub}
+ * @param clockSkew the tolerated offset of the issuer's clock
  */
 public record JwtSettings(String issuer, String audience, Keys keys, String accountClaim, Duration clockSkew) {
-    /** What is taken of public keys unless told otherwise. */
+    /** The default algorithms for public keys. */
     public static final Set<String> USUAL_ALGORITHMS = Set.of("RS256", "ES256");
-    /** The fewest bytes of a shared secret: as many as HS256 makes. */
+    /** The minimum length of a shared secret in bytes: the size of an HS256 hash. */
     public static final int SHORTEST_SECRET = 32;
 
     private static final Duration MAX_SKEW = Duration.ofMinutes(10);
 
-    /** What signatures are checked with. */
+    /** The keys that verify signatures. */
     public sealed interface Keys {
-        /** A secret that the issuer has too; HS256. */
+        /** A secret shared with the issuer, for HS256. */
         record Shared(String secret) implements Keys {
             @Override
             public String toString() {
@@ -46,7 +47,7 @@ public record JwtSettings(String issuer, String audience, Keys keys, String acco
         record Published(URI url, Set<String> algorithms) implements Keys {}
     }
 
-    /** Refuses (KON-1203) what is not safe or cannot work. */
+    /** Refuses (KON-1203) settings that are unsafe or cannot work. */
     void check() {
         require(!issuer.isBlank(), "http.jwt.issuer is empty; without it a token of any issuer would count");
         require(
@@ -76,8 +77,8 @@ public record JwtSettings(String issuer, String audience, Keys keys, String acco
         }
     }
 
-    // A secret among public keys would let whoever reads the set sign tokens, so only signatures by key pairs are
-    // taken.
+    // Only asymmetric algorithms are accepted: a secret among the public keys would let any reader of the set sign
+    // tokens.
     private static void checkAlgorithms(Set<String> algorithms) {
         require(!algorithms.isEmpty(), "http.jwt.algorithms is empty; expected some, as " + USUAL_ALGORITHMS);
         for (var name : algorithms) {

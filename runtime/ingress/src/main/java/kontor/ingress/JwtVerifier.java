@@ -37,8 +37,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * JSON Web Tokens (RFC 7519) of one issuer: signed, in time and for this audience, or they stand for nobody. Unsigned and
- * encrypted ones are never taken.
+ * Verifies the JSON Web Tokens (RFC 7519) of one issuer: signature, validity period and audience. Unsigned and
+ * encrypted tokens are never accepted.
  */
 final class JwtVerifier {
     private static final Logger LOG = LoggerFactory.getLogger(JwtVerifier.class);
@@ -48,7 +48,7 @@ final class JwtVerifier {
             new JOSEObjectType("application/jwt"),
             new JOSEObjectType("at+jwt"),
             new JOSEObjectType("application/at+jwt"));
-    /** Between two reads of the issuer's keys, once a few have been made. */
+    /** The time between two reads of the issuer's keys, after an initial burst. */
     private static final Duration PAUSE = Duration.ofSeconds(5);
 
     private static final int TIMEOUT_MILLIS = 5_000;
@@ -65,7 +65,7 @@ final class JwtVerifier {
         this(settings, clock, PAUSE);
     }
 
-    /** With another pause between two reads of the issuer's keys. */
+    /** Creates a verifier with another pause between two reads of the issuer's keys. */
     JwtVerifier(JwtSettings settings, InstantSource clock, Duration pause) {
         this.accountClaim = settings.accountClaim();
         this.claims = new ClaimsVerifier(settings, clock);
@@ -75,14 +75,14 @@ final class JwtVerifier {
         processor.setJWTClaimsSetVerifier(claims);
     }
 
-    // What is signed for another purpose, as a logout or a proof of possession, has another type (RFC 8725, 3.11).
+    // A JWT for another purpose, such as a logout or a proof of possession, has another type (RFC 8725, 3.11).
     private static void onlyTokens(@Nullable JOSEObjectType type) throws BadJOSEException {
         if (type != null && !TYPES.contains(type)) {
             throw new BadJOSEException("the type is " + type);
         }
     }
 
-    /** Asks the node's clock, not the system's. */
+    /** Verifies claims by the node's clock instead of the system's. */
     private static final class ClaimsVerifier extends DefaultJWTClaimsVerifier<SecurityContext> {
         private final InstantSource clock;
 
@@ -125,9 +125,8 @@ final class JwtVerifier {
         }
     }
 
-    // Read again every five minutes, and when a token names a key that is not in it. What was read last serves for
-    // another
-    // fifty minutes when the issuer cannot be reached.
+    // The key set is read again every five minutes, and when a token names an unknown key. If the issuer is
+    // unreachable, the last set stays in use for another fifty minutes.
     private JWKSource<SecurityContext> published(URI url) {
         try {
             var retriever = new DefaultResourceRetriever(TIMEOUT_MILLIS, TIMEOUT_MILLIS, MAX_KEY_SET_BYTES);
@@ -156,8 +155,8 @@ final class JwtVerifier {
     }
 
     /**
-     * The account that a token stands for, null when it stands for nobody. Refused (KON-1506) while the issuer's keys
-     * cannot be read, because then nobody can tell.
+     * Returns a token's account; null if the token is invalid. Refused (KON-1506) while the issuer's keys cannot be
+     * read, because the token cannot be verified then.
      */
     @Nullable
     String account(String token) {
@@ -170,12 +169,13 @@ final class JwtVerifier {
         return verified.getClaim(accountClaim) instanceof String account && !account.isBlank() ? account : null;
     }
 
-    /** The claims of a valid token, null for any other; refused as {@link #account(String)} is. */
+    /** Returns the claims of a valid token, or null. Refused like {@link #account(String)}. */
     @Nullable
     JWTClaimsSet claims(String token) {
         try {
             var jwt = SignedJWT.parse(token);
-            // What no key would make valid is nothing to ask the issuer about.
+            // The claims are checked first: a token that no key could make valid must not cause a request to the
+            // issuer.
             claims.verify(jwt.getJWTClaimsSet(), null);
             if (published != null && published.isMisnamed(jwt)) {
                 return null;

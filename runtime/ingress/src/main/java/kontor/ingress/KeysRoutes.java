@@ -74,7 +74,7 @@ final class KeysRoutes {
         }
     }
 
-    // A misspelt noun would make a key that fails only when it is used.
+    // Without this check, a misspelt noun would be noticed only when the key is used.
     private void requireTarget(String given) {
         var role = roles.require(given);
         var unknown = role.contains(":") ? policy.unknownTarget(Permission.parse(role)) : null;

@@ -2,7 +2,7 @@ package kontor.ingress;
 
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** How long answers took, in buckets that grow by a quarter each: cheap to count, exact to an eighth. */
+/** Response times in buckets that grow by 25% each: cheap to record, and accurate to an eighth. */
 final class LatencyHistogram {
     private static final double GROWTH = 1.25;
     private static final double FIRST_NANOS = 50_000;
@@ -15,7 +15,7 @@ final class LatencyHistogram {
         counts.incrementAndGet(Math.min(bucket, BUCKETS - 1));
     }
 
-    /** What was counted since this was last called. */
+    /** Returns the counts since the previous call. */
     Snapshot snapshotAndReset() {
         var snapshot = new long[BUCKETS];
         for (int i = 0; i < BUCKETS; i++) {
@@ -24,9 +24,9 @@ final class LatencyHistogram {
         return new Snapshot(snapshot);
     }
 
-    /** Counts of one stretch of time. */
+    /** The counts of one interval. */
     record Snapshot(long[] counts) {
-        /** The time within which this part of the answers came, in milliseconds; 0 when there was none. */
+        /** Returns a quantile (0 to 1) in milliseconds; 0 if nothing was recorded. */
         double quantileMillis(double quantile) {
             long all = 0;
             for (long count : counts) {

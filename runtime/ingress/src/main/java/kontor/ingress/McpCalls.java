@@ -20,9 +20,9 @@ import kontor.kernel.model.Nearest;
 import kontor.kernel.model.Problem;
 import org.jspecify.annotations.Nullable;
 
-/** Calls of tools: each is a call of the API's own routes, and its answer, or what went wrong, is the tool's result. */
+/** Executes a tool by calling one of the API's own routes. The route's reply or problem becomes the tool's result. */
 final class McpCalls {
-    /** How long a tool that sends waits for what comes of it. */
+    /** The time that a sending tool waits for its message's runs. */
     static final Duration WAIT = Duration.ofSeconds(10);
 
     private static final int LOWEST_ERROR = 400;
@@ -33,7 +33,7 @@ final class McpCalls {
         this.router = new Router(routes);
     }
 
-    /** Calls a tool for somebody; answers the result, which tells of an error where it was refused. */
+    /** Calls a tool with the identity and rights of the outer call. A refusal is returned as an error result. */
     ObjectNode call(McpTool tool, ObjectNode arguments, Call outer) {
         var misfit = tool.isReadOnly() ? checkArguments(tool, arguments) : null;
         if (misfit != null) {
@@ -44,7 +44,7 @@ final class McpCalls {
         if (reply.status() >= LOWEST_ERROR) {
             return failed(body, tool.pointers());
         }
-        // A command may have been taken, and then been refused by the business.
+        // A command can be accepted and then refused by the business.
         var refused = body.path("error").isObject();
         return result(refused ? errorText(body.path("error"), List.of()) : Json.text(body), body, refused);
     }

@@ -3,8 +3,8 @@ package kontor.ingress;
 import kontor.kernel.message.Ids;
 
 /**
- * Names of tools: at most 64 letters, digits, underscores and hyphens, which is what every client takes. Wire names have
- * dots besides, and any length.
+ * Tool names: at most 64 letters, digits, underscores and hyphens, which every client accepts. Wire names also contain
+ * dots and may have any length.
  */
 final class McpNames {
     static final int MAX_LENGTH = 64;
@@ -13,9 +13,9 @@ final class McpNames {
     private McpNames() {}
 
     /**
-     * The tool that does something with what has this wire name, as {@code send_Customer_signup}. A name whose dots can be
-     * told from its underscores no more, or that is too long, ends with a hash of itself: so no two wire names share a tool,
-     * and none changes its tool because another one has come.
+     * Returns the name of the tool for an operation on a wire name, such as {@code send_Customer_signup}. A name that
+     * is too long, or whose dots would be confused with its underscores, ends with a hash. So no two wire names share a
+     * tool, and adding one never renames the tool of another.
      */
     static String of(String does, String wire) {
         var plain = does + "_" + wire.replace('.', '_');

@@ -7,14 +7,14 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Nearest;
 
 /**
- * {@code POST /mcp}: the businesses as tools of the Model Context Protocol, over its streamable HTTP transport with JSON
- * answers and without sessions. Both eras of the protocol are spoken: the one that begins with {@code initialize}
- * (<a href="https://modelcontextprotocol.io/specification/2025-11-25">2025-11-25</a>), and the stateless one, whose
- * requests tell their version themselves
+ * {@code POST /mcp}: the businesses as tools of the Model Context Protocol, over its streamable HTTP transport, with
+ * JSON responses and without sessions. Both generations of the protocol are supported: the one that begins with
+ * {@code initialize} (<a href="https://modelcontextprotocol.io/specification/2025-11-25">2025-11-25</a>), and the
+ * stateless one, in which each request states its version
  * (<a href="https://modelcontextprotocol.io/specification/2026-07-28">2026-07-28</a>).
  */
 final class McpRoutes {
-    /** More than most businesses have: there are clients that ask for the first page only. */
+    /** More tools than most businesses have, because some clients request only the first page. */
     private static final int PAGE = 250;
 
     private static final int CACHE_TTL_MILLIS = 60_000;
@@ -79,7 +79,7 @@ final class McpRoutes {
         return message.answer(withHandshake(message, call));
     }
 
-    // --- the two eras
+    // --- the two generations
 
     private ObjectNode withHandshake(JsonRpc message, Call call) {
         return switch (message.method()) {
@@ -87,7 +87,7 @@ final class McpRoutes {
             case "ping" -> Json.object();
             case "tools/list" -> list(message, call);
             case McpVersions.CALL -> callTool(message, call);
-            // Clients of this era take a status of 404 for the loss of their session.
+            // Clients of this generation interpret a 404 as a lost session.
             default -> throw unknownMethod(200, message.method());
         };
     }

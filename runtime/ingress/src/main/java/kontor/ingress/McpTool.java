@@ -14,12 +14,13 @@ import kontor.kernel.model.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tool of the Model Context Protocol: a call of this API under another name, so that both check, limit and answer alike.
+ * A tool of the Model Context Protocol. It maps to a route of the API, so both have the same checks, limits and
+ * results.
  *
- * @param description what clients are told of it: name, title, description, {@code inputSchema}, annotations
- * @param request the call that it stands for
- * @param pointers from a pointer into that call to one into the arguments
- * @param offered whether a caller with these rights is told of it
+ * @param description the definition that clients receive: name, title, description, {@code inputSchema}, annotations
+ * @param request maps the arguments to the request
+ * @param pointers maps a JSON pointer into the request to one into the arguments
+ * @param offered whether the tool is listed for a caller with these rights
  */
 record McpTool(
         ObjectNode description,
@@ -30,24 +31,24 @@ record McpTool(
         return description.path("name").asText();
     }
 
-    /** The arguments that it takes. */
+    /** The names of its arguments. */
     List<String> arguments() {
         var names = new ArrayList<String>();
         description.at("/inputSchema/properties").fieldNames().forEachRemaining(names::add);
         return names;
     }
 
-    /** Whether it changes nothing. Its call does not look at arguments that are unknown, so that they are looked for before. */
+    /** Whether the tool only reads. Such a tool's request ignores unknown arguments, so they must be checked first. */
     boolean isReadOnly() {
         return description.at("/annotations/readOnlyHint").asBoolean();
     }
 
     /**
-     * A call of the API.
+     * A request to the API.
      *
      * @param method GET or POST
-     * @param path the decoded parts of the path
-     * @param query parameters of a GET
+     * @param path the decoded segments of the path
+     * @param query the parameters of a GET
      * @param body the body of a POST
      */
     record Request(
@@ -55,7 +56,7 @@ record McpTool(
             List<String> path,
             Map<String, String> query,
             @Nullable JsonNode body) {
-        /** A GET whose parameters are those of the arguments that are given. */
+        /** Returns a GET with those of the named arguments that are present as its parameters. */
         static Request get(List<String> path, ObjectNode arguments, String... parameters) {
             var query = new LinkedHashMap<String, String>();
             for (var parameter : parameters) {

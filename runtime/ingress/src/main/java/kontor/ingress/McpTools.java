@@ -25,9 +25,12 @@ import kontor.kernel.model.VerbModel;
 import kontor.kernel.run.RunState;
 import org.jspecify.annotations.Nullable;
 
-/** The tools of a node: one that sends for each verb, those that read for each noun, and two for runs; those that send come first. */
+/**
+ * A node's tools: a sending tool for each verb, reading tools for each noun, and two for runs. Sending tools are listed
+ * first.
+ */
 final class McpTools {
-    /** The argument that names a message, as {@code id} does at {@code /events}. */
+    /** The argument with the message's id, like {@code id} at {@code /events}. */
     private static final String ID = "_id";
 
     private static final String OPERATORS =
@@ -64,7 +67,6 @@ final class McpTools {
         return byName.get(name);
     }
 
-    /** The names of all. */
     List<String> names() {
         return List.copyOf(byName.keySet());
     }
@@ -88,7 +90,7 @@ final class McpTools {
                 rights -> rights.has(Permission.verb(WRITE, verb.name())));
     }
 
-    // A payload may have a field of that name itself.
+    // The payload may have its own field of that name.
     private static String idArgument(VerbModel verb) {
         var name = ID;
         while (verb.shape().field(name) != null) {
@@ -177,7 +179,7 @@ final class McpTools {
 
     private static McpTool tool(
             String does, String wire, String about, ObjectNode schema, Function<ObjectNode, Request> request) {
-        // A condition's pointers are relative to it where it is a parameter, as are those of a body.
+        // The pointers of a condition in a query parameter are relative to the condition.
         UnaryOperator<String> pointers = does.equals("list") ? pointer -> "/where" + pointer : UnaryOperator.identity();
         var description = describe(McpNames.of(does, wire), wire + ", " + does, about, schema, hints(true));
         return new McpTool(description, request, pointers, rights -> rights.has(Permission.noun(READ, wire)));
@@ -220,7 +222,7 @@ final class McpTools {
         return description;
     }
 
-    // What rules do with a message is not known here: they may charge, cancel, send mail.
+    // The effects of a message are unknown here: rules may charge, cancel or send mail.
     private static ObjectNode hints(boolean reads) {
         return Json.object()
                 .put("readOnlyHint", reads)

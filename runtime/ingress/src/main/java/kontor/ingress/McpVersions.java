@@ -9,14 +9,14 @@ import kontor.ingress.JsonRpc.RpcException;
 import kontor.kernel.model.Json;
 import org.jspecify.annotations.Nullable;
 
-/** The versions of the Model Context Protocol that are spoken, and what a request says of its own. */
+/** The supported versions of the Model Context Protocol, and the checks of the version that a request states. */
 final class McpVersions {
     private static final String STATELESS = "2026-07-28";
-    /** Those of the era with a handshake, the newest first. */
+    /** The versions with a handshake, newest first. */
     static final List<String> WITH_HANDSHAKE = List.of("2025-11-25", "2025-06-18");
-    /** All, the newest first. */
+    /** All versions, newest first. */
     static final List<String> SUPPORTED = List.of(STATELESS, "2025-11-25", "2025-06-18");
-    /** What the protocol's own members of {@code _meta} begin with. */
+    /** The prefix of the protocol's own members of {@code _meta}. */
     static final String META = "io.modelcontextprotocol/";
     /** The method that calls a tool. */
     static final String CALL = "tools/call";
@@ -28,7 +28,7 @@ final class McpVersions {
 
     private McpVersions() {}
 
-    /** Whether a request is of the stateless era; refused (KON-1451) when it tells a version that is not spoken. */
+    /** Whether a request uses the stateless protocol. Refused (KON-1451) if it states an unsupported version. */
     static boolean isStateless(JsonRpc message, Call call) {
         var header = call.header(VERSION);
         var inBody = versionInBody(message);
@@ -51,8 +51,8 @@ final class McpVersions {
     }
 
     /**
-     * Refuses a stateless request without what it must tell (KON-1455), or whose headers say something else than its body
-     * (KON-1452): what a proxy decided by must be what is carried out.
+     * Refuses a stateless request that lacks required metadata (KON-1455), or whose headers contradict its body
+     * (KON-1452): a proxy decides by the headers, so they must describe the call that is executed.
      */
     static void check(JsonRpc message, Call call) {
         var inBody = versionInBody(message);

@@ -16,9 +16,9 @@ import kontor.sdk.RawBody;
  * @param charset the charset in lower case, {@code utf-8} when none is given
  */
 record MediaType(String type, String charset) {
-    /** A CloudEvent as a JSON object. */
+    /** The type of one CloudEvent as a JSON object. */
     static final String STRUCTURED = "application/cloudevents+json";
-    /** A list of CloudEvents. */
+    /** The type of a list of CloudEvents. */
     static final String BATCH = "application/cloudevents-batch+json";
 
     static MediaType of(Call call) {
@@ -27,7 +27,7 @@ record MediaType(String type, String charset) {
     }
 
     static MediaType parse(String header) {
-        // The usual case, for which nothing is taken apart.
+        // The common case needs no parsing.
         if (header.equals(Reply.JSON)) {
             return new MediaType(header, "utf-8");
         }
@@ -42,12 +42,12 @@ record MediaType(String type, String charset) {
         return new MediaType(parts[0].strip(), charset);
     }
 
-    /** Whether a body of this type is JSON; one without a type is taken as JSON. */
+    /** Whether a body of this type is JSON. A body without a type counts as JSON. */
     boolean isJson() {
         return type.isEmpty() || type.equals(Reply.JSON) || type.endsWith("+json");
     }
 
-    /** Whether a body is no text, by its type and by its bytes. */
+    /** Whether both the type and the bytes indicate a binary body. */
     boolean isBinary(byte[] body) {
         var text = isJson()
                 || !charset.equals("utf-8")
@@ -57,14 +57,17 @@ record MediaType(String type, String charset) {
         return !text && RawBody.of(body).encoding() != RawBody.Encoding.TEXT;
     }
 
-    /** Refuses (KON-1415) what is not JSON. */
+    /** Refuses (KON-1415) any type other than JSON. */
     void requireJson() {
         if (!isJson()) {
             throw new KontorException("KON-1415", "the Content-Type is " + type + "; expected application/json");
         }
     }
 
-    /** The body in UTF-8; refused where nobody knows the charset (KON-1415), or the body is not in it (KON-1400 for JSON). */
+    /**
+     * Converts the body to UTF-8. Refused if the charset is unknown (KON-1415) or the body is not valid in it (KON-1400
+     * for JSON).
+     */
     byte[] utf8(byte[] body) {
         var given = javaCharset();
         if (given.equals(StandardCharsets.US_ASCII) || body.length == 0) {
@@ -76,7 +79,7 @@ record MediaType(String type, String charset) {
                 return body;
             }
             var text = decoded.toString().replaceFirst("^\uFEFF", "");
-            // All JSON begins in ASCII: anything else was written in another charset than the header says.
+            // JSON always begins with an ASCII character, so any other means that the header names the wrong charset.
             if (isJson() && text.strip().chars().limit(1).anyMatch(first -> first > 0x7f)) {
                 throw new KontorException(
                         "KON-1415", "the body is not in " + given + ", as its Content-Type says; expected utf-8");

@@ -19,9 +19,9 @@ import kontor.kernel.port.Spans;
 import kontor.kernel.run.RunState;
 
 /**
- * What a node counts, for Prometheus. Types, rules and nouns are known when it is made, and are there with zero from the
- * start: an alert sees the first failure of a rule as one more. What is not known is counted together as {@code other}, so
- * that the number of series is bounded.
+ * A node's meters for Prometheus. Each type, rule and noun of the model is registered at zero from the start, so that
+ * an alert sees a rule's first failure as an increase. Unknown names are counted together as {@code other}, which
+ * bounds the number of series.
  */
 public final class NodeMeters implements Meters {
     private static final String OTHER = "other";
@@ -42,7 +42,7 @@ public final class NodeMeters implements Meters {
     private final Timer commits;
     private final Timer reads;
 
-    /** Meters that are looked up by a name of the model. */
+    /** Meters that are looked up by a name in the model. */
     private record MetersByName<T>(Map<String, T> known, T other, Function<String, T> meter) {
         static <T> MetersByName<T> of(Function<String, T> meter) {
             return new MetersByName<>(new ConcurrentHashMap<>(), meter.apply(OTHER), meter);
@@ -60,12 +60,12 @@ public final class NodeMeters implements Meters {
     private record RuleMeters(
             Map<RunState, Counter> ended, Counter retries, Counter skipped, Timer duration, AtomicLong queued) {}
 
-    /** Meters for what the model names, all at zero; nothing is told of single messages. */
+    /** Creates the model's meters, all at zero, without tracing. */
     public NodeMeters(Model model) {
         this(model, Spans.NONE);
     }
 
-    /** Meters for what the model names, all at zero, and where single messages and runs are told of. */
+    /** Creates the model's meters, all at zero; {@code spans} receives the spans of messages and runs. */
     public NodeMeters(Model model, Spans spans) {
         this.spans = spans;
         accepted = MetersByName.of(type -> counter("messages.accepted", "Messages that were accepted", "type", type));
@@ -86,7 +86,6 @@ public final class NodeMeters implements Meters {
         model.rules().forEach(rule -> model.lineage().part(rule.name()).names().forEach(rules::add));
     }
 
-    /** Where everything is registered. */
     PrometheusMeterRegistry registry() {
         return registry;
     }
@@ -128,7 +127,7 @@ public final class NodeMeters implements Meters {
                 .register(registry);
     }
 
-    // --- what is told
+    // --- recording
 
     @Override
     public Spans spans() {
@@ -184,7 +183,7 @@ public final class NodeMeters implements Meters {
         }
     }
 
-    // A call has all three outcomes from its first one on, two of them at zero.
+    // An operation's first call registers all three outcomes, two of them at zero.
     private Map<Called, Timer> timers(String connector, String operation) {
         var operations = calls.get(connector);
         var timers = operations == null ? null : operations.get(operation);
@@ -239,11 +238,11 @@ public final class NodeMeters implements Meters {
 
     /** The bounds of the histograms. */
     private static final class Buckets {
-        /** Of what is within this machine. */
+        /** For operations on this machine. */
         static final Duration[] SHORT = millis(1, 2, 5, 10, 25, 50, 100, 250, 1_000, 5_000);
-        /** Of what goes over a network. */
+        /** For calls over a network. */
         static final Duration[] CALLS = millis(5, 25, 100, 250, 500, 1_000, 2_500, 5_000, 10_000, 30_000);
-        /** Of runs, which may sleep. */
+        /** For runs, which may sleep. */
         static final Duration[] LONG = millis(5, 25, 100, 500, 1_000, 5_000, 30_000, 300_000, 3_600_000, 86_400_000);
 
         private Buckets() {}

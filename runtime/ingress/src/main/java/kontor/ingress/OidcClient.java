@@ -39,7 +39,7 @@ final class OidcClient {
     private final OidcProvider provider;
     private final SecureRandom secureRandom = new SecureRandom();
 
-    /** The provider's page to go to, and the values that the browser keeps until it is back. */
+    /** The URL of the provider's sign-in page, and the values that the browser keeps until it returns. */
     record Start(String url, String state, String verifier, String redirect) {}
 
     /**
@@ -49,7 +49,7 @@ final class OidcClient {
      */
     record Person(String name, boolean verified, List<String> roles, List<String> groups) {}
 
-    /** Refused with KON-1660 where the settings are not safe. */
+    /** Refused with KON-1660 if the settings are unsafe. */
     OidcClient(OidcSettings settings, InstantSource clock) {
         if (!JwtSettings.isTrusted(settings.issuer())) {
             throw new KontorException(
@@ -102,7 +102,10 @@ final class OidcClient {
         return console;
     }
 
-    /** Redeems a code. Refused with KON-1661 where the provider or its ID token does not confirm the sign-in. */
+    /**
+     * Redeems an authorization code. Refused with KON-1661 if the provider or its ID token does not confirm the
+     * sign-in.
+     */
     Person finish(String code, String verifier, String console) {
         var endpoints = provider.endpoints();
         var tokens = redeem(endpoints, code, verifier, redirect(console));

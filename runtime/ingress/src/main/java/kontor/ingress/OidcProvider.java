@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The connection to an OpenID Connect provider: its discovery document, and bounded calls of its endpoints. */
+/** The connection to an OpenID Connect provider: its discovery document, and bounded calls to its endpoints. */
 final class OidcProvider {
     private static final Logger LOG = LoggerFactory.getLogger(OidcProvider.class);
     private static final Duration CACHE_TTL = Duration.ofHours(1);
@@ -31,7 +31,7 @@ final class OidcProvider {
     private static final Set<String> ALGORITHMS =
             Set.of("RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512");
 
-    /** Anybody can begin a sign-in, so the calls that they cause are bounded. */
+    /** Anyone can begin a sign-in, so the number of concurrent calls to the provider is limited. */
     private static final int MAX_CALLS = 32;
 
     private final OidcSettings settings;
@@ -43,12 +43,12 @@ final class OidcProvider {
      * The content of the discovery document.
      *
      * @param idTokens verifies the provider's ID tokens for this client
-     * @param secretInBody whether the provider takes the client's secret only in the form
+     * @param secretInBody whether the provider accepts the client secret only in the form body
      */
     record Endpoints(
             URI authorization, URI token, @Nullable URI userInfo, JwtVerifier idTokens, boolean secretInBody, Instant until) {}
 
-    /** An answer in JSON. */
+    /** A JSON response. */
     record Response(int status, JsonNode body) {}
 
     OidcProvider(OidcSettings settings, InstantSource clock) {
@@ -56,7 +56,10 @@ final class OidcProvider {
         this.clock = clock;
     }
 
-    /** The endpoints, read at the first sign-in: a node starts while its provider is away. Refused with KON-1663. */
+    /**
+     * Returns the endpoints. They are discovered at the first sign-in, so that a node can start while its provider is
+     * down. Refused with KON-1663.
+     */
     Endpoints endpoints() {
         var known = endpoints;
         if (known == null || clock.instant().isAfter(known.until())) {

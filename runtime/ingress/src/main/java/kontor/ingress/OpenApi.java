@@ -9,7 +9,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 
-/** The description of the API in OpenAPI 3.1: every route, with the business's own nouns and verbs. */
+/** Builds the OpenAPI 3.1 document: every route, with the business's own nouns and verbs. */
 final class OpenApi {
     private static final List<String> METHODS = List.of("get", "put", "post", "delete", "patch");
     private static final String NOUN = "{noun}";
@@ -19,7 +19,7 @@ final class OpenApi {
     private final boolean open;
     private final Rights rights;
 
-    /** A description of the calls that these rights allow. */
+    /** Describes only the calls that these rights allow. */
     OpenApi(Model model, boolean open, Rights rights) {
         this.rights = rights;
         this.model = model;
@@ -55,7 +55,7 @@ final class OpenApi {
         return document;
     }
 
-    // A route about any noun is told once for each, so that its bodies and answers have a schema.
+    // A route with a noun variable is listed once per noun, so that its requests and responses have a schema.
     private List<String> nouns(Route route) {
         return route.pattern().contains(NOUN)
                 ? BuiltIns.nouns(model).stream().map(NounModel::name).toList()

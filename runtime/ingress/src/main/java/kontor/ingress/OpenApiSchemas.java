@@ -16,7 +16,7 @@ import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shapes;
 import kontor.kernel.model.VerbModel;
 
-/** The schemas of the API's description. The node's own begin with {@code kontor.}, which no noun does. */
+/** The schemas of the OpenAPI document. The node's own begin with {@code kontor.}, as no noun does. */
 final class OpenApiSchemas {
     private static final String OWN = "kontor.";
     private static final String NOUN = "{noun}";
@@ -30,7 +30,7 @@ final class OpenApiSchemas {
         this.model = model;
     }
 
-    /** The name under which a route's schema is found, {@code {noun}Row} for a noun being {@code Account.Row}. */
+    /** Returns the full name of a route's schema: {@code {noun}Row} becomes {@code Account.Row}, for example. */
     static String name(String name, String noun) {
         return name.startsWith(NOUN) ? noun + "." + name.substring(NOUN.length()) : OWN + name;
     }
@@ -57,7 +57,7 @@ final class OpenApiSchemas {
 
     private void own(String name, String members) {
         var schema = Json.parse(members.replace("#", "#/components/schemas/" + OWN));
-        // Without a type, some generators take a choice for anything.
+        // Some generators treat an enum without a type as any value.
         for (var choice : schema.findParents("enum")) {
             ((ObjectNode) choice).put("type", "string");
         }
@@ -82,7 +82,7 @@ final class OpenApiSchemas {
                 .<ObjectNode>set("updatedAt", time())
                 .set("state", Schemas.ref(name));
         require(row, "id", "version", "createdAt", "updatedAt");
-        // A write is answered without the state where the caller may not read it.
+        // The response to a write omits the state if the caller may not read it.
         if (rights.has(Permission.noun(READ, name))) {
             require(row, "state");
         }
@@ -105,7 +105,7 @@ final class OpenApiSchemas {
         var properties = schema.putObject("properties");
         for (var field : noun.fields()) {
             if (field.shape() instanceof Shape.ListOf || field.shape() instanceof Shape.MapOf) {
-                // Generators cannot tell "a list or an operator": clients in Java would not compile.
+                // Generators cannot express "a list or an operator": Java clients would not compile.
                 properties
                         .putObject(field.name())
                         .put("description", field.shape().word() + ", null, or an operator as {\"$append\": ...}");
@@ -182,7 +182,7 @@ final class OpenApiSchemas {
         return schema;
     }
 
-    // What every answer has: generated clients need not ask whether it is there.
+    // Marks members as always present, so that generated clients need not check for them.
     private static void require(ObjectNode schema, String... names) {
         var required = schema.withArrayProperty("required");
         for (var name : names) {

@@ -10,8 +10,8 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pages that may speak the Model Context Protocol, which wants the {@code Origin} of every connection checked: those of the
- * node's own address, and those of the person's own machine. Programs send no {@code Origin}.
+ * Checks the {@code Origin} header, as the Model Context Protocol requires for every connection. Pages from the node's
+ * own address and from the user's own machine are allowed. Programs send no {@code Origin}.
  */
 final class Origins {
     private static final HeaderName FORWARDED_HOST = HeaderNames.create("X-Forwarded-Host");
@@ -37,7 +37,7 @@ final class Origins {
         }
     }
 
-    // Of an origin (https://host:port) or of a Host header (host:port); empty where there is none.
+    // Returns the host of an origin (https://host:port) or of a Host header (host:port); empty if there is none.
     private static String host(@Nullable String address) {
         try {
             var host = URI.create(String.valueOf(address).contains("://") ? address : "http://" + address)

@@ -11,7 +11,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.RuleModel.Listens;
 
-/** What a person wants to see of the whole: the rules and what they do, figures over the last hour, the nodes. */
+/** The console's overview: the rules and their effects, the last hour's metrics, and the nodes of the cluster. */
 final class OverviewRoutes {
     private final ApiContext context;
     private final Sampler sampler;

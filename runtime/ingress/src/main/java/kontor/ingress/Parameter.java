@@ -55,13 +55,13 @@ record Parameter(String in, String schema, String description) {
             Map.entry("Mcp-Name", new Parameter("header", "string", "The tool that is called; from 2026-07-28 on")),
             Map.entry("Last-Event-ID", new Parameter("header", "string", "The message after which to go on")));
 
-    /** Whether a parameter that routes name stands in the query, not in a header. */
+    /** Whether the parameter with this key is a query parameter rather than a header. */
     static boolean isQuery(String name) {
         var known = KNOWN.get(name);
         return known != null && known.in.equals("query");
     }
 
-    /** The name on the wire. Where two calls mean different things by one, a key has its call before a colon. */
+    /** Returns the name on the wire. If two routes use a name differently, the key is {@code route:name}. */
     static String nameOf(String key) {
         return key.substring(key.indexOf(':') + 1);
     }

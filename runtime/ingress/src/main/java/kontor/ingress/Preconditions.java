@@ -5,14 +5,16 @@ import java.util.stream.Stream;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** The headers {@code If-Match} and {@code If-None-Match} on writes; an entity's tag is its version in quotes. */
+/** Conditional requests: {@code If-Match} and {@code If-None-Match}. An entity's ETag is its version in quotes. */
 final class Preconditions {
     private static final String ANY = "*";
     private static final long ANY_VERSION = -1;
 
     private Preconditions() {}
 
-    /** The version asked for, -1 for any, null for no condition; refused (KON-2412) when it can be no version. */
+    /**
+     * Returns the required version: -1 for any, null for no condition. Refused (KON-2412) if the tag is not a version.
+     */
     static @Nullable Long ifMatch(Call call) {
         var given = call.header(HeaderNames.IF_MATCH);
         if (given == null || given.isBlank()) {
@@ -31,18 +33,18 @@ final class Preconditions {
                 return version;
             }
         } catch (NumberFormatException e) {
-            // Told below, together with negative numbers.
+            // Reported below, like a negative number.
         }
         throw failed("If-Match is " + given + ", which is no version; expected one as \"3\", or *");
     }
 
-    /** Whether the entity must not be there. */
+    /** Whether the entity must not exist. */
     static boolean ifNoneMatch(Call call) {
         var given = call.header(HeaderNames.IF_NONE_MATCH);
         return given != null && given.strip().equals(ANY);
     }
 
-    /** The reply to a read; 304 without a body where the caller has this version already. */
+    /** Returns the reply, or 304 without a body if it is to a read and the caller already has this version. */
     static Reply conditionalGet(Call call, Reply reply) {
         var given = call.header(HeaderNames.IF_NONE_MATCH);
         var tag = reply.header(HeaderNames.ETAG);
@@ -50,7 +52,7 @@ final class Preconditions {
         if (!reads || reply.status() != 200 || given == null || tag == null) {
             return reply;
         }
-        // A proxy that compresses makes a weak tag of ours: the same version all the same.
+        // A compressing proxy turns the ETag into a weak one, which still means the same version.
         var tags = Stream.of(given.split(",", -1)).map(one -> one.strip().replaceFirst("^W/", ""));
         return tags.anyMatch(one -> one.equals(ANY) || one.equals(tag)) ? reply.withoutContent(304) : reply;
     }

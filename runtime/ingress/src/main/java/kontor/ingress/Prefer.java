@@ -7,16 +7,15 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The header {@code Prefer: wait=0…60} (RFC 7240). A preference that cannot be read is ignored, as the RFC wants. */
+/** The header {@code Prefer: wait=0…60} (RFC 7240). A malformed preference is ignored, as the RFC requires. */
 final class Prefer {
-    /** The longest that anybody may wait. */
     static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
     private static final HeaderName PREFER = HeaderNames.create("Prefer");
 
     private Prefer() {}
 
-    /** How long the caller is willing to wait, at most 60 seconds; null when it does not say. */
+    /** Returns the caller's preferred wait, capped at 60 seconds; null if it states none. */
     static @Nullable Duration waitTime(Headers headers) {
         if (!headers.contains(PREFER)) {
             return null;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Errors as RFC 9457 problems with a stable code of {@code docs/errors.md}. */
+/** Builds RFC 9457 problem responses, each with a stable code from {@code docs/errors.md}. */
 final class Problems {
     static final String TYPE = "application/problem+json";
 
@@ -115,7 +115,10 @@ final class Problems {
 
     private Problems() {}
 
-    /** The status of a code: 2xxx are refusals of the business, 3xxx trouble of the store, 4xxx refusals from outside. */
+    /**
+     * Returns the HTTP status of a code. KON-2xxx are refusals by the business, 3xxx store errors, 4xxx refusals by
+     * external services.
+     */
     static int status(String code) {
         var known = STATUS.get(code);
         if (known != null) {
@@ -127,7 +130,10 @@ final class Problems {
         return code.startsWith("KON-3") ? 503 : 500;
     }
 
-    /** The problem that an exception tells. One that is not ours is logged under an id, and tells nothing else. */
+    /**
+     * Returns the problem for an exception. An internal error is logged under an id, and the response reveals only that
+     * id.
+     */
     static Reply of(Throwable failure) {
         if (failure instanceof KontorException known && status(known.code()) != 500) {
             return of(known);
@@ -146,7 +152,7 @@ final class Problems {
         return of(status(known.code()), known.code(), known.getMessage(), problems);
     }
 
-    /** The problem of a refusal that came back from a run. */
+    /** Returns the problem for a refusal, such as one from a run. */
     static Reply of(String code, String detail) {
         return of(status(code), code, detail, List.of());
     }
@@ -169,7 +175,7 @@ final class Problems {
         };
     }
 
-    /** The members of a problem. */
+    /** Returns the JSON body of a problem. */
     static ObjectNode body(int status, String code, @Nullable String detail, List<Problem> problems) {
         var body = Json.object()
                 .put("type", "urn:kontor:error:" + code)

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Figures for Prometheus: requests by route and status, the node's and the store's own, and the JVM's. */
+/** The metrics for Prometheus: requests by route and status, and those of the node, the store and the JVM. */
 final class PrometheusMetrics implements AutoCloseable {
     private static final Set<String> METHODS = Set.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS");
 
@@ -38,8 +38,8 @@ final class PrometheusMetrics implements AutoCloseable {
     }
 
     /**
-     * Counts a request. The route is its pattern, never its path, and a method that is made up is not told, so that the
-     * number of series is bounded.
+     * Records a request. To bound the number of series, the route is its pattern, never its path, and a nonstandard
+     * method is recorded as {@code other}.
      */
     void recordRequest(String method, String route, int status, long nanos) {
         var key = new RequestKey(METHODS.contains(method) ? method : "other", route, status);
@@ -53,7 +53,7 @@ final class PrometheusMetrics implements AutoCloseable {
         }
     }
 
-    /** How long it took to answer what changes something, and the business's own API. */
+    /** The response times of POST requests and of the business's own API. */
     LatencyHistogram latencies() {
         return latencies;
     }
@@ -76,14 +76,14 @@ final class PrometheusMetrics implements AutoCloseable {
                 .register(registry);
     }
 
-    /** A figure that is read whenever it is asked for. */
+    /** Registers a gauge, which is read on each scrape. */
     void gauge(String name, String description, Supplier<Number> value) {
-        // Routes are made again for each release.
+        // The routes are rebuilt for each release, and register their gauges again.
         registry.find("kontor." + name).gauges().forEach(registry::remove);
         Gauge.builder("kontor." + name, value).description(description).register(registry);
     }
 
-    /** Everything in Prometheus' text format, with these figures by prefix. */
+    /** Returns all metrics in Prometheus' text format, including the given ones, each under its prefix. */
     String scrape(Map<String, Supplier<Map<String, Double>>> metrics) {
         metrics.forEach((prefix, read) -> read.get().keySet().forEach(name -> registerOnce(prefix, name, read)));
         return registry.scrape();

@@ -7,11 +7,11 @@ import io.helidon.http.Status;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What fails before it comes to a route (a malformed request line, headers too large) as a problem too. */
+/** Turns errors that occur before routing (a malformed request line, oversized headers) into problem responses. */
 final class ProtocolErrorHandler implements DirectHandler {
     private static final Status HEADERS_TOO_LARGE = Status.create(431, "Request Header Fields Too Large");
 
-    /** How the server begins where it keeps the reason to itself. */
+    /** The start of Helidon's message when it withholds the reason. */
     private static final String GENERIC_MESSAGE = "Bad request, see server log";
 
     @Override

@@ -16,21 +16,21 @@ import kontor.kernel.text.TimeText;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** The parameters behind the question mark. What does not fit is refused with KON-1442. */
+/** A request's query parameters. An invalid one is refused with KON-1442. */
 final class QueryString {
-    /** The items of a page where nothing else is asked for. */
+    /** The default page size. */
     static final int DEFAULT_LIMIT = 100;
-    /** The most items of a page. */
+    /** The maximum page size. */
     static final int MAX_LIMIT = 1_000;
 
-    /** What browsers' libraries add to get past a cache. */
+    /** The parameter that JavaScript libraries add to bypass a cache. */
     private static final String CACHE_BUSTER = "_";
 
     private final Map<String, List<String>> values = new LinkedHashMap<>();
 
     private QueryString() {}
 
-    /** Reads a raw query; {@code +} is a space, as forms write it. */
+    /** Parses a raw query; {@code +} is a space, as in forms. */
     static QueryString of(@Nullable String raw) {
         var query = new QueryString();
         if (raw == null || raw.isEmpty()) {
@@ -51,7 +51,7 @@ final class QueryString {
         return UrlPaths.decode(raw.replace('+', ' '));
     }
 
-    /** The parameter, null when it is absent or empty. */
+    /** Returns a parameter; null if it is absent or empty. */
     @Nullable
     String text(String name) {
         var given = values.get(name);
@@ -64,7 +64,7 @@ final class QueryString {
         return given.getFirst().isEmpty() ? null : given.getFirst();
     }
 
-    /** Whether a switch is on: given without a value, or as {@code true}. */
+    /** Whether a flag is set: given without a value, or as {@code true} or {@code 1}. */
     boolean flag(String name) {
         var text = text(name);
         if (text != null && !text.matches("true|false|1|0")) {
@@ -73,7 +73,7 @@ final class QueryString {
         return text == null ? values.containsKey(name) : text.matches("true|1");
     }
 
-    /** The items a page is to have: 1 to 1,000, 100 when nothing is asked for. */
+    /** Returns the page size: 1 to 1,000, by default 100. */
     int limit() {
         var limit = number("limit", 1);
         if (limit == null) {
@@ -85,7 +85,7 @@ final class QueryString {
         return limit.intValue();
     }
 
-    /** A whole number that is not below {@code least}, null when it is absent. */
+    /** Returns an integer of at least {@code min}; null if it is absent. */
     @Nullable
     Long number(String name, long min) {
         var text = text(name);
@@ -98,12 +98,12 @@ final class QueryString {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // Told below, together with numbers that are too low.
+            // Reported below, like a number that is too low.
         }
         throw refused(name, "is '" + text + "'; expected a whole number of at least " + min);
     }
 
-    /** A moment, null when it is absent. */
+    /** Returns an instant; null if it is absent. */
     @Nullable
     Instant instant(String name) {
         var text = text(name);
@@ -117,7 +117,7 @@ final class QueryString {
         }
     }
 
-    /** JSON, null when it is absent. What is none is refused (KON-1400). */
+    /** Returns a JSON value; null if it is absent. Malformed JSON is refused with KON-1400. */
     @Nullable
     JsonNode json(String name) {
         var text = text(name);
@@ -148,7 +148,7 @@ final class QueryString {
         }
     }
 
-    /** One of an enum's constants by its name in lower case, null when it is absent. */
+    /** Returns an enum constant by its lower-case name; null if it is absent. */
     <E extends Enum<E>> @Nullable E choice(String name, Class<E> type) {
         var text = text(name);
         if (text == null) {
@@ -165,7 +165,7 @@ final class QueryString {
         throw refused(name, "is '" + text + "'; expected one of " + String.join(", ", known));
     }
 
-    /** Refuses a parameter that is none of these: a condition that nobody reads would match everything. */
+    /** Refuses any other parameter: a filter that was silently ignored would match everything. */
     void refuseUnknown(List<String> known) {
         for (var entry : values.entrySet()) {
             var name = entry.getKey();
@@ -187,7 +187,7 @@ final class QueryString {
         return value.matches("-?\\d{1,15}(\\.\\d+)?|true|false|null") ? value : Json.text(Json.of(value));
     }
 
-    /** Every parameter; several of one name are joined by commas. */
+    /** Returns all parameters; the values of a repeated one are joined by commas. */
     Map<String, String> joined() {
         var joined = new LinkedHashMap<String, String>();
         values.forEach((name, given) -> joined.put(name, String.join(",", given)));

@@ -6,14 +6,14 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import kontor.sdk.KontorException;
 
-/** Bounds the requests a second of each caller. A caller may save up one second's worth. */
+/** Limits each caller's requests per second, with a burst of up to one second's worth. */
 final class RateLimiter {
     private static final long SECOND = 1_000_000_000L;
     private static final int MAX_CALLERS = 10_000;
 
     private final int perSecond;
     private final LongSupplier nanos;
-    // By caller, the time at which all that it has sent would have been due at its rate.
+    // For each caller, the time by which all its requests so far would have been sent at the permitted rate.
     private final ConcurrentHashMap<String, AtomicLong> due = new ConcurrentHashMap<>();
 
     RateLimiter(int perSecond, LongSupplier nanos) {
@@ -21,7 +21,7 @@ final class RateLimiter {
         this.nanos = nanos;
     }
 
-    /** Counts one request; refused (KON-1429) over the rate. */
+    /** Counts one request. Refused (KON-1429) over the limit. */
     void count(Supplier<String> caller) {
         if (perSecond <= 0) {
             return;

@@ -7,15 +7,15 @@ import kontor.sdk.RawBody;
 
 /** Puts the exact bytes of a request into the data of its message. */
 final class RawBodies {
-    /** The member of the data. */
+    /** The member that holds the bytes. */
     static final String RAW = "raw";
 
-    /** Up to here the data need not be measured. */
+    /** Up to this body size, the data need not be measured. */
     private static final int SMALL = 8 * 1024;
 
     private RawBodies() {}
 
-    /** Adds the bytes, compressed where the message would be too large otherwise; returns whether they fit. */
+    /** Adds the bytes, compressed if the message would otherwise be too large. Returns whether they fit. */
     static boolean add(ObjectNode data, byte[] bytes) {
         if (bytes.length <= SMALL) {
             data.set(RAW, Json.of(RawBody.of(bytes)));

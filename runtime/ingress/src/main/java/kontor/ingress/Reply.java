@@ -12,11 +12,11 @@ import kontor.kernel.model.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a handler answers.
+ * A handler's response.
  *
  * @param status the HTTP status
- * @param headers the headers, the content's type among them
- * @param content the content
+ * @param headers the headers, including the content type
+ * @param content the body
  */
 record Reply(int status, List<Field> headers, Content content) {
     static final String JSON = "application/json";
@@ -24,42 +24,39 @@ record Reply(int status, List<Field> headers, Content content) {
     /** A header. */
     record Field(HeaderName name, String value) {}
 
-    /** What follows the headers. */
+    /** The body of a response. */
     sealed interface Content {
-        /** Bytes that are there; none for an answer without content. */
+        /** A body in memory; empty for a response without one. */
         record Buffered(byte[] bytes) implements Content {}
 
-        /** Bytes that are written as they come. */
+        /** A body that is written as it is produced. */
         record Streamed(Writer writer) implements Content {}
     }
 
-    /** Writes a reply's content as it comes; returns at its end. */
+    /** Writes a streamed body, and returns when it is complete. */
     @FunctionalInterface
     interface Writer {
         void write(OutputStream out) throws IOException;
     }
 
-    /** A status without content. */
+    /** Returns a reply without a body. */
     static Reply empty(int status) {
         return new Reply(status, List.of(), new Content.Buffered(new byte[0]));
     }
 
-    /** JSON. */
     static Reply json(int status, JsonNode body) {
         return of(status, JSON, Json.bytes(body));
     }
 
-    /** Text of a media type. */
     static Reply text(int status, String type, String text) {
         return of(status, type, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Bytes of a media type. */
     static Reply of(int status, String type, byte[] bytes) {
         return new Reply(status, List.of(typed(type)), new Content.Buffered(bytes));
     }
 
-    /** A flow of a media type. */
+    /** Returns a 200 with a streamed body. */
     static Reply streamed(String type, Writer writer) {
         return new Reply(200, List.of(typed(type)), new Content.Streamed(writer));
     }
@@ -68,7 +65,7 @@ record Reply(int status, List<Field> headers, Content content) {
         return new Field(HeaderNames.CONTENT_TYPE, type);
     }
 
-    /** The value of a header, null when it is absent. */
+    /** Returns a header's value; null if it is absent. */
     @Nullable
     String header(HeaderName name) {
         return headers.stream()
@@ -78,7 +75,7 @@ record Reply(int status, List<Field> headers, Content content) {
                 .orElse(null);
     }
 
-    /** Another status with the same headers, and without content. */
+    /** Returns a copy with another status, and without the body and its content type. */
     Reply withoutContent(int other) {
         var kept = headers.stream()
                 .filter(field -> !field.name().equals(HeaderNames.CONTENT_TYPE))
@@ -86,7 +83,7 @@ record Reply(int status, List<Field> headers, Content content) {
         return new Reply(other, kept, empty(other).content());
     }
 
-    /** The same reply with one more header. */
+    /** Returns a copy with one more header. */
     Reply with(HeaderName name, String value) {
         var more = new ArrayList<>(headers);
         more.add(new Field(name, value));

@@ -9,21 +9,23 @@ import java.util.regex.Pattern;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** Lets a request in or not: who asks, from where, and how often. */
+/** Checks every request before it reaches a route: its origin, its credential and its rate. */
 final class RequestGuard {
 
-    /** The areas in which a path without a route is 404 or 405 for everybody, not 401. */
+    /** First path segments under which an unrouted request gets 404 or 405 without a credential, instead of 401. */
     private static final Set<String> PUBLIC_AREAS = Set.of("health", "api", "console", "");
 
-    /** What is not counted for its caller here: health is free, and calls of {@code /api} count for their account. */
+    /**
+     * First path segments that are not rate-limited here: health has no limit, and {@code /api} is limited by account.
+     */
     private static final Set<String> UNCOUNTED_AREAS = Set.of("health", "api");
 
     private static final HeaderName FETCH_SITE = HeaderNames.create("Sec-Fetch-Site");
-    /** What proxies add to a request; beside them all that begin with the next. */
+    /** Headers that proxies add, as are all that begin with {@link #FORWARDED}. */
     private static final Set<String> PROXY_HEADERS = Set.of("forwarded", "via", "x-real-ip");
 
     private static final String FORWARDED = "x-forwarded-";
-    /** Names of this machine: what a browser may have in its address bar when a person meant this node. */
+    /** The names of this machine that a browser's address bar may show for this node. */
     private static final Pattern THIS_MACHINE =
             Pattern.compile("(localhost|[a-z0-9-]+\\.localhost|127(\\.\\d{1,3}){3}|\\[::1]|::1)");
 
@@ -38,8 +40,11 @@ final class RequestGuard {
     }
 
     /**
-     * Refuses a call: KON-1403 from another site or through a proxy while the node is open, KON-1401 without a valid key, KON-1429 over
-     * the rate. Health is for everybody; {@code /api} has the business's own tokens.
+     * Authenticates a call, or refuses it: KON-1403 from another site or through a proxy while the node is open,
+     * KON-1401 without a valid key, KON-1429 over the rate limit. Health is public; {@code /api} has the business's own
+     * tokens.
+     *
+     * @param route the call's route, which decides whether a credential is needed; null if it has none
      */
     void check(Call call, String authority, @Nullable Route route) {
         var area = call.path().getFirst();
@@ -62,7 +67,7 @@ final class RequestGuard {
         }
     }
 
-    // A proxy on this machine calls for others, and often with this machine's own name in the Host header.
+    // A proxy on this machine forwards remote requests, often with this machine's own name in the Host header.
     private static void refuseForwarded(Headers headers) {
         for (var header : headers) {
             var name = header.name().toLowerCase(Locale.ROOT);
@@ -76,8 +81,8 @@ final class RequestGuard {
         }
     }
 
-    // A page of another site must not reach an open node through the browser of the person who runs it: neither by a
-    // name that resolves to this machine, nor by a request across sites.
+    // A page of another site must not reach an open node through its user's browser, either by a name that resolves to
+    // this machine (DNS rebinding) or by a cross-site request.
     private void refuseOtherSites(String authority, @Nullable String origin, @Nullable String site) {
         if (!isThisMachine(host(authority))) {
             throw new KontorException(

@@ -25,15 +25,15 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /**
- * Answers one request: lets it in, finds its route, writes the reply. All routing is done here on the raw path, because
- * an id may hold an encoded slash.
+ * Handles every request: finds its route, passes it through the {@link RequestGuard}, and writes the reply. Routing is
+ * done here, on the raw path, because an id may contain an encoded slash.
  */
 final class RequestHandler implements Filter {
-    /** Bytes of a body too large that are read and thrown away, so that the client comes to read the answer. */
+    /** The bytes of an oversized body that are read and discarded, so that the client goes on to read the response. */
     private static final long MAX_DRAINED_BYTES = 32L * 1024 * 1024;
 
     private static final int CHUNK_BYTES = 16 * 1024;
-    /** Bytes of an answer that a slow connection may not take within the time that anybody may be silent. */
+    /** A larger reply is written in chunks: a slow connection may not take it all within one timeout. */
     private static final int LARGE_REPLY_BYTES = 256 * 1024;
 
     private static final int TOO_LARGE = 413;
@@ -57,12 +57,12 @@ final class RequestHandler implements Filter {
         this.madeUp = madeUp.isEmpty() ? null : HeaderValues.create("Kontor-Made-Up", String.join(", ", madeUp));
     }
 
-    /** Answers further requests by other routes. */
+    /** Replaces the routes for all further requests. */
     void route(Router next) {
         router = next;
     }
 
-    /** A request's body, opened when it is first asked for. */
+    /** A request's body, opened on the first read. */
     private final class Body implements Call.Body {
         private final ServerRequest request;
         private @Nullable InputStream stream;
@@ -96,7 +96,7 @@ final class RequestHandler implements Filter {
             }
         }
 
-        // Each piece is a step of its own: a slow client may take its time, a silent one may not.
+        // Each chunk has its own deadline: a slow client is tolerated, a silent one is not.
         private int read(byte[] chunk, int max) throws IOException {
             try (var _ = watchdog.deadline()) {
                 return stream().read(chunk, 0, max);
@@ -114,7 +114,7 @@ final class RequestHandler implements Filter {
             return "the body is malformed: " + failure.getMessage();
         }
 
-        /** Reads on and throws away; a client that waits for a permission to send is not waited for. */
+        /** Discards the rest of the body, unless the client is still waiting for {@code 100 Continue}. */
         void drain() {
             var content = request.content();
             var waits = stream == null && request.headers().contains(HeaderNames.EXPECT);
@@ -133,7 +133,7 @@ final class RequestHandler implements Filter {
         }
     }
 
-    /** What came of a call: the route's pattern and the reply. */
+    /** A reply with the pattern of its route. */
     private record RoutedReply(String route, Reply reply) {}
 
     @Override
@@ -208,7 +208,7 @@ final class RequestHandler implements Filter {
         }
     }
 
-    // What is logged about it names the caller's trace.
+    // Puts the caller's trace id into the log entry of a failure.
     private static Reply problem(Exception failure, Call call) {
         var caller = TraceContext.parse(call.traceparent());
         if (caller == null) {
@@ -265,7 +265,7 @@ final class RequestHandler implements Filter {
             response.header(HeaderValues.create(HeaderNames.CONTENT_LENGTH, Integer.toString(bytes.length)));
         }
         if (large && !headOnly) {
-            // Each piece is a step of its own: a slow reader may take its time, too.
+            // Each chunk has its own deadline, so that a slow reader is tolerated.
             writeStreamed(out -> writeChunks(bytes, out), false, response);
             return;
         }
@@ -297,7 +297,7 @@ final class RequestHandler implements Filter {
         try (var out = to) {
             writer.write(watchdog.watched(out));
         } catch (IOException | UncheckedIOException e) {
-            // The reader has gone; there is nobody left to tell.
+            // The client is gone, so no error can be sent.
             throw new CloseConnectionException("the connection ended while a flow was written", e);
         } catch (KontorException e) {
             throw new CloseConnectionException("the flow broke off: " + e, e);

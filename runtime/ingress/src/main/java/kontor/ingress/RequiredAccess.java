@@ -11,8 +11,9 @@ import kontor.kernel.access.Rights;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The permission that a route needs: {@code Route.get(…).needs(Need.noun(READ))}. A route that declares none needs
- * {@link #ADMINISTER}. A route that needs only some target of a kind filters its answer, or checks the target itself.
+ * The permission that a route needs: {@code Route.get(…).needs(RequiredAccess.noun(READ))}. A route that declares none
+ * needs {@link #ADMINISTER}. A route that needs a permission on only some target of a kind must filter its response, or
+ * check the target itself.
  */
 @FunctionalInterface
 interface RequiredAccess {
@@ -54,9 +55,9 @@ interface RequiredAccess {
             (rights, _) -> rights.hasSome(OPERATE, Scope.BUSINESS) ? null : "operate, or operate:business:NAME";
 
     /**
-     * The permission that is missing, in words; null where the call is allowed.
+     * Describes the missing permission; returns null if the call is allowed.
      *
-     * @param noun the route's {@code {noun}}, empty where it has none
+     * @param noun the route's {@code {noun}}; empty if it has none
      */
     @Nullable
     String missing(Rights rights, String noun);
@@ -74,7 +75,7 @@ interface RequiredAccess {
         return (rights, _) -> rights.has(permission) ? null : permission.toString();
     }
 
-    /** Operations on the noun that the path names. */
+    /** Requires these operations on the noun in the path. */
     static RequiredAccess noun(Operation... operations) {
         return (rights, noun) -> {
             String missing = null;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Limits messages, runs and steps to those that the caller of one request may see. */
 final class RoleFilter {
-    /** Reads of the store for one page. A page that is still short has a cursor. */
+    /** The limit on store reads for one page. A page that is still short after that has a cursor. */
     private static final int MAX_READS = 20;
 
     private final Call call;
@@ -30,13 +30,13 @@ final class RoleFilter {
         this.requirements = new Requirements(context.model());
     }
 
-    /** A list of the store. */
+    /** A paged query of the store. */
     @FunctionalInterface
     interface Pages<T> {
         CompletionStage<Page<T>> read(int limit, @Nullable String cursor);
     }
 
-    /** The page that the call asks for, filled from further pages where items are left out. */
+    /** Returns the requested page, topped up from further pages if items were filtered out. */
     <T> Page<T> page(Pages<T> pages, Predicate<T> visible) {
         int limit = call.query().limit();
         var cursor = call.query().text("cursor");
@@ -49,7 +49,7 @@ final class RoleFilter {
             var page = Futures.join(pages.read(wanted, cursor));
             page.items().stream().filter(visible).forEach(items::add);
             cursor = page.cursor();
-            // The store cuts a page short where its items are large.
+            // The store returns a short page if its items are large.
             if (cursor == null
                     || items.size() == limit
                     || (!items.isEmpty() && page.items().size() < wanted)) {
@@ -101,7 +101,7 @@ final class RoleFilter {
         call.require(requirements.onRule(OPERATE, rule));
     }
 
-    /** Takes the keys of queues out of a rule's gates, unless the caller may read all that can queue there. */
+    /** Removes the queue keys from a rule's gates, unless the caller may read everything that can queue there. */
     ArrayNode gates(RuleModel rule, ArrayNode gates) {
         for (var gate : gates) {
             if (gate.hasNonNull("shared") ? !call.rights().hasAll(READ) : !readsRule(rule.name())) {
@@ -111,7 +111,7 @@ final class RoleFilter {
         return gates;
     }
 
-    /** Takes the business's data out of a run's view where the caller may only operate it. */
+    /** Removes business data from a run's view if the caller may only operate the run. */
     ObjectNode run(RunRecord run, ObjectNode view) {
         if (!readsRule(run.rule())) {
             view.putNull("subject").putNull("row").putNull("result");
@@ -127,7 +127,7 @@ final class RoleFilter {
         return view;
     }
 
-    /** The same, and of each step whose noun or verb the caller may not read. */
+    /** Also removes the data of each step whose noun or verb the caller may not read. */
     ObjectNode run(RunRecord run, List<StepRecord> steps, ObjectNode view) {
         for (int i = 0; i < steps.size(); i++) {
             var step = steps.get(i);

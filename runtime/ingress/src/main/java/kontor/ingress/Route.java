@@ -5,16 +5,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of the API.
+ * One endpoint of the API.
  *
- * @param method the HTTP method, {@code *} for any
- * @param pattern the path, as {@code /db/{noun}/{id}}; {@code {rest...}} at the end takes all that follows
- * @param doc what it does, and its documentation
- * @param handler what carries it out
+ * @param method the HTTP method; {@code *} for any
+ * @param pattern the path, such as {@code /db/{noun}/{id}}; a final {@code {rest...}} matches all remaining segments
+ * @param doc its entry in the OpenAPI document
+ * @param handler produces the reply
  * @param access the permission that a caller must have
  */
 record Route(String method, String pattern, Doc doc, Handler handler, RequiredAccess access) {
-    /** The same route for callers with another permission. */
+    /** Returns a copy that needs another permission. */
     Route needs(RequiredAccess other) {
         return new Route(method, pattern, doc, handler, other);
     }
@@ -27,20 +27,20 @@ record Route(String method, String pattern, Doc doc, Handler handler, RequiredAc
         }
     }
 
-    /** Carries out a call. */
+    /** Produces the reply to a call. */
     @FunctionalInterface
     interface Handler {
         Reply handle(Call call) throws Exception;
     }
 
     /**
-     * What the API's description says.
+     * A route's entry in the OpenAPI document.
      *
      * @param summary one line
-     * @param parameters names of query parameters and headers, which {@link Parameter} knows
-     * @param body the schema of the request's body, null when it takes none
-     * @param status the status of success
-     * @param response the schema of the answer, null when it has no JSON
+     * @param parameters the keys of its query parameters and headers, each a known {@link Parameter}
+     * @param body the schema of the request body; null if it has none
+     * @param status the status on success
+     * @param response the schema of the response; null if it is not JSON
      */
     record Doc(
             String summary,
@@ -49,11 +49,11 @@ record Route(String method, String pattern, Doc doc, Handler handler, RequiredAc
             int status,
             @Nullable String response) {}
 
-    /** The areas whose addresses take any query: probes and browsers add one, and a business has its own. */
+    /** First path segments that accept any query: probes and browsers add one, and a business's API has its own. */
     private static final Set<String> ANY_QUERY =
             Set.of("", "api", "console", "health", "metrics", "openapi.json", "webhooks");
 
-    /** Refuses a query parameter that this call does not have. */
+    /** Refuses a query parameter that this route does not declare. */
     void checkQuery(Call call) {
         if (call.hasQuery() && !ANY_QUERY.contains(call.path().getFirst())) {
             call.query()

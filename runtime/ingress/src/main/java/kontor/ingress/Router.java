@@ -48,19 +48,19 @@ final class Router {
         }
     }
 
-    /** What a call meets. */
+    /** The result of routing a call. */
     sealed interface Match {
-        /** A route, and the parts of the path that it names. */
+        /** A route with the values of its path variables. */
         record Found(Route route, Map<String, String> variables) implements Match {}
 
         /** The path is known, but not with this method; {@code allowed} is the {@code Allow} header. */
         record OtherMethod(String allowed) implements Match {}
 
-        /** Nothing. */
+        /** No route has this path. */
         record Unknown() implements Match {}
     }
 
-    /** Finds the route. {@code HEAD} is answered by the route of {@code GET}. */
+    /** Finds the route. {@code HEAD} falls back to the {@code GET} route. */
     Match find(String method, List<String> path) {
         var allowed = new TreeSet<String>();
         Entry head = null;

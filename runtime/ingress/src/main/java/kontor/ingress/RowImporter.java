@@ -17,11 +17,11 @@ import kontor.kernel.model.Problem;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** Takes one row of an import: compares it with the entity, and has written what differs. */
+/** Imports one row: compares it with the entity, and writes the differences. */
 final class RowImporter {
-    /** How often a row is compared again because somebody else wrote the entity in between. */
+    /** A row is compared again if the entity was written concurrently, up to this many times in all. */
     private static final int MAX_ATTEMPTS = 8;
-    /** Refusals that say that the entity is not any more as it was read. */
+    /** The refusals that mean that the entity has changed since it was read. */
     private static final Set<String> CONFLICTS = Set.of("KON-2404", "KON-2409", "KON-2410", "KON-2412");
 
     private final ApiContext context;
@@ -31,17 +31,17 @@ final class RowImporter {
     }
 
     /**
-     * Where rows come from.
+     * The origin of an import's rows.
      *
      * @param name the name of the file; the cause of each write begins with it
-     * @param by who asks, null when nobody is known
-     * @param traceparent where in which trace it comes from
-     * @param dryRun whether nothing is written
+     * @param by the caller's name; null if the caller is anonymous
+     * @param traceparent the caller's trace context
+     * @param dryRun whether to skip the writes
      */
     record Source(
             String name, @Nullable String by, @Nullable String traceparent, boolean dryRun) {}
 
-    /** Returns the row's outcome: created, changed or unchanged; throws what it is refused with. */
+    /** Returns the row's outcome (created, changed or unchanged), or throws its refusal. */
     ObjectNode importRow(NounModel noun, JsonNode row, Source source) {
         var id = id(noun, row);
         KontorException conflict = null;
@@ -97,7 +97,7 @@ final class RowImporter {
         return HttpWrite.update(noun, id, changes, asked);
     }
 
-    /** Returns the version that the write made. */
+    /** Submits a write, and returns the entity's new version. */
     private long write(Message message) {
         var admitted = context.submitter().submit(message, Prefer.MAX_WAIT, true);
         return switch (admitted.answer()) {

@@ -15,7 +15,7 @@ import kontor.kernel.model.Shape.FieldShape;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** What a row of an import changes: fields that it does not have stay as they are, also those of records in records. */
+/** Computes the change that an imported row makes. Fields that the row omits are unchanged, also in nested records. */
 final class RowMerge {
     // 5 and 5.00 are the same number, however they are written.
     private static final Comparator<JsonNode> BY_VALUE = (one, other) -> one.isNumber() && other.isNumber()
@@ -25,8 +25,8 @@ final class RowMerge {
     private RowMerge() {}
 
     /**
-     * Returns the whole state for an entity that is not there, else only the fields that change. Refused (KON-1422) when
-     * they do not fit.
+     * Returns the whole state for a new entity, else only the changed fields. Refused (KON-1422) if they do not fit the
+     * noun.
      */
     static ObjectNode of(NounModel noun, EntityState now, ObjectNode row) {
         var before = now.exists() && now.state() != null ? now.state() : Json.object();
@@ -52,14 +52,14 @@ final class RowMerge {
         return (ObjectNode) fit.value();
     }
 
-    /** The shape with the fields that a row has: what it says nothing of is not checked. */
+    /** Returns the shape with only the row's fields, so that omitted fields are not validated. */
     private static Shape.Struct given(Shape.Struct shape, ObjectNode row) {
         var fields = new ArrayList<FieldShape>();
         shape.fields().stream().filter(field -> row.has(field.name())).forEach(fields::add);
         return new Shape.Struct(shape.type(), fields, shape.open());
     }
 
-    // Stores may write a time shorter than it comes from a request: 09:30 for 09:30:00.
+    // A store may write a time in a shorter form than the request has: 09:30 for 09:30:00.
     private static boolean isUnchanged(NounModel noun, ObjectNode before, String name, JsonNode after) {
         var there = before.get(name);
         var field = noun.shape().field(name);
@@ -73,7 +73,7 @@ final class RowMerge {
         return before == null ? after.isNull() : before.equals(BY_VALUE, after);
     }
 
-    // The members of the row, each joined with what is there.
+    // Returns the row's members, each merged with its current value.
     private static ObjectNode merged(Shape.Struct shape, JsonNode before, ObjectNode row) {
         var merged = Json.object();
         for (var member : row.properties()) {
@@ -94,7 +94,7 @@ final class RowMerge {
         whole.setAll(merged(struct, there, members));
         var nothing = !field.required()
                 && whole.properties().stream().allMatch(one -> one.getValue().isNull());
-        // A record of which nothing is left is none, unless it was one like that before.
+        // An optional record whose fields are all null becomes null, unless it was already stored that way.
         return nothing && !same(before, whole) ? NullNode.getInstance() : whole;
     }
 }

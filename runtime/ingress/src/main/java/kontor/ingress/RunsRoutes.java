@@ -14,9 +14,9 @@ import kontor.kernel.run.RunState;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /runs}: what runs, slept, failed; and operating it. */
+/** {@code /runs}: lists and shows runs, and retries, cancels or wakes them. */
 final class RunsRoutes {
-    /** How far the runs of a state are counted. */
+    /** Counting the runs in a state stops at this number. */
     private static final int MAX_COUNTED = 10_000;
 
     private final ApiContext context;

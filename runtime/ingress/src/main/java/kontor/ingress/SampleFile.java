@@ -14,9 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The samples of the last hour as a file of text, a line each, so that a restart does not lose them. Each new one is
- * appended; when the file has grown to twice the hour, it is written again. Nothing depends on it: what cannot be read or
- * written is logged and left out.
+ * Stores the last hour's samples in a text file, one per line, so that they survive a restart. Samples are appended,
+ * and the file is rewritten when it holds two hours. It is best effort: a failed read or write is logged and skipped.
  */
 final class SampleFile {
     private static final Logger LOG = LoggerFactory.getLogger(SampleFile.class);
@@ -26,7 +25,7 @@ final class SampleFile {
 
     private final Path folder;
     private final Path file;
-    // Until it was written once, nobody knows how the file ends.
+    // Starts at the limit to force a rewrite, because an existing file may end in a torn line.
     private int lines = MAX_LINES;
     private boolean failing;
 
@@ -35,7 +34,7 @@ final class SampleFile {
         this.file = folder.resolve(name);
     }
 
-    /** The samples in the file, oldest first; none where there is no such file. */
+    /** Returns the samples, oldest first; none if the file does not exist. */
     List<Sample> read() {
         try {
             Files.createDirectories(folder);
@@ -43,7 +42,7 @@ final class SampleFile {
                 return List.of();
             }
             if (Files.isRegularFile(file) && Files.size(file) <= MAX_BYTES) {
-                // One character a byte, so that any bytes can be read.
+                // Latin-1 can decode any bytes.
                 return parse(Files.readString(file, StandardCharsets.ISO_8859_1));
             }
             LOG.warn("{} holds no figures of the last hour and is left out", file);
@@ -54,7 +53,7 @@ final class SampleFile {
     }
 
     private List<Sample> parse(String text) {
-        // What follows the last line break was not written to its end.
+        // Any text after the last line break is a torn line.
         var found = text.split("\n", -1);
         if (found.length < 2 || !found[0].equals(HEADER)) {
             LOG.warn("{} holds no figures that this release knows, they begin again", file);
@@ -90,7 +89,7 @@ final class SampleFile {
         }
     }
 
-    /** Keeps the newest of these samples; the others are kept already, or are kept again. */
+    /** Appends the newest of these samples, or rewrites the file with all of them. */
     void save(List<Sample> samples) {
         try {
             if (lines >= MAX_LINES || Files.notExists(file)) {

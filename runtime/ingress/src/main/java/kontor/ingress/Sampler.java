@@ -16,18 +16,21 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The node's figures of the last hour, every five seconds, for plots. Prometheus keeps them for longer. */
+/**
+ * Samples the node's metrics every five seconds, and retains the last hour for plots. Longer retention is up to
+ * Prometheus.
+ */
 final class Sampler implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Sampler.class);
     private static final int HOUR = 3600;
 
-    /** Seconds from one sample to the next. */
+    /** The sampling interval, in seconds. */
     static final int EVERY_SECONDS = 5;
 
-    /** How many samples an hour has. */
+    /** The number of samples in an hour. */
     static final int MAX_SAMPLES = HOUR / EVERY_SECONDS;
 
-    /** What a sample has: rates a second, levels, and the times to answer in milliseconds. */
+    /** The values of a sample: rates per second, gauges, and response times in milliseconds. */
     static final List<String> SERIES = List.of("messages", "runs", "at_work", "queue", "heap", "p50", "p99");
 
     private final Supplier<Map<String, Double>> metrics;
@@ -43,9 +46,9 @@ final class Sampler implements AutoCloseable {
     /** Values in the order of {@link #SERIES} at a time in seconds since 1970. */
     record Sample(long time, List<Double> values) {}
 
-    /** Counters as they stood, by a clock that nobody sets. */
+    /** The metrics at a time of the monotonic clock. */
     private record Reading(long nanos, Map<String, Double> metrics) {
-        /** How much a counter has grown a second since an earlier reading. */
+        /** Returns a counter's increase per second since an earlier reading. */
         double rate(Reading earlier, String name) {
             var grown = metrics.getOrDefault(name, 0.0) - earlier.metrics.getOrDefault(name, 0.0);
             return Math.max(0, grown) / Math.max(1, (nanos - earlier.nanos) / 1e9);
@@ -53,10 +56,12 @@ final class Sampler implements AutoCloseable {
     }
 
     /**
-     * @param figures the counters and levels of the node
-     * @param latencies the times to answer
+     * Creates a sampler, which samples once it is started.
+     *
+     * @param metrics the node's counters and gauges
+     * @param latencies the response times
      * @param seconds the time in seconds since 1970
-     * @param nanos a clock that only goes forward
+     * @param nanos a monotonic clock
      */
     Sampler(Supplier<Map<String, Double>> metrics, LatencyHistogram latencies, LongSupplier seconds, LongSupplier nanos) {
         this.metrics = metrics;
@@ -66,11 +71,11 @@ final class Sampler implements AutoCloseable {
     }
 
     void start() {
-        // With a fixed rate, what a halted process has missed would be taken all at once.
+        // A fixed rate would take all missed samples at once after the process was paused.
         timer.scheduleWithFixedDelay(this::takeQuietly, 0, EVERY_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Goes on after the samples in a file, and keeps the new ones there too. */
+    /** Loads the samples from a file, and saves new ones to it. */
     void persistIn(Path folder, String name) {
         var target = new SampleFile(folder, name);
         var earlier = target.read();
@@ -94,7 +99,7 @@ final class Sampler implements AutoCloseable {
         }
     }
 
-    /** Takes a sample now. The first reading of a process is none: its counters have begun again. */
+    /** Takes a sample. A process's first reading yields none, because its counters have restarted. */
     void take() {
         var reading = new Reading(nanos.getAsLong(), now());
         var snapshot = latencies.snapshotAndReset();
@@ -110,7 +115,7 @@ final class Sampler implements AutoCloseable {
             target = file;
             all = List.copyOf(samples);
         }
-        // Whoever reads the figures does not wait for a disk.
+        // Outside the lock, so that readers do not wait for the disk.
         if (target != null) {
             target.save(all);
         }
@@ -131,7 +136,7 @@ final class Sampler implements AutoCloseable {
                 values.stream().map(value -> Math.round(value * 1000) / 1000.0).toList());
     }
 
-    // Times only grow: after the clock was set back, new samples take the place of those that are still to come.
+    // Keeps the times ascending: after the clock was set back, samples that are now in the future are dropped.
     private void add(Sample sample) {
         while (!samples.isEmpty() && samples.getLast().time() >= sample.time()) {
             samples.removeLast();
@@ -142,7 +147,7 @@ final class Sampler implements AutoCloseable {
         }
     }
 
-    /** The figures as they stand. */
+    /** Returns the current metrics. */
     Map<String, Double> now() {
         var now = new TreeMap<>(metrics.get());
         var runtime = Runtime.getRuntime();
@@ -151,14 +156,14 @@ final class Sampler implements AutoCloseable {
     }
 
     /**
-     * Series over the same times. Where the node did not run, there are no times.
+     * Series that share their times. There are no times for periods in which the node was down.
      *
      * @param times seconds since 1970
-     * @param series values by name
+     * @param series the values by name
      */
     record Series(List<Long> times, Map<String, List<Double>> series) {}
 
-    /** The series after a time in seconds; all of the hour after 0. */
+    /** Returns the samples after a time in seconds; 0 returns the whole hour. */
     synchronized Series series(long after) {
         var wanted = samples.stream().filter(sample -> sample.time() > after).toList();
         var series = new LinkedHashMap<String, List<Double>>();
@@ -171,7 +176,7 @@ final class Sampler implements AutoCloseable {
         return new Series(wanted.stream().map(Sample::time).toList(), series);
     }
 
-    /** Ends, after a sample that is being written: the folder may belong to another node then. */
+    /** Stops, and waits for a write in progress, because another node may own the folder afterwards. */
     @Override
     public void close() {
         timer.shutdown();

@@ -10,9 +10,9 @@ import kontor.kernel.port.Gateway.ScheduleView;
 import kontor.kernel.port.Store.ScheduleRow;
 import kontor.sdk.KontorException;
 
-/** {@code /schedules}: every rule that runs by the clock. */
+/** {@code /schedules}: lists the scheduled rules, and runs, pauses or resumes them. */
 final class SchedulesRoutes {
-    /** How many of its next ticks a schedule shows. */
+    /** The number of upcoming ticks that a schedule shows. */
     private static final int UPCOMING = 5;
 
     private final ApiContext context;

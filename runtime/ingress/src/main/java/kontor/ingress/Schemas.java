@@ -3,7 +3,7 @@ package kontor.ingress;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import kontor.kernel.model.Json;
 
-/** Pieces of JSON Schema 2020-12. */
+/** Fragments of JSON Schema 2020-12. */
 final class Schemas {
     private Schemas() {}
 

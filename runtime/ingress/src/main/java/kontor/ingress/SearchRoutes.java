@@ -20,7 +20,7 @@ import kontor.kernel.where.Filters;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** {@code POST /db/{noun}/search}: the rows that are nearest in meaning to a text, or to a vector. */
+/** {@code POST /db/{noun}/search}: semantic search, by a text or an embedding. */
 final class SearchRoutes {
     static final int DEFAULT_LIMIT = 20;
     static final int MAX_LIMIT = 1_000;
@@ -31,11 +31,11 @@ final class SearchRoutes {
     private final Embedder embedder;
 
     /**
-     * Routes.
+     * Creates the routes.
      *
-     * @param nouns the noun of a name; refuses when there is none
-     * @param store where the rows are
-     * @param embedder what makes a vector of a text, the same that made those of the rows
+     * @param nouns looks up a noun by its name, and refuses an unknown one
+     * @param store the store with the rows
+     * @param embedder computes a text's embedding; it must be the one that computed those of the rows
      */
     SearchRoutes(Function<String, NounModel> nouns, Queries store, Embedder embedder) {
         this.nouns = nouns;
@@ -50,7 +50,7 @@ final class SearchRoutes {
                 Route.of("POST", "/db/{noun}/search", doc, this::search).needs(RequiredAccess.noun(READ)));
     }
 
-    /** What is searched for; one of text and vector is there. */
+    /** A search. Exactly one of text and vector is set. */
     private record SearchRequest(@Nullable String text, float @Nullable [] vector, int limit, Filter where) {}
 
     private Reply search(Call call) {

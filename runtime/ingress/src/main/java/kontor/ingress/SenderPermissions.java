@@ -11,9 +11,9 @@ import kontor.kernel.port.Gateway.Admitted;
 import kontor.kernel.port.Gateway.RunView;
 import kontor.kernel.port.Queries;
 
-/** The checks of a role on messages that are posted to {@code /events}. */
+/** The permission checks on messages that are posted to {@code /events}. */
 final class SenderPermissions {
-    /** Below these are the idempotency keys of other callers and the ids of providers, which a sender could use up. */
+    /** These sources hold other callers' idempotency keys and providers' ids, which a sender could otherwise use up. */
     private static final Pattern RESERVED = Pattern.compile("/events/.*|/(http|api|webhooks|runs|db|schedules)(/.*)?");
 
     private SenderPermissions() {}
@@ -30,14 +30,14 @@ final class SenderPermissions {
                 && !source.equals(Call.sourceOf(Message.EVENTS, call.by()))) {
             throw call.forbidden("administer for the source " + source + ", which is not its own");
         }
-        // A mail to an audience reads the rows of a noun, and puts them into deliveries.
+        // An email to an audience reads the rows of a noun, and copies them into deliveries.
         if (inbound.type().equals("Email.send") && inbound.data().hasNonNull("audience")) {
             call.require(
                     Permission.noun(READ, inbound.data().at("/audience/noun").asText()));
         }
     }
 
-    /** The answer to a message. The duplicate of another caller's message does not get that caller's result. */
+    /** Removes the result and the errors from the answer to a duplicate of another caller's message. */
     static Admitted redact(Call call, Queries store, Message message, Admitted admitted) {
         if (!admitted.duplicate() || call.rights().hasAll(READ) || wasSentBy(call, store, message)) {
             return admitted;

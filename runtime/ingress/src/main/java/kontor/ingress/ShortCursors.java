@@ -16,8 +16,8 @@ import kontor.sdk.words.Sort;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cursors that fit into an address. A store's cursor is a JSON list in Base64: the values that the last row was sorted by, and
- * its id. In place of a long text stands the row's version, from which the text can be read again: {@code [{"at":3},"a-1"]}.
+ * Shortens cursors so that they fit into a URL. A store's cursor is a JSON list in Base64: the last row's sort values
+ * and its id. A long text is replaced by the row's version, from which it can be read again: {@code [{"at":3},"a-1"]}.
  */
 final class ShortCursors {
     private static final String PREFIX = "~";
@@ -28,17 +28,17 @@ final class ShortCursors {
     private final BiFunction<String, Long, EntityState> versions;
 
     /**
-     * For one list.
+     * Creates the cursors of one list.
      *
-     * @param sorts what it is sorted by
-     * @param versions a row's entity at a version, by its id
+     * @param sorts the list's sort order
+     * @param versions returns an entity by its id and version
      */
     ShortCursors(List<Sort<?>> sorts, BiFunction<String, Long, EntityState> versions) {
         this.sorts = sorts;
         this.versions = versions;
     }
 
-    /** The cursor to hand out for a page. */
+    /** Returns the cursor that the client gets with a page. */
     @Nullable
     String shorten(Page<EntityRow> page) {
         var cursor = page.cursor();
@@ -54,7 +54,7 @@ final class ShortCursors {
         return PREFIX + encoded(keys);
     }
 
-    /** The store's own cursor for one that was handed out; refused (KON-3422) when it belongs to another list. */
+    /** Returns the store's cursor for a client's. Refused (KON-3422) if it belongs to another list. */
     @Nullable
     String expand(@Nullable String given) {
         if (given == null || !given.startsWith(PREFIX)) {

@@ -110,7 +110,7 @@ final class SignInRoutes {
                     person.name() + " has signed in, but has no role here; ask an administrator for one (a role at the"
                             + " identity provider, or groups or people in http.roles)");
         }
-        // No stored key has an @ or a colon in its name, so no person passes for one in histories.
+        // No stored key has an @ or a colon in its name, so a person cannot be mistaken for a key in histories.
         var name =
                 person.name().contains("@") && !person.name().contains(":") ? person.name() : "user:" + person.name();
         return reply(Json.object().put("name", name).put("key", keys.signIn(name, roles, client.session())));

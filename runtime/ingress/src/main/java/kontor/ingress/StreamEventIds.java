@@ -6,9 +6,9 @@ import kontor.kernel.port.Store.LoggedMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ids of the event stream, after which it resumes. A message's own id serves where it is in ASCII and from the usual
- * source; any other message has its place in the log, {@code @123}: clients send ids outside ASCII back in several ways,
- * and two sources may use the same id.
+ * The ids of server-sent events, by which a client resumes. A message's own id is used if it is ASCII and from the
+ * default source. Any other message is identified by its position in the log, {@code @123}, because clients encode
+ * non-ASCII ids in different ways, and two sources may use the same id.
  */
 final class StreamEventIds {
     private static final Pattern PLAIN = Pattern.compile("[!-?A-~][!-~]*");
@@ -24,7 +24,7 @@ final class StreamEventIds {
                 : "@" + logged.position();
     }
 
-    /** The place that an id names, null where it is a message's own. */
+    /** Returns the log position in an id; null if it is a message's own id. */
     static @Nullable Long position(String id) {
         var matcher = POSITION.matcher(id);
         return matcher.matches() ? Long.valueOf(matcher.group(1)) : null;

@@ -9,7 +9,7 @@ import kontor.kernel.port.Store.LoggedMessage;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /events/stream}: the message log as server-sent events, resumable and without a gap or a double. */
+/** {@code /events/stream}: the message log as server-sent events, resumable without gaps or duplicates. */
 final class StreamRoutes {
     private static final HeaderName LAST_EVENT_ID = HeaderNames.create("Last-Event-ID");
     private static final HeaderName BUFFERING = HeaderNames.create("X-Accel-Buffering");
@@ -66,7 +66,7 @@ final class StreamRoutes {
         }
         var position = StreamEventIds.position(last);
         if (position != null) {
-            // A log that was restored from a backup may end before it.
+            // A log that was restored from a backup may end before this position.
             return Math.min(position, Futures.join(context.store().lastPosition()));
         }
         return Futures.join(context.store().message(Message.EVENTS, last))
@@ -79,8 +79,8 @@ final class StreamRoutes {
     }
 
     /**
-     * Reads the log again and again from where it has come. The gateway only wakes it, so a slow reader costs no memory
-     * and nothing is missed between the past and the present.
+     * Tails the log from a position. The gateway only wakes the stream, so a slow reader costs no memory and no message
+     * is missed between catching up and following.
      */
     private void follow(Call call, EventStream stream, long from, @Nullable String type) throws IOException {
         var filter = new RoleFilter(context, call);
@@ -107,8 +107,8 @@ final class StreamRoutes {
     }
 
     /**
-     * For somebody who watches: looks at most a few times a second, and passes over all but the newest. What is read and
-     * sent does not grow with what comes in.
+     * Reads a few times a second at most, and skips all but the newest messages, for a person watching. The work does
+     * not grow with the rate of messages.
      */
     private void watch(Call call, EventStream stream, long from, @Nullable String type, int newest) throws IOException {
         var filter = new RoleFilter(context, call);
@@ -124,7 +124,7 @@ final class StreamRoutes {
                         .filter(logged -> logged.position() > seen)
                         .toList()
                         .reversed();
-                // Those before them may be fresh, too.
+                // The messages before this page may be new too.
                 if (fresh.size() == page.items().size() && page.cursor() != null) {
                     stream.gap();
                 }
@@ -141,7 +141,7 @@ final class StreamRoutes {
         });
     }
 
-    /** What is done while messages wake a stream. */
+    /** A stream's loop, which new messages wake. */
     @FunctionalInterface
     private interface Loop {
         void run() throws IOException;

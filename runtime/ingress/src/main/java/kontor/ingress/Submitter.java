@@ -8,7 +8,7 @@ import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Gateway.Admitted;
 import kontor.sdk.KontorException;
 
-/** Hands messages to the gateway, and bounds how many requests wait for the runs of theirs. */
+/** Passes messages to the gateway, and limits the number of requests that wait for runs. */
 final class Submitter {
     private final Gateway gateway;
     private final Semaphore free;
@@ -21,9 +21,9 @@ final class Submitter {
     }
 
     /**
-     * Takes messages; returns when they are durable, and after that waits for their runs as long as is said.
+     * Submits messages, blocks until they are durable, and then waits for their runs for up to {@code wait}.
      *
-     * @param fresh whether their ids were made just now, so that nobody can have sent them before
+     * @param fresh whether their ids were just generated, so that they cannot be duplicates
      */
     List<Admitted> submit(List<Message> messages, Duration wait, boolean fresh) {
         if (wait.isZero()) {
@@ -42,7 +42,6 @@ final class Submitter {
         }
     }
 
-    /** Takes one message. */
     Admitted submit(Message message, Duration wait, boolean fresh) {
         return submit(List.of(message), wait, fresh).getFirst();
     }

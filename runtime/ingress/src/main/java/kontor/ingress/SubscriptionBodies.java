@@ -9,9 +9,9 @@ import kontor.sdk.AtLeast;
 import kontor.sdk.builtin.WebhookSubscription;
 import org.jspecify.annotations.Nullable;
 
-/** The requests and answers of {@code /subscriptions}. */
+/** The request and response bodies of {@code /subscriptions}. */
 final class SubscriptionBodies {
-    /** By their names in the API's description. */
+    /** The bodies by their schema names in the OpenAPI document. */
     static final Map<String, Class<?>> SCHEMAS = new TreeMap<>(Map.of(
             "NewSubscription", Create.class,
             "SubscriptionChange", Change.class,
@@ -39,7 +39,9 @@ final class SubscriptionBodies {
 
     record Skip(String delivery) {}
 
-    /** A subscription with the numbers of its unfinished and of its retrying deliveries; the secret only when it is new. */
+    /**
+     * A subscription with its counts of unfinished and of retrying deliveries. The secret is set only when it is new.
+     */
     record View(
             String id,
             String url,

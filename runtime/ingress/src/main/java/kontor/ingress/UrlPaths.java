@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import kontor.sdk.KontorException;
 
-/** Paths and what is percent-encoded in them. A slash inside an id is {@code %2F}, so paths are split before decoding. */
+/** Splits, decodes and encodes URL paths. A slash in an id is {@code %2F}, so a path is split before it is decoded. */
 final class UrlPaths {
     private static final String UNRESERVED = "-._~";
 
     private UrlPaths() {}
 
-    /** The decoded parts of a raw path: {@code /db/Account/a%2Fb} has three. */
+    /** Returns the decoded segments of a raw path: {@code /db/Account/a%2Fb} has three. */
     static List<String> split(String rawPath) {
         var parts = new ArrayList<String>();
         int start = afterAuthority(rawPath) + 1;
@@ -27,13 +27,13 @@ final class UrlPaths {
         return parts;
     }
 
-    // A proxy's request names the whole address: http://host/db.
+    // A request through a proxy may have an absolute target: http://host/db.
     private static int afterAuthority(String target) {
         int scheme = target.startsWith("/") ? -1 : target.indexOf("://");
         return scheme < 0 ? 0 : Math.max(target.indexOf('/', scheme + 3), 0);
     }
 
-    /** Decodes percent-encoded UTF-8; refused (KON-1400) when it is malformed. */
+    /** Decodes percent-encoded UTF-8. Refused (KON-1400) if it is malformed. */
     static String decode(String raw) {
         if (raw.chars().anyMatch(c -> c >= 0x80)) {
             throw new KontorException(
@@ -42,7 +42,7 @@ final class UrlPaths {
         return raw.indexOf('%') < 0 ? raw : decoded(raw);
     }
 
-    /** Decodes a text of which only some characters are percent-encoded. */
+    /** Decodes a text that may mix percent-encoded and literal non-ASCII characters. */
     static String decodeMixed(String text) {
         return decoded(new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
     }
@@ -81,7 +81,7 @@ final class UrlPaths {
         return text.length() <= 80 ? text : text.substring(0, 77) + "...";
     }
 
-    /** An id as one part of a path. */
+    /** Encodes an id as one path segment. */
     static String encode(String id) {
         var encoded = new StringBuilder(id.length() + 8);
         for (byte b : id.getBytes(StandardCharsets.UTF_8)) {

@@ -38,7 +38,7 @@ final class VerbRoutes {
         return routes;
     }
 
-    // The address that forgets a person is the node's own.
+    // The node has its own route that forgets a person.
     private boolean isReserved(String noun, String verb) {
         return verb.equals("forget") && context.model().personal().persons().contains(noun);
     }

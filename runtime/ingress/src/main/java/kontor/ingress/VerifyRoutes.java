@@ -3,7 +3,7 @@ package kontor.ingress;
 import java.util.List;
 import kontor.kernel.model.Json;
 
-/** Whether the stored histories are as they were written. */
+/** {@code /verify}: checks that the stored histories have not been altered. */
 final class VerifyRoutes {
     private final ApiContext context;
 

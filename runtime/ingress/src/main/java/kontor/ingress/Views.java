@@ -28,9 +28,9 @@ import kontor.kernel.shard.EachState;
 import kontor.kernel.text.TimeText;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON shapes of the API. */
+/** The JSON views of the API's responses. */
 final class Views {
-    /** What a cause calls a write over HTTP, instead of the internal message that carried it. */
+    /** The type that a cause shows for a write over HTTP, instead of the internal message that carried it. */
     static final String HTTP = "http";
 
     private static final Cause UNKNOWN = new Cause(null, null, null, null, null, null);
@@ -63,7 +63,7 @@ final class Views {
                 .set("state", entity.state());
     }
 
-    /** An event in today's names. Its hash is that of the names it was written with. */
+    /** An event with its current field names. Its hash covers the names that it was written with. */
     static ObjectNode history(NounModel noun, EntityEvent event) {
         return history(noun.name(), event).set("change", Translation.members(noun.shape(), event.change()));
     }
@@ -120,7 +120,7 @@ final class Views {
         return view;
     }
 
-    /** A message that was taken, before its runs are done. */
+    /** An accepted message whose runs may not have ended. */
     static ObjectNode accepted(Admitted admitted) {
         var view = Json.object()
                 .put("id", admitted.id())
@@ -131,7 +131,7 @@ final class Views {
         return view;
     }
 
-    /** A message that was taken, and what became of it. */
+    /** An accepted message with its outcome. */
     static ObjectNode done(Admitted admitted) {
         var view = Json.object()
                 .put("id", admitted.id())
@@ -185,7 +185,7 @@ final class Views {
         return view.set("result", run.result() == null ? Json.of(null) : run.result());
     }
 
-    /** A run with its steps; its message is null when it is not kept any more. */
+    /** A run with its steps; {@code message} is null if it is no longer retained. */
     static ObjectNode run(RunWithSteps found, @Nullable Message message) {
         return run(found.run(), found.steps(), found.cause())
                 .put("trace", message == null ? null : TraceContext.idOf(message));
@@ -212,7 +212,7 @@ final class Views {
         return id.isEmpty() ? null : id;
     }
 
-    /** What somebody did by hand with a run or a schedule. */
+    /** A manual operation on a run or a schedule. */
     private static ObjectNode operation(String word, @Nullable String by, Instant at) {
         return Json.object().put("operation", word).put("by", by).put("at", time(at));
     }
@@ -233,7 +233,7 @@ final class Views {
                 .put("attempts", step.attempts());
     }
 
-    /** How far an {@code each} is. */
+    /** The progress of an {@code each}. */
     static ObjectNode each(EachState each) {
         return Json.object()
                 .put("noun", each.noun())

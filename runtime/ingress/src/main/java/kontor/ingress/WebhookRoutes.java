@@ -16,9 +16,9 @@ import kontor.kernel.webhook.IncomingWebhook;
 import kontor.kernel.webhook.IncomingWebhook.Verified;
 import kontor.sdk.KontorException;
 
-/** {@code POST /webhooks/{name}}: the signature of a provider stands in for a key. */
+/** {@code POST /webhooks/{name}}: incoming webhooks, authenticated by the provider's signature instead of a key. */
 final class WebhookRoutes {
-    /** A body may be larger than its message: it may be indented, and is compressed. */
+    /** A body may be larger than its message: it may be indented, and is stored compressed. */
     private static final int MAX_BODY_BYTES = 4 * Limits.MESSAGE;
 
     private final ApiContext context;
@@ -45,7 +45,7 @@ final class WebhookRoutes {
         var name = call.variable("name");
         var webhook = webhooks.get(name);
         if (webhook == null) {
-            // Without a hint at the others: the caller is unknown.
+            // The other names are not suggested, because the caller is not authenticated.
             throw new KontorException(
                     "KON-1404", "there is no webhook '" + name + "'; configure it under kontor.webhooks");
         }
@@ -83,8 +83,9 @@ final class WebhookRoutes {
     }
 
     /**
-     * Anybody who has seen a request can send it again under another id, where the id is not signed. So the signed content is
-     * stored first, with its id, and keeps that id. After a crash between the two messages the provider's retry adds the second.
+     * Returns the id under which this content was first received. If the id is not signed, anyone who has seen a
+     * request can replay it under another id. So the signed content is stored first, with its id, and keeps that id.
+     * After a crash between the two messages, the provider's retry adds the second.
      */
     private String firstId(String name, Verified verified, Instant now) {
         var hash = verified.contentHash();

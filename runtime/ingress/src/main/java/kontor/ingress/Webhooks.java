@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The webhooks of a node.
  *
- * @param incoming those of providers, by name
- * @param subscribers those for partners; null where the node has no subscriptions
+ * @param incoming the webhooks from providers, by name
+ * @param subscribers the webhooks to partners; null if the node has no subscriptions
  */
 public record Webhooks(
         Map<String, IncomingWebhook> incoming, @Nullable Subscribers subscribers) {

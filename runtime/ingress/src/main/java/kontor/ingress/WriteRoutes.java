@@ -21,7 +21,7 @@ import kontor.kernel.personal.Erasure;
 import kontor.kernel.port.Gateway.Admitted;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /db}, writing: each write is a message whose run carries it out, like any other write. */
+/** Writes under {@code /db}. Each is a message whose run performs the write, as a rule's run would. */
 final class WriteRoutes {
     private final ApiContext context;
     private final EntityVersions versions;
@@ -52,7 +52,10 @@ final class WriteRoutes {
         return routes;
     }
 
-    /** They come after the routes of verbs, so that a noun without personal data keeps a verb of this name. */
+    /**
+     * Returns the routes that forget a person. They must follow the verb routes, so that a noun without personal data
+     * can have its own verb {@code forget}.
+     */
     List<Route> forgetRoutes() {
         var doc = new Route.Doc(
                 "Destroys the key of a person's data, for good",
@@ -74,7 +77,7 @@ final class WriteRoutes {
                 .needs(RequiredAccess.noun(WRITE));
     }
 
-    // --- the three writes
+    // --- the writes
 
     private Reply create(Call call) {
         var noun = context.noun(call.variable("noun"));
@@ -117,7 +120,7 @@ final class WriteRoutes {
         return call.json(context.maxBodyBytes());
     }
 
-    /** The id of an entity to be created: from the path, from the body, or a new one. */
+    /** Returns the id of a new entity: from the path, from the body, or generated. */
     private String id(Call call, JsonNode body) {
         var given = body.get("id");
         if (given != null && !given.isNull() && !given.isTextual()) {
@@ -142,7 +145,7 @@ final class WriteRoutes {
 
     // --- one write
 
-    /** One write: under which key and condition it is asked for, and how its outcome is answered. */
+    /** One write request: its key and precondition, and the reply to its outcome. */
     private final class Write {
         private final Call call;
         private final NounModel noun;
@@ -203,7 +206,7 @@ final class WriteRoutes {
                     : row;
         }
 
-        /** The entity as the write left it, also when it has been written again since. */
+        /** Returns the entity as this write left it, even if it has changed since. */
         private EntityState written(long version) {
             var now = context.entity(noun, id);
             return now.version() == version && now.exists()

@@ -18,7 +18,7 @@ class BuiltInsTest {
     private static final Model MODEL =
             ModelBuilder.build(List.of(new VocabularyIndex()), List.of(BuiltIn.class, Kontor.class), _ -> "");
 
-    /** A business that calls itself what the built-in one is called. */
+    /** A business with the same name as the built-in one. */
     public static final class Kontor implements Business {
         final Rule second = on($.Payment.succeeded, _ -> {});
         final Rule first = on($.Payment.failed, _ -> {});
@@ -33,7 +33,7 @@ class BuiltInsTest {
     }
 
     @Test
-    void whatEveryNodeHasIsBuiltIn() {
+    void theRulesAndWordsOfEveryNodeAreBuiltIn() {
         assertThat(MODEL.nouns()).isNotEmpty().allMatch(BuiltIns::has);
         assertThat(MODEL.verbs()).isNotEmpty().allMatch(BuiltIns::has);
     }

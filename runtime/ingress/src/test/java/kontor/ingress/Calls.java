@@ -7,7 +7,7 @@ import java.util.Arrays;
 import kontor.ingress.access.Principal;
 import kontor.kernel.access.Rights;
 
-/** Requests for tests of what reads them. */
+/** Builds requests for tests. */
 final class Calls {
     private Calls() {}
 

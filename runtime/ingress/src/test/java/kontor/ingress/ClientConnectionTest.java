@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What clients do on the wire, byte by byte. */
+/** Client behaviour on the wire, byte by byte. */
 @Tag("slow")
 @Timeout(30)
 class ClientConnectionTest {
@@ -112,7 +112,7 @@ class ClientConnectionTest {
     }
 
     @Test
-    void http10IsAnsweredAlsoWhereItNamesNoHost() throws IOException {
+    void http10IsServedEvenWithoutAHostHeader() throws IOException {
         assertThat(sent("GET /health/key HTTP/1.0\r\n\r\n"))
                 .startsWith("HTTP/1.1 200")
                 .contains("Connection: close")
@@ -125,13 +125,13 @@ class ClientConnectionTest {
     }
 
     @Test
-    void http10KnowsNoChunks() throws IOException {
+    void http10ResponsesAreNotChunked() throws IOException {
         assertThat(sent("GET /health/flow HTTP/1.0\r\nHost: localhost\r\n\r\n")).endsWith("\r\n\r\none,two");
         assertThat(sent(get("/health/flow"))).contains("chunked").endsWith("0\r\n\r\n");
     }
 
     @Test
-    void anUpgradeThatCannotBeMadeIsAnsweredInHttp11() throws IOException {
+    void anInvalidUpgradeStaysOnHttp11() throws IOException {
         assertThat(sent(get("/health/key", "Upgrade: h2c"))).startsWith("HTTP/1.1 200");
         assertThat(sent(get("/health/key", "Upgrade: h2c", "HTTP2-Settings: !")))
                 .startsWith("HTTP/1.1 200");
@@ -146,20 +146,20 @@ class ClientConnectionTest {
     }
 
     @Test
-    void whatIsNoHttpIsAnsweredAsWell() throws IOException {
+    void aRequestThatIsNotHttpGetsAProblem() throws IOException {
         assertThat(sent("nonsense\r\n\r\n")).startsWith("HTTP/1.1 400").contains("KON-1400");
     }
 
     @Test
     void aSlowBodyIsReadAndASilentOneIsNot() throws IOException {
         var head = "POST /health/body HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: 8\r\n\r\n";
-        // Longer in all than anybody may be silent.
+        // In total this takes longer than the timeout.
         assertThat(sent(head, "a", "b", "c", "d", "e", "f", "g", "h")).endsWith("\r\n\r\n8");
         assertThat(sent(head + "a")).doesNotContain("200");
     }
 
     @Test
-    void aSlowReaderGetsAll() throws IOException {
+    void aSlowReaderGetsTheWholeBody() throws IOException {
         try (var socket = new Socket()) {
             socket.setReceiveBufferSize(32 * 1024);
             socket.connect(new InetSocketAddress("127.0.0.1", server.port()));
@@ -185,7 +185,7 @@ class ClientConnectionTest {
     }
 
     @Test
-    void aHeadThatNeverEndsIsNotWaitedFor() throws IOException {
+    void anEndlessRequestHeadTimesOut() throws IOException {
         try (var socket = open()) {
             var out = socket.getOutputStream();
             out.write("GET /health/key HTTP/1.1\r\n".getBytes(UTF_8));
@@ -199,7 +199,7 @@ class ClientConnectionTest {
         }
     }
 
-    // Reads for a moment: the end of the stream is the end of the connection.
+    // Reads briefly: the end of the stream means that the connection is closed.
     private static boolean isOpen(Socket socket) throws IOException {
         socket.setSoTimeout(50);
         try {
@@ -212,7 +212,7 @@ class ClientConnectionTest {
     }
 
     @Test
-    void betweenTwoRequestsAClientMayTakeItsTime() throws IOException {
+    void aClientMayBeIdleBetweenTwoRequests() throws IOException {
         var request = "GET /health/key HTTP/1.1\r\nHost: localhost\r\n\r\n";
         var answers = sent(request, "", "", request);
         assertThat(answers.split("HTTP/1.1 200", -1)).hasSize(3);

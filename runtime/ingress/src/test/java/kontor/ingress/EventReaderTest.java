@@ -91,7 +91,7 @@ class EventReaderTest {
     }
 
     @Test
-    void dataThatIsLeftOutIsEmptySoThatEachMissingFieldIsTold() {
+    void missingDataIsEmptySoThatEachMissingFieldIsReported() {
         assertThat(one("{\"type\":\"a.b\"}", JSON).data()).isEqualTo(Json.object());
         assertThat(one("{\"type\":\"a.b\",\"data\":null}", JSON).data()).isEqualTo(Json.object());
     }
@@ -168,7 +168,7 @@ class EventReaderTest {
     }
 
     @Test
-    void eachRequiredAttributeIsAskedFor() {
+    void eachMissingRequiredAttributeIsRefused() {
         for (var attribute : new String[] {"specversion", "id", "source", "type"}) {
             var event = CLOUD_EVENT.replaceFirst("\"" + attribute + "\":\"[^\"]*\",", "");
             refused(event, STRUCTURED)
@@ -224,7 +224,7 @@ class EventReaderTest {
     }
 
     @Test
-    void whatIsWrongInABatchIsPointedAtByItsIndex() {
+    void aProblemInABatchHasTheIndexOfItsEvent() {
         refused("[" + CLOUD_EVENT + ",{\"specversion\":\"1.0\"}]", BATCH)
                 .satisfies(refusal -> assertThat(pointer(refusal)).startsWith("/1/"));
         refused("[" + CLOUD_EVENT + ",7]", BATCH)
@@ -238,7 +238,7 @@ class EventReaderTest {
     }
 
     @Test
-    void allThatIsWrongInABatchIsNamed() {
+    void everyProblemInABatchIsReported() {
         refused("[{}," + CLOUD_EVENT + ",7,{\"specversion\":\"1.0\"}]", BATCH)
                 .hasMessageContaining("event 0 of the batch")
                 .hasMessageContaining("3 events are refused")
@@ -253,7 +253,7 @@ class EventReaderTest {
     void headersAreReadInUtf8AndInLatin1() {
         var key = "M\u00fcller-1";
         for (var charset : List.of(UTF_8, ISO_8859_1)) {
-            // One character a byte, as the server hands them over.
+            // One character per byte, as the server delivers them.
             var header = new String(key.getBytes(charset), ISO_8859_1);
             assertThat(one(PLAIN, JSON, "Idempotency-Key: " + header).id()).isEqualTo(key);
             var event =
@@ -267,7 +267,7 @@ class EventReaderTest {
     }
 
     @Test
-    void aKeyWhoseCharactersWereLostOnTheWayIsRefused() {
+    void aKeyThatLostCharactersInTransitIsRefused() {
         refused(PLAIN, JSON, "Idempotency-Key: M\uFFFD\uFFFDller").hasFieldOrPropertyWithValue("code", "KON-1440");
     }
 

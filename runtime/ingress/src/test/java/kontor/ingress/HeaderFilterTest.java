@@ -48,12 +48,12 @@ class HeaderFilterTest {
                 "X-Hub-Signature-256: sha256=ab",
                 "Sec-Fetch-Site: none"
             })
-    void whatABusinessMayReadIsKept(String header) {
+    void otherHeadersAreStored(String header) {
         assertThat(kept(List.of("*"), header)).hasSize(1);
     }
 
     @Test
-    void aListSaysWhatIsKept() {
+    void aListSelectsTheStoredHeaders() {
         var headers = new String[] {"X-Shop: berlin", "X-Auth-Token: x", "Cookie: a=b"};
         assertThat(kept(List.of("x-shop"), headers)).containsExactly("x-shop");
         assertThat(kept(List.of("*", "X-Auth-Token"), headers)).containsExactlyInAnyOrder("x-shop", "x-auth-token");

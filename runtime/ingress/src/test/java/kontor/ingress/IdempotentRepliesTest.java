@@ -22,7 +22,7 @@ class IdempotentRepliesTest {
     }
 
     @Test
-    void theSameKeyGetsTheSameAnswer() throws Exception {
+    void theSameKeyGetsTheSameReply() throws Exception {
         var first = replies.once(call("/runs/r/retry", "Idempotency-Key: k"), this::count);
         var second = replies.once(call("/runs/r/retry", "Idempotency-Key: k"), this::count);
         assertThat(second).isSameAs(first);
@@ -30,7 +30,7 @@ class IdempotentRepliesTest {
     }
 
     @Test
-    void withoutAKeyEachCallIsCarriedOut() throws Exception {
+    void withoutAKeyEachCallIsExecuted() throws Exception {
         replies.once(call("/runs/r/retry"), this::count);
         replies.once(call("/runs/r/retry"), this::count);
         assertThat(done).hasValue(2);
@@ -44,7 +44,7 @@ class IdempotentRepliesTest {
     }
 
     @Test
-    void whatFailedMayBeTriedAgain() throws Exception {
+    void aFailureMayBeRetried() throws Exception {
         assertThatThrownBy(() -> replies.once(call("/runs/r/retry", "Idempotency-Key: k"), _ -> {
                     throw new KontorException("KON-1503", "later");
                 }))
@@ -55,7 +55,7 @@ class IdempotentRepliesTest {
     }
 
     @Test
-    void aRefusalIsAnAnswerThatComesAgain() {
+    void aRefusalIsRepeatedForTheSameKey() {
         var call = call("/runs/r/cancel", "Idempotency-Key: k");
         for (int i = 0; i < 2; i++) {
             assertThatThrownBy(() -> replies.once(call, _ -> {

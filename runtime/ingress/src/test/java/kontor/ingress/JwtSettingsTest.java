@@ -37,7 +37,7 @@ class JwtSettingsTest {
     }
 
     @Test
-    void whatCouldNotBeTrustedIsRefusedAtTheStart() throws JOSEException {
+    void unsafeSettingsAreRefusedAtTheStart() throws JOSEException {
         var usual = JwtSettings.USUAL_ALGORITHMS;
         var set = set();
         refuses("issuer", new JwtSettings("", "api", new Keys.Shared(SECRET), "sub", Duration.ZERO));

@@ -96,10 +96,10 @@ class JwtVerifierTest {
         return signed(rs256().build(), change.apply(claims()).build(), new RSASSASigner(rsa));
     }
 
-    // --- what is taken
+    // --- valid tokens
 
     @Test
-    void aTokenOfTheIssuerStandsForItsSubject() throws JOSEException {
+    void aTokenOfTheIssuerIdentifiesItsSubject() throws JOSEException {
         assertThat(verifier().account(token(claims -> claims))).isEqualTo("ada@example.com");
         var byCurve = new JWSHeader.Builder(JWSAlgorithm.ES256).keyID("e1").type(new JOSEObjectType("at+jwt"));
         assertThat(verifier().account(signed(byCurve.build(), claims().build(), new ECDSASigner(ec))))
@@ -114,29 +114,29 @@ class JwtVerifierTest {
                 new Keys.Given(set(), JwtSettings.USUAL_ALGORITHMS),
                 "tenant",
                 Duration.ZERO);
-        var jwts = new JwtVerifier(settings, CLOCK);
-        assertThat(jwts.account(token(claims -> claims.claim("tenant", "acme"))))
+        var verifier = new JwtVerifier(settings, CLOCK);
+        assertThat(verifier.account(token(claims -> claims.claim("tenant", "acme"))))
                 .isEqualTo("acme");
-        assertThat(jwts.account(token(claims -> claims))).isNull();
-        assertThat(jwts.account(token(claims -> claims.claim("tenant", 7)))).isNull();
-        assertThat(jwts.account(token(claims -> claims.claim("tenant", " ")))).isNull();
+        assertThat(verifier.account(token(claims -> claims))).isNull();
+        assertThat(verifier.account(token(claims -> claims.claim("tenant", 7)))).isNull();
+        assertThat(verifier.account(token(claims -> claims.claim("tenant", " ")))).isNull();
     }
 
     @Test
     void aSharedSecretSignsWithHs256() throws JOSEException {
-        var jwts = verifier(new Keys.Shared(SECRET));
+        var verifier = verifier(new Keys.Shared(SECRET));
         var header = new JWSHeader.Builder(JWSAlgorithm.HS256).keyID("any").type(JOSEObjectType.JWT);
-        assertThat(jwts.account(signed(header.build(), claims().build(), new MACSigner(SECRET))))
+        assertThat(verifier.account(signed(header.build(), claims().build(), new MACSigner(SECRET))))
                 .isEqualTo("ada@example.com");
-        assertThat(jwts.account(signed(header.build(), claims().build(), new MACSigner(SECRET.replace('0', '1')))))
+        assertThat(verifier.account(signed(header.build(), claims().build(), new MACSigner(SECRET.replace('0', '1')))))
                 .isNull();
-        assertThat(jwts.account(token(claims -> claims))).isNull();
+        assertThat(verifier.account(token(claims -> claims))).isNull();
     }
 
-    // --- what is not
+    // --- invalid tokens
 
     @Test
-    void anotherIssuerAudienceOrSubjectStandsForNobody() throws JOSEException {
+    void aWrongIssuerAudienceOrSubjectIsInvalid() throws JOSEException {
         assertThat(verifier().account(token(claims -> claims.issuer("https://evil.example"))))
                 .isNull();
         assertThat(verifier().account(token(claims -> claims.issuer(null)))).isNull();
@@ -161,14 +161,14 @@ class JwtVerifierTest {
     }
 
     @Test
-    void anUnsignedTokenStandsForNobody() {
+    void anUnsignedTokenIsInvalid() {
         assertThat(verifier().account(new PlainJWT(claims().build()).serialize())).isNull();
         assertThat(verifier(new Keys.Shared(SECRET)).account(new PlainJWT(claims().build()).serialize()))
                 .isNull();
     }
 
     @Test
-    void aPublicKeyIsNeverTakenForASharedSecret() throws JOSEException {
+    void aPublicKeyIsNeverUsedAsASharedSecret() throws JOSEException {
         var header = new JWSHeader.Builder(JWSAlgorithm.HS256).keyID("r1").build();
         for (var secret : List.of(
                 rsa.toPublicJWK().toJSONString().getBytes(StandardCharsets.UTF_8),
@@ -180,7 +180,7 @@ class JwtVerifierTest {
     }
 
     @Test
-    void aKeyOrAnAlgorithmThatIsNotConfiguredStandsForNobody() throws JOSEException {
+    void anUnconfiguredKeyOrAlgorithmIsInvalid() throws JOSEException {
         assertThat(verifier().account(signed(rs256().build(), claims().build(), new RSASSASigner(stranger))))
                 .isNull();
         var other = new JWSHeader.Builder(JWSAlgorithm.RS256).keyID("r2").build();
@@ -196,7 +196,7 @@ class JwtVerifierTest {
     }
 
     @Test
-    void whatWasChangedOrIsForAnotherPurposeStandsForNobody() throws JOSEException {
+    void anAlteredTokenOrOneForAnotherPurposeIsInvalid() throws JOSEException {
         var parts = token(claims -> claims).split("\\.");
         var others = token(claims -> claims.subject("eve@example.com")).split("\\.");
         assertThat(verifier().account(parts[0] + "." + others[1] + "." + parts[2])).isNull();
@@ -218,52 +218,52 @@ class JwtVerifierTest {
         var server = issuer(text, reads);
         try {
             var url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/keys");
-            var jwts = verifier(new Keys.Published(url, JwtSettings.USUAL_ALGORITHMS));
+            var verifier = verifier(new Keys.Published(url, JwtSettings.USUAL_ALGORITHMS));
             var byCurve = signed(
                     new JWSHeader.Builder(JWSAlgorithm.ES256).keyID("e1").build(),
                     claims().build(),
                     new ECDSASigner(ec));
-            assertThat(jwts.account(byCurve)).isNotNull();
-            assertThat(jwts.account(byCurve)).isNotNull();
+            assertThat(verifier.account(byCurve)).isNotNull();
+            assertThat(verifier.account(byCurve)).isNotNull();
             assertThat(reads).hasValue(1);
             text.set(set());
-            assertThat(jwts.account(token(claims -> claims))).isNotNull();
+            assertThat(verifier.account(token(claims -> claims))).isNotNull();
             assertThat(reads).hasValue(2);
-            // Made-up names of keys do not make this node ask for ever.
+            // Bogus key ids do not cause unlimited requests to the issuer.
             for (int i = 0; i < 20; i++) {
                 var unknown =
                         new JWSHeader.Builder(JWSAlgorithm.RS256).keyID("x" + i).build();
-                assertThat(jwts.account(signed(unknown, claims().build(), new RSASSASigner(rsa))))
+                assertThat(verifier.account(signed(unknown, claims().build(), new RSASSASigner(rsa))))
                         .isNull();
             }
             assertThat(reads.get()).isLessThanOrEqualTo(4);
-            assertThat(jwts.account(byCurve)).isNotNull();
+            assertThat(verifier.account(byCurve)).isNotNull();
         } finally {
             server.stop(0);
         }
     }
 
     @Test
-    void strangersWithMadeUpKeysDoNotShutOutWhoHasANewOne() throws Exception {
+    void bogusKeyIdsDoNotLockOutATokenWithANewKey() throws Exception {
         var text = new AtomicReference<>(new JWKSet(ec).toString(true));
         var reads = new AtomicInteger();
         var server = issuer(text, reads);
         try {
             var url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/keys");
             var settings = settings(new Keys.Published(url, JwtSettings.USUAL_ALGORITHMS));
-            var jwts = new JwtVerifier(settings, CLOCK, Duration.ofMillis(100));
+            var verifier = new JwtVerifier(settings, CLOCK, Duration.ofMillis(100));
             for (int i = 0; i < 6; i++) {
                 var madeUp =
                         new JWSHeader.Builder(JWSAlgorithm.RS256).keyID("x" + i).build();
-                assertThat(jwts.account(signed(madeUp, claims().build(), new RSASSASigner(stranger))))
+                assertThat(verifier.account(signed(madeUp, claims().build(), new RSASSASigner(stranger))))
                         .isNull();
             }
             text.set(set());
-            assertThat(jwts.account(token(claims -> claims))).isNotNull();
-            // A token for somebody else is nothing to ask the issuer about.
+            assertThat(verifier.account(token(claims -> claims))).isNotNull();
+            // A token for another audience causes no request to the issuer.
             int before = reads.get();
             var foreign = new JWSHeader.Builder(JWSAlgorithm.RS256).keyID("y").build();
-            assertThat(jwts.account(signed(foreign, claims().audience("others").build(), new RSASSASigner(stranger))))
+            assertThat(verifier.account(signed(foreign, claims().audience("others").build(), new RSASSASigner(stranger))))
                     .isNull();
             assertThat(reads).hasValue(before);
         } finally {
@@ -282,16 +282,16 @@ class JwtVerifierTest {
     }
 
     @Test
-    void nobodyIsRefusedAsUnknownWhileTheKeysCannotBeRead() throws Exception {
+    void noTokenIsReportedInvalidWhileTheKeysCannotBeRead() throws Exception {
         var server = issuer(new AtomicReference<>(""), new AtomicInteger());
         var url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/keys");
         server.stop(0);
-        var jwts = verifier(new Keys.Published(url, JwtSettings.USUAL_ALGORITHMS));
+        var verifier = verifier(new Keys.Published(url, JwtSettings.USUAL_ALGORITHMS));
         var token = token(claims -> claims);
         for (int i = 0; i < 5; i++) {
-            assertThatThrownBy(() -> jwts.account(token)).hasFieldOrPropertyWithValue("code", "KON-1506");
+            assertThatThrownBy(() -> verifier.account(token)).hasFieldOrPropertyWithValue("code", "KON-1506");
         }
-        assertThat(jwts.account("a.b.c")).isNull();
+        assertThat(verifier.account("a.b.c")).isNull();
     }
 
     private static HttpServer issuer(AtomicReference<String> text, AtomicInteger reads) throws IOException {

@@ -106,10 +106,10 @@ class McpRoutesTest {
         assertThat(json(reply).at("/error/message").asText()).startsWith(code + ": ");
     }
 
-    // --- the era with a handshake
+    // --- with a handshake
 
     @Test
-    void theVersionThatIsAskedForIsSpokenWhereItCanBe() {
+    void theRequestedVersionIsUsedIfItIsSupported() {
         var result = ask("initialize", "{'protocolVersion':'2025-06-18','capabilities':{}}")
                 .path("result");
         assertThat(result.path("protocolVersion").asText()).isEqualTo("2025-06-18");
@@ -120,7 +120,7 @@ class McpRoutesTest {
     }
 
     @Test
-    void anUnknownVersionIsAnsweredWithTheNewestOfTheEra() {
+    void anUnknownVersionGetsTheNewestWithAHandshake() {
         var result = ask("initialize", "{'protocolVersion':'2024-11-05'}").path("result");
         assertThat(result.path("protocolVersion").asText()).isEqualTo("2025-11-25");
     }
@@ -143,7 +143,7 @@ class McpRoutesTest {
     }
 
     @Test
-    void aVersionThatIsNotSpokenIsRefusedWithThoseThatAre() {
+    void anUnsupportedVersionIsRefusedWithTheSupportedOnes() {
         var reply = post("{'jsonrpc':'2.0','id':1,'method':'ping'}", "Mcp-Protocol-Version: 1999-01-01");
         refused(reply, 400, JsonRpc.UNSUPPORTED_VERSION, "KON-1451");
         assertThat(json(reply).at("/error/data/supported")).hasSize(3);
@@ -151,7 +151,7 @@ class McpRoutesTest {
     }
 
     @Test
-    void whatIsNoMessageIsRefused() {
+    void anInvalidMessageIsRefused() {
         refused(post("{"), 400, JsonRpc.PARSE_ERROR, "KON-1400");
         for (var body : List.of(
                 "[]",
@@ -168,14 +168,14 @@ class McpRoutesTest {
     }
 
     @Test
-    void anUnknownMethodIsToldInTheBodyOnly() {
+    void anUnknownMethodIsReportedInTheBodyOnly() {
         var reply = post("{'jsonrpc':'2.0','id':'a','method':'prompts/list'}");
         refused(reply, 200, JsonRpc.METHOD_NOT_FOUND, "KON-1453");
         assertThat(json(reply).path("id").asText()).isEqualTo("a");
     }
 
     @Test
-    void aBodyThatIsTooLargeOrNoJsonIsRefusedLikeAnyOther() {
+    void aBodyThatIsTooLargeOrNotJsonIsRefusedLikeAnyOther() {
         assertThatThrownBy(() -> post("{'jsonrpc':'2.0','id':1,'method':'" + "x".repeat(2_000) + "'}"))
                 .isInstanceOfSatisfying(
                         KontorException.class, e -> assertThat(e.code()).isEqualTo("KON-1413"));
@@ -184,10 +184,10 @@ class McpRoutesTest {
                 .hasFieldOrPropertyWithValue("code", "KON-1415");
     }
 
-    // --- the stateless era
+    // --- stateless
 
     @Test
-    void aStatelessRequestIsAnsweredWithWhoAnswersAndHowLongItHolds() {
+    void aStatelessResultHasTheServerInfoAndATimeToLive() {
         var result = ask("tools/list", "{" + META + "}", STATELESS, "Mcp-Method: tools/list")
                 .path("result");
         assertThat(result.path("resultType").asText()).isEqualTo("complete");
@@ -199,7 +199,7 @@ class McpRoutesTest {
     }
 
     @Test
-    void discoveryTellsVersionsAndCapabilities() {
+    void discoveryListsVersionsAndCapabilities() {
         var result = ask("server/discover", "{" + META + "}", STATELESS, "Mcp-Method: server/discover")
                 .path("result");
         assertThat(result.path("supportedVersions"))
@@ -219,7 +219,7 @@ class McpRoutesTest {
     }
 
     @Test
-    void headersThatAreMissingOrSaySomethingElseAreRefused() {
+    void headersThatAreMissingOrContradictTheBodyAreRefused() {
         var body = "{'jsonrpc':'2.0','id':1,'method':'tools/call','params':{'name':'list_Invoice'," + META + "}}";
         var method = "Mcp-Method: tools/call";
         var name = "Mcp-Name: list_Invoice";
@@ -233,7 +233,7 @@ class McpRoutesTest {
     }
 
     @Test
-    void aStatelessRequestWithoutWhatItNeedsIsRefused() {
+    void aStatelessRequestWithoutItsMetadataIsRefused() {
         refused(
                 post("{'jsonrpc':'2.0','id':1,'method':'tools/list'}", STATELESS, "Mcp-Method: tools/list"),
                 400,
@@ -281,7 +281,7 @@ class McpRoutesTest {
     }
 
     @Test
-    void whatDoesNotFitIsAResultThatPointsIntoTheArguments() {
+    void invalidArgumentsYieldAResultThatPointsAtThem() {
         var result = call("send_Invoice_create", "{'account':'unfit'}");
         assertThat(result.path("isError").asBoolean()).isTrue();
         assertThat(result.at("/structuredContent/code").asText()).isEqualTo("KON-1422");
@@ -292,7 +292,7 @@ class McpRoutesTest {
     }
 
     @Test
-    void whatTheBusinessRefusesIsAnErrorOfTheTool() {
+    void aRefusalByTheBusinessIsAToolError() {
         var result = call("send_Invoice_create", "{'account':'refused'}");
         assertThat(result.path("isError").asBoolean()).isTrue();
         assertThat(result.at("/content/0/text").asText()).isEqualTo("KON-2500: not today");
@@ -309,7 +309,7 @@ class McpRoutesTest {
     }
 
     @Test
-    void argumentsThatAToolDoesNotHaveAreToldBeforeAnythingIsRead() {
+    void unknownArgumentsAreReportedBeforeAnythingIsRead() {
         var result = call("list_Invoice", "{'wher':{}}");
         assertThat(result.path("isError").asBoolean()).isTrue();
         assertThat(result.at("/structuredContent/errors/0/pointer").asText()).isEqualTo("/wher");
@@ -322,13 +322,13 @@ class McpRoutesTest {
     }
 
     @Test
-    void aConditionThatDoesNotFitIsPointedAtInside() {
+    void anInvalidConditionGetsAPointerIntoIt() {
         var result = call("list_Invoice", "{'where':{'nonsense':1}}");
         assertThat(result.at("/structuredContent/errors/0/pointer").asText()).isEqualTo("/where/nonsense");
     }
 
     @Test
-    void whatGoesWrongInsideIsNotTold() {
+    void anInternalErrorIsNotRevealed() {
         var result = call("runs", "{}");
         assertThat(result.path("isError").asBoolean()).isTrue();
         assertThat(result.at("/structuredContent/code").asText()).isEqualTo("KON-1500");

@@ -27,7 +27,7 @@ class McpToolsTest {
     }
 
     @Test
-    void everyNameIsOneThatEveryClientTakes() {
+    void everyClientAcceptsEveryName() {
         assertThat(tools.names()).doesNotHaveDuplicates().allMatch(name -> name.matches("[A-Za-z0-9_-]{1,64}"));
     }
 
@@ -47,7 +47,7 @@ class McpToolsTest {
     }
 
     @Test
-    void aCommandIsAToolOnceSomebodyAnswersIt() {
+    void aCommandIsAToolOnceARuleAnswersIt() {
         assertThat(new McpTools(model(List.of())).find("send_Invoice_create")).isNull();
     }
 
@@ -62,7 +62,7 @@ class McpToolsTest {
     }
 
     @Test
-    void clientsAreToldWhatOnlyReads() {
+    void readOnlyToolsAreAnnotated() {
         assertThat(tool("list_Invoice").at("/annotations/readOnlyHint").asBoolean())
                 .isTrue();
         assertThat(tool("list_Invoice").at("/annotations/destructiveHint").asBoolean(true))
@@ -76,7 +76,7 @@ class McpToolsTest {
     }
 
     @Test
-    void aDescriptionTellsTheRulesAndTheFields() {
+    void aDescriptionListsTheRulesAndTheFields() {
         assertThat(tool("send_Invoice_create").path("description").asText()).contains("BuiltIn.Billing.invoice");
         assertThat(tool("list_Invoice")
                         .at("/inputSchema/properties/where/description")
@@ -85,7 +85,7 @@ class McpToolsTest {
     }
 
     @Test
-    void noSchemaLeadsOutOfItself() {
+    void everySchemaIsSelfContained() {
         for (var tool : tools.all()) {
             var schema = (JsonNode) tool.description().path("inputSchema");
             assertThat(schema.findValues("$ref")).as(tool.name()).isEmpty();

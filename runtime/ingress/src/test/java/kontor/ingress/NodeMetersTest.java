@@ -36,7 +36,7 @@ class NodeMetersTest {
     }
 
     @Test
-    void whatIsToldIsCountedByItsName() {
+    void eachReportIsCountedUnderItsName() {
         meters.accepted("Invoice.create");
         meters.written("Invoice");
         meters.ended(RULE, RunState.FAILED, Duration.ofMillis(200));
@@ -65,7 +65,7 @@ class NodeMetersTest {
     }
 
     @Test
-    void whatNobodyDeclaredIsCountedTogether() {
+    void undeclaredNamesAreCountedTogether() {
         var before = series("kontor_messages_accepted_total") + series("kontor_runs_ended_total");
         for (int i = 0; i < 500; i++) {
             meters.accepted("made.up" + i);
@@ -85,7 +85,7 @@ class NodeMetersTest {
     }
 
     @Test
-    void aRunThatHasNotEndedIsNoRunThatHas() {
+    void aSleepingRunIsNotCountedAsEnded() {
         meters.ended(RULE, RunState.SLEEPING, Duration.ofDays(1));
         assertThat(lines()).contains("kontor_run_duration_seconds_count{rule=\"" + RULE + "\"} 0");
     }

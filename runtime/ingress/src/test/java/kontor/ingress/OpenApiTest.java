@@ -20,7 +20,7 @@ class OpenApiTest {
     }
 
     @Test
-    void aRouteAboutNounsIsToldForEachNoun() {
+    void aRouteAboutNounsIsListedForEachNoun() {
         var paths = describe(Route.get("/db/{noun}/{id}", "One", "{noun}Row", _ -> Reply.empty(200)))
                 .path("paths");
         assertThat(paths.has("/db/Invoice/{id}")).isTrue();
@@ -47,21 +47,21 @@ class OpenApiTest {
     }
 
     @Test
-    void aPayloadsRequiredFieldsAreTheOnesThatMustBeThere() {
+    void aPayloadsSchemaListsItsRequiredFields() {
         var schema = describe().at("/components/schemas/Invoice.create");
         assertThat(schema.path("required")).isEqualTo(Json.parse("[\"account\",\"amount\"]"));
         assertThat(schema.path("additionalProperties").asBoolean()).isFalse();
     }
 
     @Test
-    void whatMayNotBeSentIsNotDescribed() {
+    void internalMessagesAreNotDescribed() {
         var schemas = describe().at("/components/schemas");
         assertThat(schemas.has("Invoice.created")).isFalse();
         assertThat(schemas.has("kontor.write")).isFalse();
     }
 
     @Test
-    void aParameterThatNobodyDescribedIsAMistake() {
+    void anUndescribedParameterIsAnError() {
         assertThatThrownBy(() -> describe(Route.get("/x", "X", "Count", _ -> Reply.empty(200), "nonsense")))
                 .hasMessageContaining("nonsense");
     }
@@ -75,7 +75,7 @@ class OpenApiTest {
                 .isNotEmpty()
                 .allSatisfy(cursor -> assertThat(cursor.path("type")).isEqualTo(Json.parse("[\"string\",\"null\"]")));
         assertThat(Json.text(schemas)).doesNotContain(":{\"type\":\"null\"}");
-        // Java has no class of a list of something.
+        // Java has no class literal for a parameterized list.
         assertThat(schemas.at("/Invoice.Change/properties/items").has("anyOf")).isFalse();
     }
 }

@@ -15,7 +15,7 @@ class OriginsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"https://kontor.example", "http://localhost:6274", "http://127.0.0.1:3000", "http://[::1]:80"})
-    void pagesOfTheNodeAndOfTheOwnMachineMayCall(String origin) {
+    void pagesOfTheNodeAndOfTheUsersMachineMayCall(String origin) {
         assertThatCode(() -> check("Host: kontor.example:8443", "Origin: " + origin))
                 .doesNotThrowAnyException();
     }
@@ -39,7 +39,7 @@ class OriginsTest {
     }
 
     @Test
-    void aProxyTellsByWhichNameTheNodeWasCalled() {
+    void aProxyMayForwardTheNodesHostName() {
         assertThatCode(() -> check(
                         "Host: 10.0.0.7:8080", "X-Forwarded-Host: kontor.example", "Origin: https://kontor.example"))
                 .doesNotThrowAnyException();

@@ -29,7 +29,7 @@ class PreconditionsTest {
     }
 
     @Test
-    void aTagThatIsNoVersionMatchesNothing() {
+    void aTagThatIsNotAVersionMatchesNothing() {
         for (var tag : List.of("\"abc\"", "\"-1\"", "W/\"3\"", "\"1\", \"2\"")) {
             assertThatThrownBy(() -> Preconditions.ifMatch(call("If-Match: " + tag)))
                     .as(tag)
@@ -44,7 +44,7 @@ class PreconditionsTest {
     }
 
     @Test
-    void whoeverHasTheVersionIsNotSentItAgain() {
+    void aCallerWithTheCurrentVersionGetsNotModified() {
         for (var tag : List.of("\"3\"", "W/\"3\"", "\"2\", \"3\"", "*")) {
             assertThat(read("GET", "If-None-Match: " + tag)).as(tag).isEqualTo(304);
         }

@@ -12,7 +12,7 @@ class PreferTest {
     }
 
     @Test
-    void withoutTheHeaderNobodyWaits() {
+    void withoutTheHeaderThereIsNoWait() {
         assertThat(waiting()).isNull();
     }
 
@@ -23,13 +23,13 @@ class PreferTest {
     }
 
     @Test
-    void theWaitMayStandAmongOtherPreferences() {
+    void theWaitMayBeOneOfSeveralPreferences() {
         assertThat(waiting("Prefer: respond-async, wait=\"7\"; x=y")).isEqualTo(Duration.ofSeconds(7));
         assertThat(waiting("Prefer: return=minimal", "Prefer: Wait = 3")).isEqualTo(Duration.ofSeconds(3));
     }
 
     @Test
-    void nobodyWaitsLongerThanAMinute() {
+    void theWaitIsCappedAtAMinute() {
         assertThat(waiting("Prefer: wait=600")).isEqualTo(Duration.ofSeconds(60));
     }
 

@@ -19,7 +19,7 @@ class ProblemsTest {
     }
 
     @Test
-    void aRefusalIsAProblemWithItsCodeAndWhereItIs() {
+    void aRefusalIsAProblemWithItsCodeAndPointer() {
         var reply = Problems.of(Refusal.at("KON-1422", "/data/email", "missing; expected text"));
         assertThat(reply.status()).isEqualTo(422);
         assertThat(body(reply)).isEqualTo(Json.parse("""
@@ -40,13 +40,13 @@ class ProblemsTest {
     }
 
     @Test
-    void whoIsNotAuthenticatedIsToldHow() {
+    void anUnauthenticatedCallerGetsAChallenge() {
         assertThat(has(Problems.of(new KontorException("KON-1401", "no key")), HeaderNames.WWW_AUTHENTICATE))
                 .isTrue();
     }
 
     @Test
-    void whoShallComeBackIsToldWhen() {
+    void aTemporaryRefusalHasRetryAfter() {
         for (var code : new String[] {"KON-1429", "KON-1503", "KON-1504", "KON-3503"}) {
             assertThat(has(Problems.of(new KontorException(code, "later")), HeaderNames.RETRY_AFTER))
                     .as(code)
@@ -55,7 +55,7 @@ class ProblemsTest {
     }
 
     @Test
-    void whatIsNotOursIsToldByAnErrorIdOnly() {
+    void anInternalErrorRevealsOnlyAnErrorId() {
         var reply = Problems.of(new IllegalStateException("secret detail"));
         assertThat(reply.status()).isEqualTo(500);
         assertThat(body(reply).path("code").asText()).isEqualTo("KON-1500");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class QueryStringTest {
     @Test
-    void aPageHasAHundredItemsWhenNothingIsAsked() {
+    void aPageHasAHundredItemsByDefault() {
         assertThat(QueryString.of("").limit()).isEqualTo(100);
     }
 
@@ -89,7 +89,7 @@ class QueryStringTest {
     }
 
     @Test
-    void aParameterThatNobodyReadsIsNamed() {
+    void anUnknownParameterIsNamed() {
         unknown("status=failed", "state", "rule").hasMessageContaining("'status' is unknown; did you mean state?");
         unknown("turns=99999", "where").hasMessageContaining("did you mean where={\"turns\":99999}?");
         unknown("name=Ada", "where", "sort").hasMessageContaining("where={\"name\":\"Ada\"}");

@@ -40,7 +40,7 @@ class RequestGuardTest {
     }
 
     @Test
-    void anOpenNodeRefusesWhatAProxyForwards() {
+    void anOpenNodeRefusesForwardedRequests() {
         for (var header : List.of(
                 "Forwarded: for=203.0.113.7",
                 "X-Forwarded-For: 203.0.113.7",
@@ -86,7 +86,7 @@ class RequestGuardTest {
     }
 
     @Test
-    void healthIsForEverybodyAndTheApiHasTokensOfItsOwn() {
+    void healthIsPublicAndTheApiHasItsOwnTokens() {
         assertThatCode(() -> check(keyed, Calls.get("/health/ready"), "h")).doesNotThrowAnyException();
         assertThatCode(() -> check(keyed, Calls.get("/api/v1/x"), "h")).doesNotThrowAnyException();
     }

@@ -25,7 +25,7 @@ class RouterTest {
     }
 
     @Test
-    void thePartsOfAPathAreNamed() {
+    void pathVariablesAreExtracted() {
         assertThat(find("GET", "/db/Account/a%2Fb"))
                 .isEqualTo(new Match.Found(ENTITY, Map.of("noun", "Account", "id", "a/b")));
     }
@@ -41,7 +41,7 @@ class RouterTest {
     }
 
     @Test
-    void anotherMethodIsToldWhichAreAllowed() {
+    void anotherMethodGetsTheAllowedOnes() {
         assertThat(find("PUT", "/db/Account/a")).isEqualTo(new Match.OtherMethod("GET, HEAD, OPTIONS"));
         assertThat(find("GET", "/db/Account")).isEqualTo(new Match.OtherMethod("OPTIONS, POST"));
     }

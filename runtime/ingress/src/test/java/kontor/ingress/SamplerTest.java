@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The figures of the last hour, over restarts and whatever happens to their file and to the clock. */
+/** The last hour's metrics across restarts, damage to their file, and changes of the clock. */
 class SamplerTest {
     private static final String NAME = "figures";
     private static final long BEGIN = 1_800_000_000;
@@ -58,7 +58,7 @@ class SamplerTest {
         nanos += elapsed * 1_000_000_000L;
     }
 
-    /** So many samples, with ten messages in each of their seconds. */
+    /** Takes this many samples, at ten messages per second. */
     private void work(Sampler samples, int times) {
         for (int i = 0; i < times; i++) {
             pass(Sampler.EVERY_SECONDS);
@@ -76,7 +76,7 @@ class SamplerTest {
     }
 
     @Test
-    void figuresSurviveARestartWithAGapAndWithoutASpike() {
+    void samplesSurviveARestartWithAGapAndWithoutASpike() {
         work(node(), 3);
         pass(600);
         var restarted = node();
@@ -89,7 +89,7 @@ class SamplerTest {
     }
 
     @Test
-    void figuresAreOfTheLastHourAndTheirFileIsBounded() throws IOException {
+    void samplesCoverTheLastHourAndTheirFileIsBounded() throws IOException {
         var samples = node();
         work(samples, 3 * Sampler.MAX_SAMPLES);
         assertThat(samples.series(0).times()).hasSize(Sampler.MAX_SAMPLES).first().isEqualTo(seconds - 3595);
@@ -148,7 +148,7 @@ class SamplerTest {
     }
 
     @Test
-    void aTornLastLineIsNotTakenForAShorterNumber() throws IOException {
+    void aTornLastLineIsNotMistakenForAShorterNumber() throws IOException {
         work(node(), 3);
         var text = Files.readString(file());
         Files.writeString(file(), text.substring(0, text.length() - 2));
@@ -157,7 +157,7 @@ class SamplerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "\n", "not ours", "kontor-figures 2 time humidity\n1800000001 3\n"})
-    void aForeignFileIsLeftOutAndReplaced(String text) throws IOException {
+    void aForeignFileIsIgnoredAndReplaced(String text) throws IOException {
         Files.writeString(file(), text);
         var samples = node();
         assertThat(samples.series(0).times()).isEmpty();
@@ -166,7 +166,7 @@ class SamplerTest {
     }
 
     @Test
-    void whereNothingCanBeWrittenFiguresAreInMemory() throws IOException {
+    void samplesStayInMemoryIfNothingCanBeWritten() throws IOException {
         Files.createDirectory(file());
         var besideAFolder = node();
         work(besideAFolder, 2);
@@ -179,7 +179,7 @@ class SamplerTest {
     }
 
     @Test
-    void aFileThatIsTakenAwayIsWrittenAgainWhole() throws IOException {
+    void aDeletedFileIsRewrittenInFull() throws IOException {
         var samples = node();
         work(samples, 2);
         Files.delete(file());

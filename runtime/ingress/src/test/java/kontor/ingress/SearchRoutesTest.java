@@ -34,7 +34,7 @@ class SearchRoutesTest {
 
     record Plain(String id, String text) {}
 
-    /** Texts are near that share words: each word counts in one of sixteen places. */
+    /** Texts that share words are close: each word counts in one of sixteen dimensions. */
     private static final class Words implements Embedder {
         @Override
         public float[] embed(String text) {
@@ -126,7 +126,7 @@ class SearchRoutesTest {
     }
 
     @Test
-    void twentyRowsAreFoundWhereNothingElseIsAskedFor() throws Exception {
+    void twentyRowsAreFoundByDefault() throws Exception {
         for (int i = 0; i < 30; i++) {
             article("more-" + i, "bread", 5);
         }
@@ -149,7 +149,7 @@ class SearchRoutesTest {
     }
 
     @Test
-    void eitherATextOrAVectorIsAskedFor() {
+    void eitherATextOrAVectorIsRequired() {
         for (var json : new String[] {"{}", "{'limit':3}", "{'text':null}", "{'text':'a','embedding':[1]}"}) {
             refused(json)
                     .as(json)
@@ -159,7 +159,7 @@ class SearchRoutesTest {
     }
 
     @Test
-    void whatDoesNotFitIsPointedAt() {
+    void anInvalidMemberGetsAPointer() {
         Map.of(
                         "{'text':' '}", "/text",
                         "{'text':7}", "/text",
@@ -181,7 +181,7 @@ class SearchRoutesTest {
     }
 
     @Test
-    void aConditionThatDoesNotFitIsPointedAtInside() {
+    void anInvalidConditionGetsAPointerIntoIt() {
         Map.of(
                         "{'text':'a','where':{'nothing':1}}", "/where/nothing",
                         "{'text':'a','where':{'views':{'$near':1}}}", "/where/views/$near",

@@ -16,13 +16,13 @@ class StreamEventIdsTest {
     }
 
     @Test
-    void aMessagesOwnIdServesWhereItIsPlain() {
+    void aPlainMessageIdIsUsedAsItIs() {
         assertThat(id(Message.EVENTS, "order-7")).isEqualTo("order-7");
         assertThat(StreamEventIds.position("order-7")).isNull();
     }
 
     @Test
-    void anyOtherMessageHasItsPlaceInTheLog() {
+    void anyOtherMessageIsIdentifiedByItsPosition() {
         for (var id : List.of("Gr\u00fcn-1", " 7", "7 ", "a b", "@42", "\uD83C\uDF89")) {
             assertThat(id(Message.EVENTS, id)).as(id).isEqualTo("@42");
         }

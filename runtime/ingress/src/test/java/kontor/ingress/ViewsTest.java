@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class ViewsTest {
     private static final Instant TIME = Instant.parse("2026-11-01T00:00:00Z");
 
-    /** As a reader of the text sees it: numbers have no Java type there. */
+    /** Returns the JSON as a client parses it, without the Java types of its numbers. */
     private static JsonNode read(JsonNode view) {
         return Json.parse(Json.text(view));
     }
@@ -52,7 +52,7 @@ class ViewsTest {
     }
 
     @Test
-    void aRowHasItsStateAndWhatEveryEntityHas() {
+    void aRowHasItsStateAndTheCommonFields() {
         var state = (ObjectNode) Json.parse("{\"id\":\"a\",\"status\":\"trial\"}");
         assertThat(read(Views.row("a", new EntityState(3, TIME, TIME, false, state, "h"))))
                 .isEqualTo(Json.parse("""
@@ -61,7 +61,7 @@ class ViewsTest {
     }
 
     @Test
-    void historyTellsWhatChangedAndWhy() {
+    void historyShowsEachChangeAndItsCause() {
         var cause = new Cause(
                 "m-1",
                 "Customer.signup",
@@ -80,7 +80,7 @@ class ViewsTest {
     }
 
     @Test
-    void whoNamesATraceAndNothingElseIsNoCause() {
+    void aTraceAloneIsNotACause() {
         var cause = new Cause(
                 null, null, null, null, null, null, "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-00");
         assertThat(Views.cause(cause).isNull()).isTrue();
@@ -94,14 +94,14 @@ class ViewsTest {
     }
 
     @Test
-    void whatWasAcceptedNamesItsRuns() {
+    void anAcceptedMessageListsItsRuns() {
         var view = Views.accepted(admitted(false, null, new RunView("r-1", "Bench.track", RunState.RUNNING, null)));
         assertThat(view).isEqualTo(Json.parse("""
                 {"id":"m-1","type":"Counter.track","duplicate":false,"runs":[{"id":"r-1","rule":"Bench.track"}]}"""));
     }
 
     @Test
-    void whatIsDoneHasItsResultAndTheStatesOfItsRuns() {
+    void aFinishedMessageHasItsResultAndTheStatesOfItsRuns() {
         var run = new RunView("r-1", "Bench.track", RunState.COMPLETED, null);
         assertThat(Views.done(admitted(true, new Outcome.Done(Json.of(7)), run)))
                 .isEqualTo(Json.parse("""
@@ -123,7 +123,7 @@ class ViewsTest {
     }
 
     @Test
-    void aStepUnderWayHasNoResultYet() {
+    void aStepInProgressHasNoResultYet() {
         var step = new StepRecord(0, "sleep", "", "h", Json.object(), null, TIME, null, 1);
         var run = new kontor.kernel.run.RunRecord(
                 "r-1",

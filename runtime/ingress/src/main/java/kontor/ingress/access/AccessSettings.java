@@ -4,10 +4,11 @@ import kontor.kernel.access.Roles;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Roles, and how callers get them besides keys.
+ * The roles, and the identity providers that assign them.
  *
- * @param jwtRolesClaim the claim of a JSON Web Token that lists its roles; null where tokens count at {@code /api} only
- * @param oidc the identity provider for the console, null for none
+ * @param jwtRolesClaim the claim of a JSON Web Token that lists its roles; null if tokens are valid only at
+ *     {@code /api}
+ * @param oidc the identity provider for the console; null for none
  */
 public record AccessSettings(
         Roles roles,
@@ -16,7 +17,7 @@ public record AccessSettings(
     /** The built-in roles, for keys only. */
     public static final AccessSettings USUAL = new AccessSettings(Roles.USUAL, null, null);
 
-    /** Whether an identity provider lets callers in, so that the node is closed without any key. */
+    /** Whether an identity provider is configured, which closes the node even if it has no key. */
     public boolean hasProvider() {
         return jwtRolesClaim != null || oidc != null;
     }

@@ -24,21 +24,21 @@ public final class KeyAdmin {
     private static final int MAX_ROLES = 100;
     private static final Duration MAX_GRACE = Duration.ofDays(30);
 
-    /** Half of what one write of a store takes: sessions and revocations always have room. */
+    /** Half of a store's maximum write, so that sessions and revocations always have room. */
     private static final int MAX_RING_BYTES = 1024 * 1024;
 
     private final Keys keys;
     private final Roles roles;
     private final Set<String> configured;
 
-    /** An administration; {@code configured} are the names of the keys in the configuration. */
+    /** Administers these keys; {@code configured} holds the names of the keys in the configuration. */
     public KeyAdmin(Keys keys, Roles roles, Set<String> configured) {
         this.keys = keys;
         this.roles = roles;
         this.configured = configured;
     }
 
-    /** Makes a key. The answer has its secret as {@code key}, which is never shown again. */
+    /** Creates a key. The result has its secret as {@code key}; the secret is never shown again. */
     public ObjectNode add(String name, List<String> wanted, @Nullable Instant expiresAt, @Nullable String by) {
         refuseConfigured(name);
         if (wanted.isEmpty() || wanted.size() > MAX_ROLES) {
@@ -111,7 +111,7 @@ public final class KeyAdmin {
         }
     }
 
-    /** All configured keys, stored keys and people who are signed in; no secret and no hash. */
+    /** Lists all configured keys, stored keys and signed-in people, without secrets or hashes. */
     public ObjectNode list() {
         var ring = keys.newest();
         var list = Json.object();

@@ -25,11 +25,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's copy of the key ring. A request costs one SHA-256 and one look-up in memory; secrets have 256 random bits, so a slow hash
- * would add nothing. In a cluster the copy is read again every second, and for a secret that it does not have.
+ * A node's copy of the key ring. A request costs one SHA-256 and one look-up in memory; secrets have 256 random bits,
+ * so a slow hash would add nothing. In a cluster the copy is refreshed every second, and whenever a secret is not in
+ * it.
  */
 public final class Keys implements AutoCloseable {
-    /** The beginning of every secret, for scanners of leaked credentials. */
+    /** The prefix of every secret, for scanners of leaked credentials. */
     public static final String PREFIX = "kontor_";
 
     private static final Logger LOG = LoggerFactory.getLogger(Keys.class);
@@ -120,7 +121,10 @@ public final class Keys implements AutoCloseable {
                 (old, next) -> next.version().number() > old.version().number() ? next : old);
     }
 
-    /** The holder of a secret, null where it is unknown or has ended. Refused with KON-1655 where the store cannot tell. */
+    /**
+     * Returns the holder of a secret; null if it is unknown or has expired. Refused with KON-1655 if it is unknown and
+     * the store cannot be read.
+     */
     public @Nullable Principal holder(String secret) {
         var hash = hash(secret);
         var holder = current().byHash().get(hash);
@@ -154,7 +158,7 @@ public final class Keys implements AutoCloseable {
         }
     }
 
-    /** Changes the ring durably, and returns the result. The change is applied again where another node was faster. */
+    /** Changes the ring durably, and returns the result. The change is applied again if another node wrote first. */
     public KeyRing change(UnaryOperator<KeyRing> change) {
         synchronized (writing) {
             for (int i = 0; i < MAX_ATTEMPTS; i++) {

@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
  * The OpenID Connect provider at which people sign in to the console.
  *
  * @param clientSecret null for a public client
- * @param redirectUrl the console's address as it is registered at the provider; null for an address of the browser's own machine
- * @param session how long a sign-in lasts
+ * @param redirectUrl the console's address as it is registered at the provider; null for an address of the browser's
+ *     own machine
+ * @param session the lifetime of a session
  */
 public record OidcSettings(
         URI issuer,

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * An authenticated caller.
  *
  * @param name the name in histories ({@code by}); null on an open node
- * @param expiresAt the end of its credential, null for none
+ * @param expiresAt the expiry of its credential; null if it has none
  */
 public record Principal(
         @Nullable String name,
