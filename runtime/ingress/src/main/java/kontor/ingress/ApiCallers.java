@@ -54,7 +54,7 @@ final class ApiCallers {
         if (account == null && needsAccount.test(rule)) {
             throw new KontorException(
                     "KON-1401",
-                    "the token stands for no account: it is wrong, has expired or was deleted; send a valid one as"
+                    "the token belongs to no account: it is wrong, has expired or was deleted; send a valid one as"
                             + " Authorization: Bearer <key or JWT>");
         }
         return new Caller(account, Keys.hash(token));

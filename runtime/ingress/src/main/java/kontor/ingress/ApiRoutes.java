@@ -41,7 +41,7 @@ final class ApiRoutes {
 
     List<Route> routes() {
         var doc = new Route.Doc(
-                "A business's own endpoint: what its rule for API.called replies", List.of(), "AnyObject", 200, null);
+                "A business's own endpoint; returns the reply of its rule for API.called", List.of(), "AnyObject", 200, null);
         return List.of(Route.of("*", "/api/{path...}", doc, this::call).needs(RequiredAccess.NO_CREDENTIAL));
     }
 
@@ -73,8 +73,8 @@ final class ApiRoutes {
         if (bytes.length > 0 && !RawBodies.add(data, bytes) && data.get("body").isNull()) {
             throw new KontorException(
                     "KON-1413",
-                    "the body has " + bytes.length + " bytes that are no text; in Base64 at most " + Admission.MAX_DATA
-                            + " are taken");
+                    "the body has " + bytes.length + " bytes of binary data; in Base64 at most " + Admission.MAX_DATA
+                            + " are accepted");
         }
         var key = call.idempotencyKey();
         var message = Admission.admit(
@@ -164,14 +164,14 @@ final class ApiRoutes {
                 return Problems.of(
                         500,
                         "KON-1500",
-                        "the rule " + run.rule() + " failed; GET /runs/" + run.id() + " tells why",
+                        "the rule " + run.rule() + " failed; GET /runs/" + run.id() + " shows why",
                         List.of());
             }
         }
         return Problems.of(
                 "KON-1505",
                 "the rule did not answer within " + Prefer.MAX_WAIT.toSeconds()
-                        + " seconds; its run goes on, see /events/" + UrlPaths.encode(admitted.id()) + "?source="
+                        + " seconds; its run continues, see /events/" + UrlPaths.encode(admitted.id()) + "?source="
                         + SOURCE);
     }
 }

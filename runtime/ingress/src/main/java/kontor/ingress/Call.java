@@ -234,6 +234,6 @@ final class Call {
     }
 
     private static KontorException tooLarge(int maxBytes) {
-        return new KontorException("KON-1413", "the body has more than the " + maxBytes + " bytes that are taken here");
+        return new KontorException("KON-1413", "the body has more than the " + maxBytes + " bytes that are accepted here");
     }
 }

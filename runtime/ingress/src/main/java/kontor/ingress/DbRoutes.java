@@ -33,9 +33,9 @@ final class DbRoutes {
                         .needs(RequiredAccess.READ_SOME_NOUN),
                 Route.get("/db/{noun}", "Rows that match", "{noun}Rows", this::rows, "where", "sort", "limit", "cursor")
                         .needs(RequiredAccess.noun(READ)),
-                Route.get("/db/{noun}/count", "How many rows match", "Count", this::count, "where")
+                Route.get("/db/{noun}/count", "The number of matching rows", "Count", this::count, "where")
                         .needs(RequiredAccess.noun(READ)),
-                Route.get("/db/{noun}/{id}", "An entity, now or as it was", "{noun}Row", this::one, "version", "at")
+                Route.get("/db/{noun}/{id}", "An entity, current or as of a version or time", "{noun}Row", this::one, "version", "at")
                         .needs(RequiredAccess.noun(READ)),
                 Route.get("/db/{noun}/id/{id}", "An entity, whatever its id", "{noun}Row", this::one, "version", "at")
                         .needs(RequiredAccess.noun(READ)));

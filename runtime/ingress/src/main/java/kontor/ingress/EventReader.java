@@ -179,7 +179,7 @@ final class EventReader {
             return dataOf(event.get("data"));
         }
         if (event.hasNonNull("data")) {
-            throw Refusal.at("KON-1422", at + "/data_base64", "given beside data; give one of the two");
+            throw Refusal.at("KON-1422", at + "/data_base64", "given together with data; give one of the two");
         }
         try {
             return dataOf(Json.parseWhole(Base64.getDecoder().decode(base64)));
@@ -245,7 +245,7 @@ final class EventReader {
             throw Refusal.at(
                     "KON-1413",
                     "",
-                    "the batch holds " + list.size() + " events; at most " + limits.batchEvents() + " are taken");
+                    "the batch holds " + list.size() + " events; at most " + limits.batchEvents() + " are accepted");
         }
         var events = new ArrayList<Inbound>(list.size());
         var refusals = new BatchRefusals();

@@ -38,7 +38,7 @@ final class EventsRoutes {
                                 "POST",
                                 "/events",
                                 new Route.Doc(
-                                        "Takes a message, or several as a CloudEvents batch",
+                                        "Accepts a message, or several as a CloudEvents batch",
                                         List.of("Idempotency-Key", "Prefer", "traceparent"),
                                         "Event",
                                         202,
@@ -205,7 +205,7 @@ final class EventsRoutes {
         var logged = found.orElseThrow(() -> new KontorException(
                 "KON-1404",
                 "there is no message '" + id + "'" + (source == null ? "" : " from " + source)
-                        + "; it was never accepted, or is older than messages are kept"));
+                        + "; it was never accepted, or is no longer retained"));
         new RoleFilter(context, call).require(logged);
         return Reply.json(200, Views.message(logged));
     }

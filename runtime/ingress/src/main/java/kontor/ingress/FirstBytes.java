@@ -50,7 +50,7 @@ final class FirstBytes {
     private void readMore() {
         var next = source.get();
         if (next == null) {
-            throw new CloseConnectionException("the client ended the connection before it had asked anything");
+            throw new CloseConnectionException("the client closed the connection before it had sent a request");
         }
         var all = Arrays.copyOf(bytes, bytes.length + next.length);
         System.arraycopy(next, 0, all, bytes.length, next.length);

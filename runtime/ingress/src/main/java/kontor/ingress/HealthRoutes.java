@@ -29,14 +29,14 @@ final class HealthRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.get("/health/alive", "Whether the process can answer", "Health", _ -> alive())
+                Route.get("/health/alive", "Whether the process responds", "Health", _ -> alive())
                         .needs(RequiredAccess.NO_CREDENTIAL),
-                Route.get("/health/ready", "Whether the node can take messages", "Health", _ -> ready())
+                Route.get("/health/ready", "Whether the node can accept messages", "Health", _ -> ready())
                         .needs(RequiredAccess.NO_CREDENTIAL),
                 Route.of(
                                 "GET",
                                 "/metrics",
-                                new Route.Doc("Figures in Prometheus' format", List.of(), null, 200, null),
+                                new Route.Doc("Metrics in Prometheus' format", List.of(), null, 200, null),
                                 _ -> scrape())
                         .needs(RequiredAccess.READ_NODE));
     }

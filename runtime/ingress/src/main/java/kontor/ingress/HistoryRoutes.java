@@ -78,7 +78,7 @@ final class HistoryRoutes {
     }
 
     private static KontorException unknown(NounModel noun, String id) {
-        return new KontorException("KON-1404", "no " + noun.name() + " '" + id + "' ever was");
+        return new KontorException("KON-1404", "there has never been any " + noun.name() + " '" + id + "'");
     }
 
     private static boolean acceptsNdjson(Call call) {

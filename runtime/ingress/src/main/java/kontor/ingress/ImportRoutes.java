@@ -34,7 +34,7 @@ final class ImportRoutes {
 
     List<Route> routes() {
         var doc = new Route.Doc(
-                "Creates rows, or changes the fields that are given where a row is there; answers the outcome of each",
+                "Creates rows, or changes the given fields of existing ones; returns the outcome of each",
                 List.of("traceparent"),
                 "{noun}Import",
                 200,
@@ -63,7 +63,7 @@ final class ImportRoutes {
         body.get("rows").forEach(rows::add);
         int max = context.settings().limits().batchEvents();
         if (rows.size() > max) {
-            throw Refusal.at("KON-1413", "/rows", rows.size() + " rows; at most " + max + " are taken at one time");
+            throw Refusal.at("KON-1413", "/rows", rows.size() + " rows; at most " + max + " are accepted at a time");
         }
         return rows;
     }

@@ -256,7 +256,7 @@ public final class Ingress implements AutoCloseable {
         stopAccepting();
         try {
             if (!activeRequests.awaitNone(SHUTDOWN_TIMEOUT)) {
-                LOG.warn("{} requests were not answered within {}", activeRequests.count(), SHUTDOWN_TIMEOUT);
+                LOG.warn("{} requests did not finish within {}", activeRequests.count(), SHUTDOWN_TIMEOUT);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -144,7 +144,7 @@ public record IngressSettings(
         if (open() && !closed && !isLoopback()) {
             throw new KontorException(
                     "KON-1201",
-                    "the node is to listen on " + host + ", which other machines reach, but no key is"
+                    "the node would listen on " + host + ", which other machines reach, but no key is"
                             + " configured; configure a key (KONTOR_HTTP_KEYS or http.keys-file), make one with"
                             + " ./kontor keys add NAME --role admin --data FOLDER, or listen on 127.0.0.1");
         }
@@ -162,7 +162,7 @@ public record IngressSettings(
         try {
             return InetAddress.getByName(host).isLoopbackAddress();
         } catch (UnknownHostException e) {
-            throw new KontorException("KON-1201", "the address to listen on, '" + host + "', is not known here", e);
+            throw new KontorException("KON-1201", "the address to listen on, '" + host + "', cannot be resolved", e);
         }
     }
 }

@@ -58,7 +58,7 @@ record JsonRpc(String method, ObjectNode params, @Nullable JsonNode id) {
     /** Parses a message; returns null for a response, which needs no reply. */
     static @Nullable JsonRpc read(byte[] body) {
         if (!(parsed(body) instanceof ObjectNode message)) {
-            throw invalid("expected one JSON-RPC message, an object; batches are not taken");
+            throw invalid("expected one JSON-RPC message, an object; batches are not accepted");
         }
         if (!message.path("jsonrpc").asText().equals("2.0")) {
             throw invalid("expected \"jsonrpc\": \"2.0\"");

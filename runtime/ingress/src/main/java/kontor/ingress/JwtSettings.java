@@ -49,10 +49,10 @@ public record JwtSettings(String issuer, String audience, Keys keys, String acco
 
     /** Refuses (KON-1203) settings that are unsafe or cannot work. */
     void check() {
-        require(!issuer.isBlank(), "http.jwt.issuer is empty; without it a token of any issuer would count");
+        require(!issuer.isBlank(), "http.jwt.issuer is empty; without it a token of any issuer would be accepted");
         require(
                 !audience.isBlank(),
-                "http.jwt.audience is empty; without it a token for any other service would count");
+                "http.jwt.audience is empty; without it a token for any other service would be accepted");
         require(!accountClaim.isBlank(), "http.jwt.account-claim is empty; expected a claim, as sub");
         require(
                 !clockSkew.isNegative() && clockSkew.compareTo(MAX_SKEW) <= 0,
@@ -71,8 +71,8 @@ public record JwtSettings(String issuer, String audience, Keys keys, String acco
                 checkAlgorithms(algorithms);
                 require(
                         isTrusted(url),
-                        "http.jwt.url is " + url + "; expected https, or http on this machine: whoever can change the"
-                                + " answer can sign tokens");
+                        "http.jwt.url is " + url + "; expected https, or http on this machine: anyone who can alter the"
+                                + " response can sign tokens");
             }
         }
     }
@@ -85,7 +85,7 @@ public record JwtSettings(String issuer, String audience, Keys keys, String acco
             var algorithm = JWSAlgorithm.parse(name);
             require(
                     JWSAlgorithm.Family.RSA.contains(algorithm) || JWSAlgorithm.Family.EC.contains(algorithm),
-                    "http.jwt.algorithms has '" + name + "'; expected RS256, PS256, ES256 or one of their longer kin");
+                    "http.jwt.algorithms has '" + name + "'; expected RS256, PS256, ES256 or their 384- and 512-bit variants");
         }
     }
 
@@ -99,7 +99,7 @@ public record JwtSettings(String issuer, String audience, Keys keys, String acco
         require(!set.getKeys().isEmpty(), "http.jwt.keys-file has no key");
         require(
                 set.getKeys().stream().noneMatch(key -> key.getKeyType().equals(KeyType.OCT)),
-                "http.jwt.keys-file has a secret among its keys; a shared secret goes into http.jwt.secret-file");
+                "http.jwt.keys-file has a secret among its keys; a shared secret belongs in http.jwt.secret-file");
     }
 
     static boolean isTrusted(URI url) {

@@ -140,7 +140,7 @@ final class JwtVerifier {
                     .healthReporting(this::logHealth)
                     .build();
         } catch (MalformedURLException e) {
-            throw new KontorException("KON-1203", "http.jwt.url is no URL: " + url, e);
+            throw new KontorException("KON-1203", "http.jwt.url is not a URL: " + url, e);
         }
     }
 
@@ -148,7 +148,7 @@ final class JwtVerifier {
         var was = reachable;
         reachable = report.getHealthStatus() == HealthStatus.HEALTHY;
         if (was && !reachable) {
-            LOG.warn("the keys of http.jwt.url cannot be read; tried again as tokens come", report.getException());
+            LOG.warn("the keys of http.jwt.url cannot be read; retrying as tokens arrive", report.getException());
         } else if (reachable && !was) {
             LOG.info("the keys of http.jwt.url can be read again");
         }
@@ -189,7 +189,7 @@ final class JwtVerifier {
     }
 
     private static @Nullable JWTClaimsSet invalid(Exception reason) {
-        LOG.debug("a JWT is not taken: {}", reason.toString());
+        LOG.debug("a JWT is invalid: {}", reason.toString());
         return null;
     }
 

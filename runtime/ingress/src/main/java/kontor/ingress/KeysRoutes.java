@@ -39,7 +39,7 @@ final class KeysRoutes {
     List<Route> routes() {
         return List.of(
                 Route.get("/keys", "Keys, and people who are signed in", "Keys", _ -> reply(200, admin.list())),
-                post("/keys", "Makes a key, and shows its secret once", "NewKey", 201, this::add),
+                post("/keys", "Creates a key, and shows its secret once", "NewKey", 201, this::add),
                 post("/keys/{id}/rotate", "Gives a key a new secret", "Rotation", 200, this::rotate),
                 Route.of(
                         "POST",

@@ -108,7 +108,7 @@ final class McpRoutes {
                 status,
                 JsonRpc.METHOD_NOT_FOUND,
                 "KON-1453",
-                "there is no method '" + method + "' here; tools/list and tools/call are what this server is for");
+                "there is no method '" + method + "' here; this server offers tools/list and tools/call");
     }
 
     private static ObjectNode cacheable(ObjectNode result) {
@@ -147,8 +147,8 @@ final class McpRoutes {
     private String instructions() {
         return "Businesses that run here: " + businesses
                 + ". send_... tells them that something happened, or asks them to"
-                + " do something; what they know is read with list_, get_, history_ and search_. Every message starts runs"
-                + " of the businesses' rules, which runs and run show.";
+                + " do something; list_, get_, history_ and search_ read their data. Every message starts runs"
+                + " of the businesses' rules, which the tools runs and run show.";
     }
 
     // --- tools
@@ -171,7 +171,7 @@ final class McpRoutes {
         var text = cursor.asText();
         if (!text.matches("\\d{1,6}") || Integer.parseInt(text) >= size) {
             throw badParams(
-                    "the cursor '" + text + "' is none of tools/list; pass back the nextCursor of the page before");
+                    "the cursor '" + text + "' does not belong to tools/list; pass the nextCursor of the previous page");
         }
         return Integer.parseInt(text);
     }

@@ -80,7 +80,7 @@ final class McpTools {
                 .set(
                         id,
                         text(
-                                "An id for this message: the same again is answered as the first time, and done only once"));
+                                "An idempotency key: a repeated call with the same id takes effect once and returns the first result"));
         var description =
                 describe(McpNames.of("send", verb.name()), verb.name(), about(model, verb), schema, hints(false));
         return new McpTool(
@@ -118,8 +118,8 @@ final class McpTools {
         var rules = model.rulesFor(verb.name()).stream().map(RuleModel::name).collect(Collectors.joining(", "));
         var what = switch (verb.kind()) {
             case EVENT ->
-                "Tells the business that " + verb.name() + " happened, and answers the runs that this started.";
-            case ACTION, COMMAND -> "Asks the business for " + verb.name() + ", and answers its result.";
+                "Tells the business that " + verb.name() + " happened, and returns the runs that this started.";
+            case ACTION, COMMAND -> "Asks the business for " + verb.name() + ", and returns its result.";
         };
         return what + " Waits up to " + McpCalls.WAIT.toSeconds() + " seconds."
                 + (rules.isEmpty() ? "" : " Rules: " + rules + ".");
@@ -142,12 +142,12 @@ final class McpTools {
         tools.add(tool(
                 "get",
                 name,
-                "One " + name + ", now, or as it was at a version or time.",
+                "One " + name + ", current or as of a version or time.",
                 arguments(
                         Map.of(
-                                "id", text("Which one"),
-                                "version", integer("As it was at this version").put("minimum", 1),
-                                "at", text("As it was at this time").put("format", "date-time")),
+                                "id", text("The entity's id"),
+                                "version", integer("As of this version").put("minimum", 1),
+                                "at", text("As of this time").put("format", "date-time")),
                         "id"),
                 given -> Request.get(List.of("db", name, "id", given.path("id").asText()), given, "version", "at")));
         tools.add(tool(
@@ -156,7 +156,7 @@ final class McpTools {
                 "Every event of one " + name + " in order: what changed, when, and what caused it.",
                 arguments(
                         Map.of(
-                                "id", text("Which one"),
+                                "id", text("The entity's id"),
                                 "limit", limit(QueryString.DEFAULT_LIMIT, QueryString.MAX_LIMIT),
                                 "cursor", cursor()),
                         "id"),
@@ -169,7 +169,7 @@ final class McpTools {
                     "Rows of " + name + " that are nearest in meaning to a text, nearest first.",
                     arguments(
                             Map.of(
-                                    "text", text("What is looked for"),
+                                    "text", text("The text to search for"),
                                     "limit", limit(SearchRoutes.DEFAULT_LIMIT, SearchRoutes.MAX_LIMIT),
                                     "where", where(noun)),
                             "text"),
@@ -264,10 +264,10 @@ final class McpTools {
     }
 
     private static ObjectNode limit(int defaultValue, int max) {
-        return integer("How many at most").put("minimum", 1).put("maximum", max).put("default", defaultValue);
+        return integer("The maximum number of items").put("minimum", 1).put("maximum", max).put("default", defaultValue);
     }
 
     private static ObjectNode cursor() {
-        return text("Where the page before ended");
+        return text("The cursor of the previous page");
     }
 }

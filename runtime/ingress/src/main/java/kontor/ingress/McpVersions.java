@@ -38,7 +38,7 @@ final class McpVersions {
                                 400,
                                 JsonRpc.UNSUPPORTED_VERSION,
                                 "KON-1451",
-                                "the protocol's version " + version + " is not spoken here; " + SUPPORTED + " are")
+                                "the protocol version " + version + " is not supported; expected one of " + SUPPORTED)
                         .with("supported", Json.of(SUPPORTED))
                         .with("requested", Json.of(version));
             }

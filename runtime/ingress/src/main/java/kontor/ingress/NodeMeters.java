@@ -95,7 +95,7 @@ public final class NodeMeters implements Meters {
         for (var state : ENDED) {
             ended.put(state, counter("runs.ended", "Runs that have ended", "rule", rule, "state", state.word()));
         }
-        var retries = counter("run.retries", "Tries that failed and are repeated", "rule", rule);
+        var retries = counter("run.retries", "Attempts that failed and are retried", "rule", rule);
         var took = timer(
                 "run.duration",
                 "From a message's acceptance to its run's end, sleeps and waits included",
@@ -103,7 +103,7 @@ public final class NodeMeters implements Meters {
                 "rule",
                 rule);
         var skipped = counter(
-                "schedule.ticks.skipped", "Ticks that passed while a run of their rule was going on", "rule", rule);
+                "schedule.ticks.skipped", "Ticks that passed while a run of their rule was in progress", "rule", rule);
         var queued = new AtomicLong();
         Gauge.builder("kontor.runs.queued", queued::get)
                 .description("Runs that flow control holds back")
@@ -170,7 +170,7 @@ public final class NodeMeters implements Meters {
         if (counter == null) {
             var name = kinds.size() < MAX_KINDS ? kind : OTHER;
             counter = kinds.computeIfAbsent(
-                    name, _ -> counter("steps", "Steps that were carried out, replayed ones not", "kind", name));
+                    name, _ -> counter("steps", "Steps that were executed, excluding replayed ones", "kind", name));
         }
         counter.increment();
     }

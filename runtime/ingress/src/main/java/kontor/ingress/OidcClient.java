@@ -171,7 +171,7 @@ final class OidcClient {
             all.putAll(claims.values());
             return new JwtClaims(all);
         } catch (ParseException e) {
-            throw provider.unusable("its user info is no JSON object");
+            throw provider.unusable("its user info is not a JSON object");
         }
     }
 

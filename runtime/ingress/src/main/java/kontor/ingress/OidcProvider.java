@@ -74,7 +74,7 @@ final class OidcProvider {
         var answer = call(HttpRequest.newBuilder(URI.create(issuer + "/.well-known/openid-configuration")));
         var document = answer.body();
         if (answer.status() != 200) {
-            throw unusable("its discovery document is answered with the status " + answer.status());
+            throw unusable("the request for its discovery document returned the status " + answer.status());
         }
         var named = document.path("issuer").asText();
         if (!withoutSlash(named).equals(issuer)) {

@@ -124,7 +124,7 @@ final class OpenApiSchemas {
         var schema = Schemas.typed("object");
         var properties = schema.putObject("properties");
         properties.set("from", Schemas.typed("string").put("description", "The file's name, for the history"));
-        properties.set("dryRun", Schemas.typed("boolean").put("description", "Whether nothing is written"));
+        properties.set("dryRun", Schemas.typed("boolean").put("description", "Reports the outcomes without writing"));
         properties.set("rows", Schemas.typed("array").put("maxItems", 1000).set("items", row));
         require(schema, "rows");
         return schema;
@@ -235,10 +235,10 @@ final class OpenApiSchemas {
                 "operations":{"type":"array","items":{"$ref":"#Operation"}},
                 "queuedAt":{"type":"object","description":"The gate of flow control that the run waits at","properties":{
                 "option":{"type":"string"},"key":{"type":["string","null"]}}},
-                "each":{"type":"object","description":"How far the each is that the run waits for","properties":{
+                "each":{"type":"object","description":"The progress of the each that the run waits for","properties":{
                 "noun":{"type":"string"},"completed":{"type":"integer"},"failed":{"type":"integer"}}}}}""");
         own("Operation", """
-                {"type":"object","description":"What somebody did by hand","properties":{
+                {"type":"object","description":"A manual operation","properties":{
                 "operation":{"type":"string"},"by":{"type":["string","null"]},"at":{"type":"string"}}}""");
         own("Step", """
                 {"type":"object","properties":{"index":{"type":"integer"},"kind":{"type":"string"},
@@ -257,7 +257,7 @@ final class OpenApiSchemas {
                 {"type":"object","properties":{"rule":{"type":"string"},"cron":{"type":"string"},
                 "zone":{"type":"string"},"next":{"type":["string","null"]},"paused":{"type":"boolean"},
                 "upcoming":{"type":"array","description":"The next five ticks","items":{"type":"string"}},
-                "skipped":{"type":"integer","description":"Ticks that passed while a run was going on"},
+                "skipped":{"type":"integer","description":"Ticks that passed while a run was in progress"},
                 "operations":{"type":"array","items":{"$ref":"#Operation"}},
                 "ticks":{"type":"array","items":{"type":"object","properties":{"tick":{"type":"string"},
                 "run":{"type":["string","null"]},"state":{"anyOf":[{"$ref":"#State"},{"type":"null"}]}}}}}}""");
@@ -327,7 +327,7 @@ final class OpenApiSchemas {
                 {"type":"object","required":["name","kind","state","roles"],"properties":{"name":{"type":"string"},
                 "kind":{"enum":["key","configured","person"]},"state":{"enum":["active","expired","revoked"]},
                 "roles":{"type":"array","items":{"type":"string"}},
-                "key":{"type":"string","description":"The secret, only when it is made"},
+                "key":{"type":"string","description":"The secret, only when it is created or rotated"},
                 "open":{"type":"boolean","description":"Whether the node still answers this machine without a key"},
                 "createdAt":{"type":"string"},"expiresAt":{"type":["string","null"]},"graceUntil":{"type":["string","null"]},
                 "operations":{"type":"array","items":{"$ref":"#Operation"}}}}""");
@@ -360,11 +360,11 @@ final class OpenApiSchemas {
                 "type":"object","properties":{"key":{"type":"string"},"queued":{"type":"integer"}}}}}}},
                 "does":{"type":"array","items":{"type":"object","properties":{
                 "kind":{"enum":["sends","writes","waits","calls"]},"target":{"type":"string"}}}}}}},
-                "complete":{"type":"boolean","description":"False where the queues of a shard are missing"},
+                "complete":{"type":"boolean","description":"False if the queues of a shard are missing"},
                 "cursor":{"type":["string","null"]}}}""");
         own("Figures", """
                 {"type":"object","properties":{"time":{"type":"integer","description":"The node's time, in seconds since 1970"},
-                "every":{"type":"integer","description":"Seconds between figures; where times are further apart there are none"},
+                "every":{"type":"integer","description":"Seconds between samples; a larger distance between two times is a gap"},
                 "times":{"type":"array","items":{"type":"integer"}},
                 "series":{"type":"object","additionalProperties":{"type":"array","items":{"type":"number"}}},
                 "now":{"type":"object","additionalProperties":{"type":"number"}}}}""");

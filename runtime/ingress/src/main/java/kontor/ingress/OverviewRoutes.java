@@ -25,9 +25,9 @@ final class OverviewRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.get("/rules", "Every rule: what it listens to, what it does, its open runs", "Rules", this::rules)
+                Route.get("/rules", "Every rule with its trigger, its effects and its open runs", "Rules", this::rules)
                         .needs(RequiredAccess.SEE_SOME_BUSINESS),
-                Route.get("/figures", "This node's figures over the last hour", "Figures", this::figures, "after")
+                Route.get("/figures", "This node's metrics over the last hour", "Figures", this::figures, "after")
                         .needs(RequiredAccess.READ_NODE),
                 Route.get("/cluster", "The nodes, their shards and the store", "Cluster", _ -> cluster())
                         .needs(RequiredAccess.READ_NODE));

@@ -35,7 +35,7 @@ final class Preconditions {
         } catch (NumberFormatException e) {
             // Reported below, like a negative number.
         }
-        throw failed("If-Match is " + given + ", which is no version; expected one as \"3\", or *");
+        throw failed("If-Match is " + given + ", which is not a version; expected one like \"3\", or *");
     }
 
     /** Whether the entity must not exist. */

@@ -143,7 +143,7 @@ final class Problems {
         return of(
                 500,
                 "KON-1500",
-                "something went wrong inside the node; its log tells more under the error id " + id,
+                "something went wrong inside the node; its log has the details under the error id " + id,
                 List.of());
     }
 

@@ -80,7 +80,7 @@ final class QueryString {
             return DEFAULT_LIMIT;
         }
         if (limit > MAX_LIMIT) {
-            throw refused("limit", "is " + limit + "; at most " + MAX_LIMIT + " are given, the cursor leads on");
+            throw refused("limit", "is " + limit + "; at most " + MAX_LIMIT + " are returned; use the cursor for more");
         }
         return limit.intValue();
     }

@@ -21,7 +21,7 @@ final class ReleaseRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.get("/releases", "The releases that are kept, newest first", "Releases", _ -> releases())
+                Route.get("/releases", "The stored releases, newest first", "Releases", _ -> releases())
                         .needs(RequiredAccess.READ_ALL),
                 Route.get(
                                 "/inventory",

@@ -128,7 +128,7 @@ final class RequestHandler implements Filter {
                     length = read(chunk, chunk.length);
                 }
             } catch (IOException | RuntimeException e) {
-                LOG.debug("a client ended the connection before it had sent all", e);
+                LOG.debug("a client closed the connection before it had sent the whole body", e);
             }
         }
     }
@@ -195,7 +195,7 @@ final class RequestHandler implements Filter {
     private static Reply unknown(Call call) {
         return Problems.of(
                 "KON-1404",
-                "there is no /" + String.join("/", call.path()) + "; GET /openapi.json lists what there is");
+                "there is no /" + String.join("/", call.path()) + "; GET /openapi.json lists the routes");
     }
 
     private static Reply handle(Route route, Call call) {
@@ -222,7 +222,7 @@ final class RequestHandler implements Filter {
     private static Reply otherMethod(Call call, String allowed) {
         var reply = call.method().equals("OPTIONS")
                 ? Reply.empty(204)
-                : Problems.of("KON-1405", call.method() + " is not possible here; possible are " + allowed);
+                : Problems.of("KON-1405", call.method() + " is not allowed here; allowed are " + allowed);
         return reply.with(HeaderNames.ALLOW, allowed);
     }
 
@@ -240,7 +240,7 @@ final class RequestHandler implements Filter {
         var http10 = reply.content() instanceof Reply.Content.Streamed ? ClientConnection.http10Writer() : null;
         if (http10 != null && !headOnly) {
             writeStreamed(Http10.begin(http10, reply), ((Reply.Content.Streamed) reply.content()).writer());
-            throw new CloseConnectionException("the end of the connection ends the answer");
+            throw new CloseConnectionException("closing the connection ends the response");
         }
         response.status(Status.create(reply.status()));
         for (var field : reply.headers()) {
@@ -255,7 +255,7 @@ final class RequestHandler implements Filter {
         }
         if (closes) {
             body.drain();
-            throw new CloseConnectionException("the connection was announced to be closed");
+            throw new CloseConnectionException("the response has Connection: close");
         }
     }
 
@@ -298,9 +298,9 @@ final class RequestHandler implements Filter {
             writer.write(watchdog.watched(out));
         } catch (IOException | UncheckedIOException e) {
             // The client is gone, so no error can be sent.
-            throw new CloseConnectionException("the connection ended while a flow was written", e);
+            throw new CloseConnectionException("the connection ended while a response was streamed", e);
         } catch (KontorException e) {
-            throw new CloseConnectionException("the flow broke off: " + e, e);
+            throw new CloseConnectionException("the streamed response failed: " + e, e);
         }
     }
 }

@@ -73,7 +73,7 @@ final class RowImporter {
         }
         var id = row.get("id");
         if (id == null || !id.isTextual()) {
-            throw Refusal.at("KON-1422", "/id", "missing; expected the id as text, by which the row is known again");
+            throw Refusal.at("KON-1422", "/id", "missing; expected the id as text, which identifies the row");
         }
         Admission.checkId(id.textValue(), "/id");
         return id.textValue();
@@ -110,7 +110,7 @@ final class RowImporter {
             case null ->
                 throw new KontorException(
                         "KON-1503",
-                        "the write was taken, but is not done yet; send the row again to see what became of it");
+                        "the write was accepted, but has not finished yet; send the row again to see its outcome");
         };
     }
 

@@ -39,7 +39,7 @@ final class RowMerge {
         change.properties().removeIf(field -> isUnchanged(noun, before, field.getKey(), field.getValue()));
         if (!change.isEmpty() && noun.fact()) {
             throw new KontorException(
-                    "KON-2409", "it is there already with other values, and a " + noun.name() + " never changes");
+                    "KON-2409", "it already exists with other values, and a " + noun.name() + " never changes");
         }
         return change;
     }

@@ -45,11 +45,11 @@ final class RunsRoutes {
                                 "limit",
                                 "cursor")
                         .needs(RequiredAccess.SEE_SOME_BUSINESS),
-                Route.get("/runs/states", "How many runs are in each state", "RunStates", this::states, "rule")
+                Route.get("/runs/states", "The number of runs in each state", "RunStates", this::states, "rule")
                         .needs(RequiredAccess.SEE_SOME_BUSINESS),
                 Route.get("/runs/{id}", "A run with every step", "Run", this::one)
                         .needs(RequiredAccess.SEE_SOME_BUSINESS),
-                operation("retry", "Tries a failed run again", Operation.RETRY),
+                operation("retry", "Retries a failed run", Operation.RETRY),
                 operation("cancel", "Cancels a run at its next step, or dismisses a failed one", Operation.CANCEL),
                 operation("wake", "Ends a run's sleep, or its wait with a timeout, now", Operation.WAKE));
     }

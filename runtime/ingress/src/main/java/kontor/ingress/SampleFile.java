@@ -45,9 +45,9 @@ final class SampleFile {
                 // Latin-1 can decode any bytes.
                 return parse(Files.readString(file, StandardCharsets.ISO_8859_1));
             }
-            LOG.warn("{} holds no figures of the last hour and is left out", file);
+            LOG.warn("{} holds no metrics of the last hour and is ignored", file);
         } catch (IOException e) {
-            LOG.warn("figures of the last hour cannot be read, they begin again: {}", e.toString());
+            LOG.warn("the metrics of the last hour cannot be read; starting without them: {}", e.toString());
         }
         return List.of();
     }
@@ -56,7 +56,7 @@ final class SampleFile {
         // Any text after the last line break is a torn line.
         var found = text.split("\n", -1);
         if (found.length < 2 || !found[0].equals(HEADER)) {
-            LOG.warn("{} holds no figures that this release knows, they begin again", file);
+            LOG.warn("{} holds no metrics in a known format; starting without them", file);
             return List.of();
         }
         var samples = new ArrayList<Sample>();
@@ -68,7 +68,7 @@ final class SampleFile {
         }
         int lost = found.length - 2 - samples.size() + (found[found.length - 1].isEmpty() ? 0 : 1);
         if (lost > 0) {
-            LOG.warn("damaged lines of {} are left out: {}", file, lost);
+            LOG.warn("damaged lines of {} are skipped: {}", file, lost);
         }
         return samples;
     }
@@ -102,7 +102,7 @@ final class SampleFile {
         } catch (IOException e) {
             lines = MAX_LINES;
             if (!failing) {
-                LOG.warn("figures of the last hour are in memory only and end with the node: {}", e.toString());
+                LOG.warn("the metrics of the last hour cannot be saved, and will be lost when the node stops: {}", e.toString());
             }
             failing = true;
         }

@@ -58,7 +58,7 @@ final class SearchRoutes {
         if (!Meaning.any(noun)) {
             throw new KontorException(
                     "KON-1426",
-                    noun.name() + " has no @Searchable field, so its meaning is not known; mark a text field, or use"
+                    noun.name() + " has no @Searchable field, so it has no embeddings; mark a text field, or use"
                             + " GET /db/" + noun.name() + "?where=");
         }
         var request = read(call.json(Admission.MAX_DATA), noun);
@@ -77,7 +77,7 @@ final class SearchRoutes {
     private SearchRequest read(JsonNode body, NounModel noun) {
         if (!body.isObject()) {
             throw Refusal.at(
-                    "KON-1422", "", "expected an object with text or embedding, and limit and where if wanted");
+                    "KON-1422", "", "expected an object with text or embedding, and optionally limit and where");
         }
         var problems = new ArrayList<Problem>();
         for (var member : body.properties()) {
@@ -105,7 +105,7 @@ final class SearchRoutes {
     private static @Nullable String text(JsonNode body, List<Problem> problems) {
         var text = body.path("text");
         if (isGiven(body, "text") && (!text.isTextual() || text.textValue().isBlank())) {
-            problems.add(new Problem("/text", "expected a text that says something"));
+            problems.add(new Problem("/text", "expected a text that is not blank"));
         }
         return text.textValue();
     }

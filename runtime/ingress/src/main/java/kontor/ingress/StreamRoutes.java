@@ -74,8 +74,8 @@ final class StreamRoutes {
                 .map(LoggedMessage::position)
                 .orElseThrow(() -> new KontorException(
                         "KON-1404",
-                        "there is no message '" + last + "' to go on after; it was never accepted, or is older"
-                                + " than messages are kept. Without Last-Event-ID the stream starts now"));
+                        "there is no message '" + last + "' to resume after; it was never accepted, or is no"
+                                + " longer retained. Without Last-Event-ID the stream starts now"));
     }
 
     /**

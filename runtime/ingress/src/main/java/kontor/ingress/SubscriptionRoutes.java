@@ -70,7 +70,7 @@ final class SubscriptionRoutes {
                 route("PATCH", one, "Changes a subscription", "SubscriptionChange", 200, Operation.CHANGE),
                 route("DELETE", one, "Deletes a subscription and skips its deliveries", null, 204, Operation.DELETE),
                 route("POST", one + "/pause", "Queues events without sending them", null, 200, Operation.PAUSE),
-                route("POST", one + "/resume", "Sends what waits, at once", null, 200, Operation.RESUME),
+                route("POST", one + "/resume", "Sends the queued events at once", null, 200, Operation.RESUME),
                 route(
                         "POST",
                         one + "/rotate",
@@ -85,7 +85,7 @@ final class SubscriptionRoutes {
                         "SubscriptionReplay",
                         202,
                         Operation.REPLAY),
-                route("POST", one + "/skip", "Gives up a retrying delivery", "Skip", 202, Operation.SKIP));
+                route("POST", one + "/skip", "Skips a retrying delivery", "Skip", 202, Operation.SKIP));
     }
 
     private Route route(

@@ -51,7 +51,7 @@ final class VerbRoutes {
 
     private Route route(String pattern, VerbModel verb, String subject) {
         var doc = new Route.Doc(
-                "Sends " + verb.name() + " about one entity, and waits for what comes of it",
+                "Sends " + verb.name() + " about one entity, and waits for the outcome",
                 List.of("Idempotency-Key", "Prefer", "traceparent"),
                 "AnyObject",
                 200,

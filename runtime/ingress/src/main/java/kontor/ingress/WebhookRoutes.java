@@ -32,7 +32,7 @@ final class WebhookRoutes {
 
     List<Route> routes() {
         var doc = new Route.Doc(
-                "Takes a provider's signed webhook, without a key; 200 where it is a duplicate",
+                "Accepts a provider's signed webhook, without a key; 200 if it is a duplicate",
                 List.of(),
                 "AnyObject",
                 202,

@@ -58,7 +58,7 @@ final class WriteRoutes {
      */
     List<Route> forgetRoutes() {
         var doc = new Route.Doc(
-                "Destroys the key of a person's data, for good",
+                "Destroys the key of a person's data, permanently",
                 List.of("Idempotency-Key", "Prefer", "traceparent"),
                 null,
                 204,
@@ -182,7 +182,7 @@ final class WriteRoutes {
 
         private void refuseIfExists() {
             if (context.entity(noun, id).exists()) {
-                throw Preconditions.failed(noun.name() + " '" + id + "' is there, and If-None-Match: * was asked for");
+                throw Preconditions.failed(noun.name() + " '" + id + "' exists, but the request has If-None-Match: *");
             }
         }
 

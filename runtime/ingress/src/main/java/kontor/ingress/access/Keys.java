@@ -149,7 +149,7 @@ public final class Keys implements AutoCloseable {
                     readable = true;
                 } catch (RuntimeException e) {
                     if (readable && follower != null) {
-                        LOG.warn("the keys cannot be read; those known stay valid until they can: {}", e.toString());
+                        LOG.warn("the keys cannot be read; the known ones stay valid in the meantime: {}", e.toString());
                     }
                     readable = false;
                 }
@@ -173,7 +173,7 @@ public final class Keys implements AutoCloseable {
                 }
             }
         }
-        throw new KontorException("KON-1655", "other nodes are changing the keys all the time; try again in a moment");
+        throw new KontorException("KON-1655", "other nodes keep changing the keys; try again in a moment");
     }
 
     /** Starts a session, and returns its token. */
