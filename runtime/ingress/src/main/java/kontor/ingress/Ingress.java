@@ -9,7 +9,50 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import kontor.ingress.access.Authenticator;
+import kontor.ingress.access.JwtVerifier;
 import kontor.ingress.access.Keys;
+import kontor.ingress.access.OidcClient;
+import kontor.ingress.http.RateLimiter;
+import kontor.ingress.http.Route;
+import kontor.ingress.http.Router;
+import kontor.ingress.mcp.McpRoutes;
+import kontor.ingress.metrics.PrometheusMetrics;
+import kontor.ingress.metrics.Sampler;
+import kontor.ingress.openapi.OpenApiRoutes;
+import kontor.ingress.routes.ApiContext;
+import kontor.ingress.routes.IdGenerator;
+import kontor.ingress.routes.Submitter;
+import kontor.ingress.routes.entities.DbRoutes;
+import kontor.ingress.routes.entities.EntityVersions;
+import kontor.ingress.routes.entities.HistoryRoutes;
+import kontor.ingress.routes.entities.ImportRoutes;
+import kontor.ingress.routes.entities.SearchRoutes;
+import kontor.ingress.routes.entities.VerbRoutes;
+import kontor.ingress.routes.entities.VerifyRoutes;
+import kontor.ingress.routes.entities.WriteRoutes;
+import kontor.ingress.routes.messages.ApiCallers;
+import kontor.ingress.routes.messages.ApiRoutes;
+import kontor.ingress.routes.messages.ApiTokens;
+import kontor.ingress.routes.messages.EventStreams;
+import kontor.ingress.routes.messages.EventsRoutes;
+import kontor.ingress.routes.messages.StreamRoutes;
+import kontor.ingress.routes.messages.SubscriptionRoutes;
+import kontor.ingress.routes.messages.WebhookRoutes;
+import kontor.ingress.routes.operations.ConsoleRoutes;
+import kontor.ingress.routes.operations.HealthRoutes;
+import kontor.ingress.routes.operations.IdempotentReplies;
+import kontor.ingress.routes.operations.KeysRoutes;
+import kontor.ingress.routes.operations.OverviewRoutes;
+import kontor.ingress.routes.operations.ReleaseRoutes;
+import kontor.ingress.routes.operations.RunsRoutes;
+import kontor.ingress.routes.operations.SchedulesRoutes;
+import kontor.ingress.routes.operations.SignInRoutes;
+import kontor.ingress.server.ActiveRequests;
+import kontor.ingress.server.IoWatchdog;
+import kontor.ingress.server.RequestGuard;
+import kontor.ingress.server.RequestHandler;
+import kontor.ingress.server.WebServers;
 import kontor.kernel.access.KeyRingStore;
 import kontor.kernel.lint.Flow;
 import kontor.kernel.lint.Flow.Does;
@@ -86,7 +129,8 @@ public final class Ingress implements AutoCloseable {
                     embedder,
                     deployed));
         };
-        this.handler = new RequestHandler(routers.apply(first), guard, activeRequests, metrics, watchdog, settings.madeUp());
+        this.handler =
+                new RequestHandler(routers.apply(first), guard, activeRequests, metrics, watchdog, settings.madeUp());
         this.server = WebServers.create(settings, watchdog, handler);
     }
 
@@ -214,7 +258,8 @@ public final class Ingress implements AutoCloseable {
         routes.addAll(new SchedulesRoutes(context, replies).routes());
         routes.addAll(new ApiRoutes(
                         context,
-                        new ApiCallers(tokens, rateLimiter, rule -> does.apply(rule).contains(Flow.ACCOUNT)))
+                        new ApiCallers(
+                                tokens, rateLimiter, rule -> does.apply(rule).contains(Flow.ACCOUNT)))
                 .routes());
         routes.addAll(new WebhookRoutes(context, deployed.webhooks().incoming()).routes());
         if (deployed.webhooks().subscribers() != null) {

@@ -5,6 +5,7 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
 import kontor.ingress.access.AccessSettings;
+import kontor.ingress.routes.messages.HeaderFilter;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 

@@ -85,7 +85,8 @@ public record JwtSettings(String issuer, String audience, Keys keys, String acco
             var algorithm = JWSAlgorithm.parse(name);
             require(
                     JWSAlgorithm.Family.RSA.contains(algorithm) || JWSAlgorithm.Family.EC.contains(algorithm),
-                    "http.jwt.algorithms has '" + name + "'; expected RS256, PS256, ES256 or their 384- and 512-bit variants");
+                    "http.jwt.algorithms has '" + name
+                            + "'; expected RS256, PS256, ES256 or their 384- and 512-bit variants");
         }
     }
 
@@ -102,7 +103,8 @@ public record JwtSettings(String issuer, String audience, Keys keys, String acco
                 "http.jwt.keys-file has a secret among its keys; a shared secret belongs in http.jwt.secret-file");
     }
 
-    static boolean isTrusted(URI url) {
+    /** Whether keys may be fetched from this URL: it is https, or http on this machine. */
+    public static boolean isTrusted(URI url) {
         if (url.getHost() == null) {
             return false;
         }

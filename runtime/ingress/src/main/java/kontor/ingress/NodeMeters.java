@@ -69,7 +69,8 @@ public final class NodeMeters implements Meters {
     public NodeMeters(Model model, Spans spans) {
         this.spans = spans;
         accepted = MetersByName.of(type -> counter("messages.accepted", "Messages that were accepted", "type", type));
-        written = MetersByName.of(noun -> counter("entity.writes", "Events of entities that are durable", "noun", noun));
+        written =
+                MetersByName.of(noun -> counter("entity.writes", "Events of entities that are durable", "noun", noun));
 
         rules = MetersByName.of(this::ruleMeters);
         records = counter("journal.records", "Records of shards that are durable");

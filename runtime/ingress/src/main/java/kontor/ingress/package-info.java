@@ -1,4 +1,7 @@
-/** The HTTP way in: routes, what they read and answer, limits, authentication, the event stream, metrics. */
+/**
+ * A node's HTTP server and its settings; the packages inside implement it, and are not an API. Begin with
+ * {@link kontor.ingress.Ingress}, which assembles the routes and starts the server.
+ */
 @NullMarked
 package kontor.ingress;
 

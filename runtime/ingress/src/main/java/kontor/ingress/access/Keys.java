@@ -149,7 +149,8 @@ public final class Keys implements AutoCloseable {
                     readable = true;
                 } catch (RuntimeException e) {
                     if (readable && follower != null) {
-                        LOG.warn("the keys cannot be read; the known ones stay valid in the meantime: {}", e.toString());
+                        LOG.warn(
+                                "the keys cannot be read; the known ones stay valid in the meantime: {}", e.toString());
                     }
                     readable = false;
                 }

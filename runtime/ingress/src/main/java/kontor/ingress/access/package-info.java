@@ -1,4 +1,7 @@
-/** The stored keys of a running node, and the settings of roles and sign-in. Begin with {@link kontor.ingress.access.Keys}. */
+/**
+ * Authentication: stored and configured keys, JSON Web Tokens, and sign-in with OpenID Connect. Begin with
+ * {@link kontor.ingress.access.Authenticator}.
+ */
 @NullMarked
 package kontor.ingress.access;
 

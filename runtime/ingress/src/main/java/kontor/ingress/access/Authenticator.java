@@ -1,0 +1,131 @@
+package kontor.ingress.access;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import kontor.ingress.Deployed;
+import kontor.ingress.IngressSettings;
+import kontor.kernel.access.Policy;
+import kontor.kernel.access.Rights;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Authenticates a caller by a stored key, a session, a configured key or a JSON Web Token, and resolves its rights. */
+public final class Authenticator {
+    private static final Logger LOG = LoggerFactory.getLogger(Authenticator.class);
+
+    private final IngressSettings settings;
+    private final Map<Principal, byte[]> configured = new HashMap<>();
+    private final Keys keys;
+    private final @Nullable JwtRoles jwtRoles;
+    private volatile Function<List<String>, Rights> policy = _ -> Rights.NONE;
+
+    public Authenticator(IngressSettings settings, Keys keys, @Nullable JwtVerifier verifier, InstantSource clock) {
+        this.settings = settings;
+        this.keys = keys;
+        var claim = settings.access().jwtRolesClaim();
+        this.jwtRoles = verifier == null || claim == null
+                ? null
+                : new JwtRoles(verifier, claim, settings.access().roles(), clock);
+        settings.keys()
+                .forEach((name, key) ->
+                        configured.put(Principal.configured(name), key.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** Resolves roles against another release from now on, and returns its policy. */
+    public Policy serve(Deployed deployed) {
+        var roles = settings.access().roles();
+        var next = new Policy(roles, deployed.model(), deployed.does());
+        for (var role : roles.configured()) {
+            for (var permission : role.permissions()) {
+                var unknown = next.unknownTarget(permission);
+                if (unknown != null) {
+                    LOG.warn("{} of the role {} allows nothing: {}", permission, role.name(), unknown);
+                }
+            }
+        }
+        policy = next::rights;
+        return next;
+    }
+
+    public Keys keys() {
+        return keys;
+    }
+
+    /** Whether a caller on this machine needs no credential. */
+    public boolean open() {
+        return settings.open() && !keys.ring().closed();
+    }
+
+    /** Returns the rights of a caller in the current release. */
+    public Rights rights(Principal principal) {
+        var all = principal.kind() == Principal.Kind.LOCAL || principal.kind() == Principal.Kind.CONFIGURED;
+        return all ? Rights.ALL : policy.apply(principal.roles());
+    }
+
+    /** Whether the bearer token of a request that began earlier is still valid. */
+    public boolean isStillValid(@Nullable String token) {
+        try {
+            principal(token, open());
+            return true;
+        } catch (KontorException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Returns the holder of a bearer token, or refuses with KON-1401. An open node limits a stored key to its roles, so
+     * that roles can be tried out; it ignores any other token.
+     */
+    public Principal principal(@Nullable String token, boolean open) {
+        var stored = token != null && token.startsWith(Keys.PREFIX);
+        if (open && !stored) {
+            return Principal.LOCAL;
+        }
+        if (token == null) {
+            throw new KontorException("KON-1401", "a key is needed; send Authorization: Bearer <key>");
+        }
+        var found = configured(token);
+        if (found == null && stored) {
+            found = storedHolder(token);
+        } else if (found == null && jwtRoles != null) {
+            found = jwtRoles.principal(token);
+        }
+        if (found == null) {
+            throw new KontorException(
+                    "KON-1401",
+                    stored
+                            ? "the key or session is unknown, revoked or expired; ask an administrator for a key, or sign in again"
+                            : "the key is not one of this node's (./kontor keys, KONTOR_HTTP_KEYS or http.keys-file)"
+                                    + (jwtRoles == null ? "" : ", and no valid JSON Web Token with roles"));
+        }
+        return found;
+    }
+
+    // A session is invalid once the identity provider is removed from the configuration.
+    private @Nullable Principal storedHolder(String token) {
+        var holder = keys.holder(token);
+        var orphaned = holder != null
+                && holder.kind() == Principal.Kind.PERSON
+                && settings.access().oidc() == null;
+        return orphaned ? null : holder;
+    }
+
+    private @Nullable Principal configured(String token) {
+        var given = token.getBytes(StandardCharsets.UTF_8);
+        Principal found = null;
+        // Every key is compared, in constant time, so that the timing reveals nothing about any of them.
+        for (var entry : configured.entrySet()) {
+            if (MessageDigest.isEqual(entry.getValue(), given)) {
+                found = entry.getKey();
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,60 @@
+package kontor.ingress.access;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The claims of a verified token. A name with dots is looked up as it is, and then as a path, such as
+ * {@code realm_access.roles}.
+ */
+record JwtClaims(Map<String, Object> values) {
+    private static final int MAX_NAME_LENGTH = 255;
+
+    /** Whether a text can name a caller in histories and logs. */
+    static boolean isName(String text) {
+        return !text.isBlank()
+                && text.length() <= MAX_NAME_LENGTH
+                && text.chars().noneMatch(Character::isISOControl);
+    }
+
+    private @Nullable Object value(String name) {
+        if (values.containsKey(name)) {
+            return values.get(name);
+        }
+        Object found = values;
+        for (var part : name.split("\\.", -1)) {
+            found = found instanceof Map<?, ?> map ? map.get(part) : null;
+        }
+        return found;
+    }
+
+    boolean has(String name) {
+        return value(name) != null;
+    }
+
+    /** Returns a string or boolean claim as text; null for any other. */
+    @Nullable
+    String text(String name) {
+        var value = value(name);
+        return value instanceof String || value instanceof Boolean ? value.toString() : null;
+    }
+
+    /** Returns the strings of a list claim, or a string claim as a list of one. */
+    List<String> texts(String name) {
+        return switch (value(name)) {
+            case List<?> list ->
+                list.stream()
+                        .filter(String.class::isInstance)
+                        .map(String.class::cast)
+                        .toList();
+            case String text -> List.of(text);
+            case null, default -> List.of();
+        };
+    }
+
+    /** Like {@link #texts}, but splits a string at spaces, as OAuth writes {@code scope}. */
+    List<String> words(String name) {
+        return value(name) instanceof String text ? List.of(text.strip().split("\\s+", -1)) : texts(name);
+    }
+}

@@ -1,0 +1,80 @@
+package kontor.ingress.http;
+
+import java.util.Map;
+
+/**
+ * A query parameter or header that routes declare by its key.
+ *
+ * @param in {@code query} or {@code header}
+ * @param schema the JSON type of its value
+ * @param description its text in the OpenAPI document
+ */
+public record Parameter(String in, String schema, String description) {
+
+    private static final Map<String, Parameter> KNOWN = Map.ofEntries(
+            Map.entry("where", new Parameter("query", "string", "A condition as JSON: {\"status\":\"trial\"}")),
+            Map.entry("sort", new Parameter("query", "string", "Fields, comma-separated, each with - for descending")),
+            Map.entry("limit", new Parameter("query", "integer", "Items per page: 1 to 1000, 100 by default")),
+            Map.entry("cursor", new Parameter("query", "string", "The cursor of the previous page")),
+            Map.entry("type", new Parameter("query", "string", "Only messages of this type")),
+            Map.entry("since", new Parameter("query", "string", "Only from this time on, in RFC 3339")),
+            Map.entry(
+                    "after", new Parameter("query", "integer", "Only samples after this time, in seconds since 1970")),
+            Map.entry(
+                    "newest",
+                    new Parameter(
+                            "query",
+                            "integer",
+                            "1 to 500: sends at most this many of the newest messages, four times a second;"
+                                    + " an event of the type gap reports skipped ones")),
+            Map.entry(
+                    "lastEventId",
+                    new Parameter("query", "string", "As Last-Event-ID, for clients that cannot send the header")),
+            Map.entry("source", new Parameter("query", "string", "The message's source, if several share the id")),
+            Map.entry("version", new Parameter("query", "integer", "The entity as it was at this version")),
+            Map.entry("at", new Parameter("query", "string", "The entity as it was at this time, in RFC 3339")),
+            Map.entry("state", new Parameter("query", "string", "Only runs in this state")),
+            Map.entry("noun", new Parameter("query", "string", "Only the entities of this noun")),
+            Map.entry(
+                    "forget",
+                    new Parameter("query", "boolean", "Also destroy the key of the person's data, permanently")),
+            Map.entry("rule", new Parameter("query", "string", "Only runs of this rule")),
+            Map.entry("release", new Parameter("query", "string", "Only runs that follow this release")),
+            Map.entry(
+                    "retry:newest",
+                    new Parameter(
+                            "query", "boolean", "Move the run to the newest code, whatever the values of its steps")),
+            Map.entry("traceparent", new Parameter("header", "string", "The caller's W3C trace context")),
+            Map.entry(
+                    "Idempotency-Key",
+                    new Parameter("header", "string", "A repeated request with the same key gets the same response")),
+            Map.entry("Prefer", new Parameter("header", "string", "wait=0 to wait=60: seconds to wait for the runs")),
+            Map.entry(
+                    "If-Match", new Parameter("header", "string", "The version that the entity must be at, in quotes")),
+            Map.entry(
+                    "Mcp-Protocol-Version",
+                    new Parameter("header", "string", "The protocol's version: 2026-07-28, 2025-11-25 or 2025-06-18")),
+            Map.entry("Mcp-Method", new Parameter("header", "string", "The body's method; from 2026-07-28 on")),
+            Map.entry("Mcp-Name", new Parameter("header", "string", "The tool that is called; from 2026-07-28 on")),
+            Map.entry("Last-Event-ID", new Parameter("header", "string", "The message after which to resume")));
+
+    /** Whether the parameter with this key is a query parameter rather than a header. */
+    static boolean isQuery(String name) {
+        var known = KNOWN.get(name);
+        return known != null && known.in.equals("query");
+    }
+
+    /** Returns the name on the wire. If two routes use a name differently, the key is {@code route:name}. */
+    public static String nameOf(String key) {
+        return key.substring(key.indexOf(':') + 1);
+    }
+
+    /** Returns the parameter with this key. */
+    public static Parameter of(String key) {
+        var known = KNOWN.get(key);
+        if (known == null) {
+            throw new IllegalArgumentException("the parameter " + key + " is not described");
+        }
+        return known;
+    }
+}

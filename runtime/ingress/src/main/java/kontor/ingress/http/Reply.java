@@ -1,0 +1,92 @@
+package kontor.ingress.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.helidon.http.HeaderName;
+import io.helidon.http.HeaderNames;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import kontor.kernel.model.Json;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A handler's response.
+ *
+ * @param status the HTTP status
+ * @param headers the headers, including the content type
+ * @param content the body
+ */
+public record Reply(int status, List<Field> headers, Content content) {
+    public static final String JSON = "application/json";
+
+    /** A header. */
+    public record Field(HeaderName name, String value) {}
+
+    /** The body of a response. */
+    public sealed interface Content {
+        /** A body in memory; empty for a response without one. */
+        record Buffered(byte[] bytes) implements Content {}
+
+        /** A body that is written as it is produced. */
+        record Streamed(Writer writer) implements Content {}
+    }
+
+    /** Writes a streamed body, and returns when it is complete. */
+    @FunctionalInterface
+    public interface Writer {
+        void write(OutputStream out) throws IOException;
+    }
+
+    /** Returns a reply without a body. */
+    public static Reply empty(int status) {
+        return new Reply(status, List.of(), new Content.Buffered(new byte[0]));
+    }
+
+    public static Reply json(int status, JsonNode body) {
+        return of(status, JSON, Json.bytes(body));
+    }
+
+    public static Reply text(int status, String type, String text) {
+        return of(status, type, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public static Reply of(int status, String type, byte[] bytes) {
+        return new Reply(status, List.of(typed(type)), new Content.Buffered(bytes));
+    }
+
+    /** Returns a 200 with a streamed body. */
+    public static Reply streamed(String type, Writer writer) {
+        return new Reply(200, List.of(typed(type)), new Content.Streamed(writer));
+    }
+
+    private static Field typed(String type) {
+        return new Field(HeaderNames.CONTENT_TYPE, type);
+    }
+
+    /** Returns a header's value; null if it is absent. */
+    @Nullable
+    String header(HeaderName name) {
+        return headers.stream()
+                .filter(field -> field.name().equals(name))
+                .map(Field::value)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns a copy with another status, and without the body and its content type. */
+    Reply withoutContent(int other) {
+        var kept = headers.stream()
+                .filter(field -> !field.name().equals(HeaderNames.CONTENT_TYPE))
+                .toList();
+        return new Reply(other, kept, empty(other).content());
+    }
+
+    /** Returns a copy with one more header. */
+    public Reply with(HeaderName name, String value) {
+        var more = new ArrayList<>(headers);
+        more.add(new Field(name, value));
+        return new Reply(status, more, content);
+    }
+}

@@ -1,0 +1,104 @@
+package kontor.ingress.metrics;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
+import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
+import io.micrometer.core.instrument.binder.system.UptimeMetrics;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/** The metrics for Prometheus: requests by route and status, and those of the node, the store and the JVM. */
+public final class PrometheusMetrics implements AutoCloseable {
+    private static final Set<String> METHODS = Set.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS");
+
+    private final PrometheusMeterRegistry registry;
+    private final ConcurrentHashMap<RequestKey, Timer> timers = new ConcurrentHashMap<>();
+    private final Set<String> known = ConcurrentHashMap.newKeySet();
+    private final JvmGcMetrics collector = new JvmGcMetrics();
+    private final LatencyHistogram latencies = new LatencyHistogram();
+
+    private record RequestKey(String method, String route, int status) {}
+
+    public PrometheusMetrics(PrometheusMeterRegistry registry) {
+        this.registry = registry;
+        collector.bindTo(registry);
+        new JvmMemoryMetrics().bindTo(registry);
+        new JvmThreadMetrics().bindTo(registry);
+        new ClassLoaderMetrics().bindTo(registry);
+        new ProcessorMetrics().bindTo(registry);
+        new UptimeMetrics().bindTo(registry);
+    }
+
+    /**
+     * Records a request. To bound the number of series, the route is its pattern, never its path, and a nonstandard
+     * method is recorded as {@code other}.
+     */
+    public void recordRequest(String method, String route, int status, long nanos) {
+        var key = new RequestKey(METHODS.contains(method) ? method : "other", route, status);
+        var timer = timers.get(key);
+        if (timer == null) {
+            timer = timers.computeIfAbsent(key, this::timer);
+        }
+        timer.record(Duration.ofNanos(nanos));
+        if (method.equals("POST") || route.startsWith("/api/")) {
+            latencies.record(nanos);
+        }
+    }
+
+    /** The response times of POST requests and of the business's own API. */
+    public LatencyHistogram latencies() {
+        return latencies;
+    }
+
+    private Timer timer(RequestKey key) {
+        return Timer.builder("kontor.http.requests")
+                .description("Requests by route and status")
+                .tag("method", key.method)
+                .tag("route", key.route)
+                .tag("status", Integer.toString(key.status))
+                .serviceLevelObjectives(
+                        Duration.ofMillis(1),
+                        Duration.ofMillis(5),
+                        Duration.ofMillis(10),
+                        Duration.ofMillis(50),
+                        Duration.ofMillis(100),
+                        Duration.ofMillis(500),
+                        Duration.ofSeconds(1),
+                        Duration.ofSeconds(5))
+                .register(registry);
+    }
+
+    /** Registers a gauge, which is read on each scrape. */
+    public void gauge(String name, String description, Supplier<Number> value) {
+        // The routes are rebuilt for each release, and register their gauges again.
+        registry.find("kontor." + name).gauges().forEach(registry::remove);
+        Gauge.builder("kontor." + name, value).description(description).register(registry);
+    }
+
+    /** Returns all metrics in Prometheus' text format, including the given ones, each under its prefix. */
+    public String scrape(Map<String, Supplier<Map<String, Double>>> metrics) {
+        metrics.forEach((prefix, read) -> read.get().keySet().forEach(name -> registerOnce(prefix, name, read)));
+        return registry.scrape();
+    }
+
+    private void registerOnce(String prefix, String name, Supplier<Map<String, Double>> read) {
+        var full = prefix + "." + name;
+        if (known.add(full)) {
+            gauge(full, "The " + prefix + "'s " + name, () -> read.get().getOrDefault(name, Double.NaN));
+        }
+    }
+
+    @Override
+    public void close() {
+        collector.close();
+        registry.close();
+    }
+}

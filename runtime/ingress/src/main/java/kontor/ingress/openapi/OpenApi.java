@@ -1,0 +1,164 @@
+package kontor.ingress.openapi;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Locale;
+import kontor.ingress.http.MediaType;
+import kontor.ingress.http.Parameter;
+import kontor.ingress.http.Problems;
+import kontor.ingress.http.Reply;
+import kontor.ingress.http.Route;
+import kontor.ingress.routes.BuiltIns;
+import kontor.kernel.access.Rights;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
+
+/** Builds the OpenAPI 3.1 document: every route, with the business's own nouns and verbs. */
+final class OpenApi {
+    private static final List<String> METHODS = List.of("get", "put", "post", "delete", "patch");
+    private static final String NOUN = "{noun}";
+    private static final String REST = "...}";
+
+    private final Model model;
+    private final boolean open;
+    private final Rights rights;
+
+    /** Describes only the calls that these rights allow. */
+    OpenApi(Model model, boolean open, Rights rights) {
+        this.rights = rights;
+        this.model = model;
+        this.open = open;
+    }
+
+    ObjectNode document(List<Route> routes) {
+        var document = Json.object().put("openapi", "3.1.0");
+        document.putObject("info")
+                .put("title", "Kontor")
+                .put("version", "1")
+                .put("description", "Businesses: " + String.join(", ", BuiltIns.businesses(model)));
+        var paths = document.putObject("paths");
+        for (var route : routes) {
+            for (var noun : nouns(route)) {
+                if (route.access().isMetBy(rights, noun)) {
+                    path(paths, route, noun);
+                }
+            }
+        }
+        var components = document.putObject("components");
+        components.set("schemas", new OpenApiSchemas(model, rights).all());
+        components
+                .putObject("securitySchemes")
+                .putObject("key")
+                .put("type", "http")
+                .put("scheme", "bearer");
+        var security = document.putArray("security");
+        security.addObject().putArray("key");
+        if (open) {
+            security.addObject();
+        }
+        return document;
+    }
+
+    // A route with a noun variable is listed once per noun, so that its requests and responses have a schema.
+    private List<String> nouns(Route route) {
+        return route.pattern().contains(NOUN)
+                ? BuiltIns.nouns(model).stream().map(NounModel::name).toList()
+                : List.of("");
+    }
+
+    private void path(ObjectNode paths, Route route, String noun) {
+        var path = route.pattern().replace(NOUN, noun).replace(REST, "}");
+        var methods =
+                route.method().equals("*") ? METHODS : List.of(route.method().toLowerCase(Locale.ROOT));
+        for (var method : methods) {
+            var item = paths.withObjectProperty(path);
+            if (!item.has(method)) {
+                item.set(method, operation(method, path, route, noun));
+            }
+        }
+    }
+
+    private ObjectNode operation(String method, String path, Route route, String noun) {
+        var doc = route.doc();
+        var operation = Json.object()
+                .put(
+                        "operationId",
+                        method + path.replaceAll("[^A-Za-z0-9]+", "_").replaceAll("_$", ""))
+                .put("summary", doc.summary());
+        operation.putArray("tags").add(noun.isEmpty() ? tag(path) : noun);
+        var parameters = parameters(path, doc.parameters());
+        if (!parameters.isEmpty()) {
+            operation.set("parameters", parameters);
+        }
+        if (doc.body() != null && !method.equals("get") && !method.equals("delete")) {
+            operation.set("requestBody", body(doc.body(), noun));
+        }
+        operation.set("responses", responses(doc, noun));
+        return operation;
+    }
+
+    private static String tag(String path) {
+        var first = path.split("/", -1)[1];
+        return first.isEmpty() ? "page" : first.replaceAll("\\..*", "");
+    }
+
+    private static ArrayNode parameters(String path, List<String> names) {
+        var all = (ArrayNode) Json.of(List.of());
+        for (var part : path.split("/", -1)) {
+            if (part.startsWith("{")) {
+                all.addObject()
+                        .put("name", part.substring(1, part.length() - 1))
+                        .put("in", "path")
+                        .put("required", true)
+                        .set("schema", Schemas.typed("string"));
+            }
+        }
+        for (var name : names) {
+            var known = Parameter.of(name);
+            all.addObject()
+                    .put("name", Parameter.nameOf(name))
+                    .put("in", known.in())
+                    .put("description", known.description())
+                    .set("schema", Schemas.typed(known.schema()));
+        }
+        return all;
+    }
+
+    private static ObjectNode body(String name, String noun) {
+        var body = Json.object().put("required", true);
+        var content = body.putObject("content");
+        content.set(Reply.JSON, schema(name, noun));
+        if (name.equals("Event")) {
+            content.set(MediaType.STRUCTURED, schema("CloudEvent", noun));
+            content.set(MediaType.BATCH, schema("CloudEvents", noun));
+        }
+        return body;
+    }
+
+    private static ObjectNode responses(Route.Doc doc, String noun) {
+        var responses = Json.object();
+        var success = responses.putObject(Integer.toString(doc.status())).put("description", doc.summary());
+        if (doc.response() != null) {
+            success.putObject("content").set(Reply.JSON, schema(doc.response(), noun));
+        }
+        if (doc.parameters().contains("Prefer") && doc.status() == 202) {
+            responses
+                    .putObject("200")
+                    .put("description", "All runs are done")
+                    .putObject("content")
+                    .set(Reply.JSON, schema("Done", noun));
+        }
+        responses
+                .putObject("default")
+                .put("description", "A problem (RFC 9457)")
+                .putObject("content")
+                .set(Problems.TYPE, schema("Problem", noun));
+        return responses;
+    }
+
+    private static ObjectNode schema(String name, String noun) {
+        return Json.object().set("schema", Schemas.ref(OpenApiSchemas.name(name, noun)));
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The OpenAPI document, which is generated from the routes and the business's nouns and verbs. Begin with
+ * {@link kontor.ingress.openapi.OpenApi}.
+ */
+@NullMarked
+package kontor.ingress.openapi;
+
+import org.jspecify.annotations.NullMarked;

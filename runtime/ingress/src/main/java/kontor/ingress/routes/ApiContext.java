@@ -1,0 +1,71 @@
+package kontor.ingress.routes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.InstantSource;
+import kontor.ingress.IngressSettings;
+import kontor.ingress.http.Call;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.message.Admission;
+import kontor.kernel.message.Admission.Inbound;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.Nearest;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Gateway;
+import kontor.kernel.port.Queries;
+import kontor.sdk.KontorException;
+
+/**
+ * The dependencies that the routes of one release share.
+ *
+ * @param settings the server's settings
+ * @param model the nouns, verbs and rules of the release
+ * @param gateway the node's shards, for operations and live state
+ * @param store the read side of the store
+ * @param clock the node's clock
+ * @param submitter passes messages to the gateway
+ * @param ids generates missing ids
+ */
+public record ApiContext(
+        IngressSettings settings,
+        Model model,
+        Gateway gateway,
+        Queries store,
+        InstantSource clock,
+        Submitter submitter,
+        IdGenerator ids) {
+    /** Returns a noun by its name. Refused (KON-1404) with the closest names if there is none. */
+    public NounModel noun(String name) {
+        var noun = model.noun(name);
+        if (noun == null) {
+            var known = model.nouns().stream().map(NounModel::name).toList();
+            throw new KontorException(
+                    "KON-1404",
+                    "there is no noun '" + name + "'; " + Nearest.hint(name, known, "GET /db lists the nouns"));
+        }
+        return noun;
+    }
+
+    /** Returns the stored state of an entity; {@link EntityState#NONE} if there has never been one. */
+    public EntityState entity(NounModel noun, String id) {
+        return Futures.join(store.entity(noun.name(), id)).orElse(EntityState.NONE);
+    }
+
+    /** Returns the size limit, in bytes, of a request body that holds one message. */
+    public int maxBodyBytes() {
+        return Admission.MAX_DATA + settings.limits().envelope();
+    }
+
+    /** Returns the message that a request sends, from the caller's own source below {@code source}. */
+    public Inbound inbound(Call call, String source, String type, JsonNode data) {
+        return new Inbound(
+                ids.forMessage(call),
+                call.source(source),
+                type,
+                null,
+                clock.instant(),
+                data,
+                "",
+                call.by(),
+                call.traceparent());
+    }
+}

@@ -1,0 +1,180 @@
+package kontor.ingress.routes.entities;
+
+import static kontor.kernel.access.Permission.Operation.READ;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.helidon.http.HeaderNames;
+import java.util.ArrayList;
+import java.util.List;
+import kontor.ingress.http.Call;
+import kontor.ingress.http.Problems;
+import kontor.ingress.http.Reply;
+import kontor.ingress.http.RequiredAccess;
+import kontor.ingress.http.Route;
+import kontor.ingress.routes.ApiContext;
+import kontor.ingress.routes.BuiltIns;
+import kontor.ingress.routes.Futures;
+import kontor.ingress.routes.Views;
+import kontor.kernel.access.Permission;
+import kontor.kernel.access.Permission.Scope;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Shape.FieldShape;
+import kontor.kernel.model.VerbModel;
+import kontor.kernel.where.Filter;
+import kontor.kernel.where.Filters;
+import kontor.sdk.KontorException;
+
+/** Reads under {@code /db}: nouns, rows, and one entity in its current or an earlier version. */
+public final class DbRoutes {
+    private final ApiContext context;
+    private final EntityVersions versions;
+
+    public DbRoutes(ApiContext context, EntityVersions versions) {
+        this.context = context;
+        this.versions = versions;
+    }
+
+    public List<Route> routes() {
+        return List.of(
+                Route.get("/db", "The nouns with their fields", "Nouns", this::nouns)
+                        .needs(RequiredAccess.READ_SOME_NOUN),
+                Route.get("/db/{noun}", "Rows that match", "{noun}Rows", this::rows, "where", "sort", "limit", "cursor")
+                        .needs(RequiredAccess.noun(READ)),
+                Route.get("/db/{noun}/count", "The number of matching rows", "Count", this::count, "where")
+                        .needs(RequiredAccess.noun(READ)),
+                Route.get(
+                                "/db/{noun}/{id}",
+                                "An entity, current or as of a version or time",
+                                "{noun}Row",
+                                this::one,
+                                "version",
+                                "at")
+                        .needs(RequiredAccess.noun(READ)),
+                Route.get("/db/{noun}/id/{id}", "An entity, whatever its id", "{noun}Row", this::one, "version", "at")
+                        .needs(RequiredAccess.noun(READ)));
+    }
+
+    // --- nouns
+
+    private Reply nouns(Call call) {
+        var nouns = BuiltIns.nouns(context.model()).stream()
+                .filter(noun -> call.rights().has(Permission.noun(READ, noun.name())))
+                .toList();
+        var counts = nouns.stream()
+                .map(noun -> context.store().count(noun.name(), Filter.EVERY))
+                .toList();
+        var items = new ArrayList<ObjectNode>();
+        for (var noun : nouns) {
+            items.add(noun(noun, call).put("count", Futures.join(counts.get(items.size()))));
+        }
+        return Reply.json(200, Views.list(items, null, item -> item));
+    }
+
+    private ObjectNode noun(NounModel noun, Call call) {
+        var view = Json.object()
+                .put("noun", noun.name())
+                .put("business", noun.business())
+                .put("builtIn", BuiltIns.has(noun));
+        var fields = view.putArray("fields");
+        noun.shape()
+                .fields()
+                .forEach(field -> fields.addObject()
+                        .put("name", field.name())
+                        .put("type", field.shape().word())
+                        .put("indexed", isIndexed(field)));
+        var verbs = view.putArray("verbs");
+        context.model().verbs().stream()
+                .filter(VerbModel::external)
+                .map(VerbModel::name)
+                .filter(name ->
+                        name.startsWith(noun.name() + ".") && call.rights().knows(Scope.VERB, name))
+                .sorted()
+                .forEach(verbs::add);
+        return view;
+    }
+
+    private static boolean isIndexed(FieldShape field) {
+        return field.indexed() || field.name().equals("id");
+    }
+
+    // --- rows
+
+    private Reply rows(Call call) {
+        var noun = context.noun(call.variable("noun"));
+        var query = call.query();
+        var sorts = Filters.sorts(query.text("sort"), noun);
+        var cursors = new ShortCursors(sorts, (id, version) -> at(noun, id, version));
+        var page = Futures.join(context.store()
+                .rows(noun.name(), where(call, noun), sorts, query.limit(), cursors.expand(query.text("cursor"))));
+        return Reply.json(
+                200, Views.list(page.items(), cursors.shorten(page), row -> Views.row(row.id(), row.entity())));
+    }
+
+    // The newest version is the stored row; an older one is folded from the history.
+    private EntityState at(NounModel noun, String id, long version) {
+        var now = context.entity(noun, id);
+        return now.exists() && now.version() == version
+                ? now
+                : versions.at(noun, id, version).orElse(EntityState.NONE);
+    }
+
+    private Reply count(Call call) {
+        var noun = context.noun(call.variable("noun"));
+        long count = Futures.join(context.store().count(noun.name(), where(call, noun)));
+        return Reply.json(200, Json.object().put("count", count));
+    }
+
+    /** Parses the parameter {@code where}; without it, every row matches. */
+    static Filter where(Call call, NounModel noun) {
+        var where = call.query().json("where");
+        return where == null ? Filter.EVERY : Filters.parse(where, noun);
+    }
+
+    // --- one entity
+
+    private Reply one(Call call) {
+        var noun = context.noun(call.variable("noun"));
+        var id = call.variable("id");
+        var version = call.query().number("version", 1);
+        var at = call.query().instant("at");
+        if (version != null && at != null) {
+            throw new KontorException("KON-1442", "version and at are both given; give one of the two");
+        }
+        if (version != null) {
+            return row(
+                    id, versions.at(noun, id, version).orElseThrow(() -> absent(noun, id, " at version " + version)));
+        }
+        if (at != null) {
+            return row(id, versions.at(noun, id, at).orElseThrow(() -> absent(noun, id, " at " + at)));
+        }
+        return now(noun, id);
+    }
+
+    private Reply now(NounModel noun, String id) {
+        var entity = context.entity(noun, id);
+        if (entity.exists()) {
+            return row(id, entity);
+        }
+        if (entity.version() == 0) {
+            throw absent(noun, id, "");
+        }
+        var problem = Problems.body(
+                410, "KON-2410", noun.name() + " '" + id + "' was deleted; its history and ?version remain", List.of());
+        return Problems.of(410, problem.put("version", entity.version()));
+    }
+
+    /** Returns a row with its version as the ETag. */
+    static Reply row(String id, EntityState entity) {
+        return row(200, id, entity);
+    }
+
+    static Reply row(int status, String id, EntityState entity) {
+        return Reply.json(status, Views.row(id, entity)).with(HeaderNames.ETAG, "\"" + entity.version() + "\"");
+    }
+
+    private static KontorException absent(NounModel noun, String id, String when) {
+        return new KontorException("KON-1404", "there is no " + noun.name() + " '" + id + "'" + when);
+    }
+}

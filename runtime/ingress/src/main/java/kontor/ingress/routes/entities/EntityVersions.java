@@ -1,0 +1,63 @@
+package kontor.ingress.routes.entities;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import kontor.ingress.routes.Futures;
+import kontor.kernel.entity.Entities;
+import kontor.kernel.entity.EntityEvent;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Queries;
+
+/** Reconstructs earlier versions of entities by folding their histories. */
+public final class EntityVersions {
+    private static final int PAGE = 500;
+    private final Queries store;
+
+    public EntityVersions(Queries store) {
+        this.store = store;
+    }
+
+    /** Returns the entity at a version; empty if it did not exist then. */
+    Optional<EntityState> at(NounModel noun, String id, long version) {
+        var state = fold(noun, id, event -> event.version() <= version);
+        return state.exists() && state.version() == version ? Optional.of(state) : Optional.empty();
+    }
+
+    /** Returns the entity at an instant, including the events of that instant; empty if it did not exist then. */
+    Optional<EntityState> at(NounModel noun, String id, Instant instant) {
+        var state = fold(noun, id, event -> !event.time().isAfter(instant));
+        return state.exists() ? Optional.of(state) : Optional.empty();
+    }
+
+    private EntityState fold(NounModel noun, String id, Predicate<EntityEvent> counts) {
+        var state = EntityState.NONE;
+        var page = page(noun, id, 0);
+        while (!page.isEmpty()) {
+            for (var event : page) {
+                if (!counts.test(event)) {
+                    return state;
+                }
+                state = Entities.evolve(noun, state, event);
+            }
+            page = page(noun, id, page.getLast().version());
+        }
+        return state;
+    }
+
+    /** Passes every event after a version to the consumer, in order, with one page in memory at a time. */
+    void forEachEvent(NounModel noun, String id, long after, Consumer<EntityEvent> consumer) {
+        var page = page(noun, id, after);
+        while (!page.isEmpty()) {
+            page.forEach(consumer);
+            page = page(noun, id, page.getLast().version());
+        }
+    }
+
+    private List<EntityEvent> page(NounModel noun, String id, long after) {
+        return Futures.join(store.history(noun.name(), id, after, PAGE));
+    }
+}

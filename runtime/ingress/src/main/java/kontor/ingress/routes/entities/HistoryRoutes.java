@@ -1,0 +1,233 @@
+package kontor.ingress.routes.entities;
+
+import static kontor.kernel.access.Permission.Operation.READ;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.helidon.http.HeaderNames;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import kontor.ingress.http.Call;
+import kontor.ingress.http.Reply;
+import kontor.ingress.http.RequiredAccess;
+import kontor.ingress.http.Route;
+import kontor.ingress.routes.ApiContext;
+import kontor.ingress.routes.Futures;
+import kontor.ingress.routes.Views;
+import kontor.kernel.entity.Entities;
+import kontor.kernel.entity.EntityEvent;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.NounModel;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/** An entity's history, and its replay, which checks that the events still fold to the stored and the live state. */
+public final class HistoryRoutes {
+    private static final String NDJSON = "application/x-ndjson";
+
+    private final ApiContext context;
+    private final EntityVersions versions;
+
+    public HistoryRoutes(ApiContext context, EntityVersions versions) {
+        this.context = context;
+        this.versions = versions;
+    }
+
+    public List<Route> routes() {
+        var routes = new ArrayList<Route>();
+        for (var entity : List.of("/db/{noun}/id/{id}", "/db/{noun}/{id}")) {
+            routes.add(Route.get(
+                            entity + "/history",
+                            "An entity's events in order",
+                            "History",
+                            this::history,
+                            "limit",
+                            "cursor")
+                    .needs(RequiredAccess.noun(READ)));
+            routes.add(Route.of(
+                            "POST",
+                            entity + "/replay",
+                            new Route.Doc(
+                                    "Folds an entity's history through today's code and compares",
+                                    List.of(),
+                                    null,
+                                    200,
+                                    "Replay"),
+                            this::replay)
+                    .needs(RequiredAccess.noun(READ)));
+        }
+        return routes;
+    }
+
+    private Reply history(Call call) {
+        var noun = context.noun(call.variable("noun"));
+        var id = call.variable("id");
+        var cursor = call.query().number("cursor", 0);
+        long after = cursor == null ? 0 : cursor;
+        int limit = call.query().limit();
+        long newest = Futures.join(context.store().entity(noun.name(), id))
+                .orElseThrow(() -> unknown(noun, id))
+                .version();
+        if (acceptsNdjson(call)) {
+            return lines(noun, id, after);
+        }
+        var page = Futures.join(context.store().history(noun.name(), id, after, limit));
+        var next = page.isEmpty() || page.getLast().version() >= newest
+                ? null
+                : Long.toString(page.getLast().version());
+        return Reply.json(200, Views.list(page, next, event -> Views.history(noun, event)));
+    }
+
+    private static KontorException unknown(NounModel noun, String id) {
+        return new KontorException("KON-1404", "there has never been any " + noun.name() + " '" + id + "'");
+    }
+
+    private static boolean acceptsNdjson(Call call) {
+        var accept = call.header(HeaderNames.ACCEPT);
+        return accept != null && accept.contains(NDJSON);
+    }
+
+    private Reply lines(NounModel noun, String id, long after) {
+        return Reply.streamed(
+                NDJSON,
+                out -> versions.forEachEvent(noun, id, after, event -> {
+                    try {
+                        out.write(Json.bytes(Views.history(noun, event)));
+                        out.write('\n');
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                }));
+    }
+
+    // --- replay
+
+    private Reply replay(Call call) {
+        var noun = context.noun(call.variable("noun"));
+        var id = call.variable("id");
+        var asStored = context.store().asStored();
+        var fold = new Fold(noun, !asStored.equals(context.store()));
+        versions.forEachEvent(noun, id, 0, fold::next);
+        if (fold.isDecrypted) {
+            new EntityVersions(asStored).forEachEvent(noun, id, 0, fold::link);
+        }
+        var stored = context.entity(noun, id);
+        if (fold.events == 0 && stored.version() == 0) {
+            throw unknown(noun, id);
+        }
+        // Catches up with events written since the fold began, up to the version of the stored row.
+        versions.forEachEvent(noun, id, fold.state.version(), event -> {
+            if (event.version() <= stored.version()) {
+                fold.next(event);
+            }
+        });
+        var live = Futures.join(context.gateway().live(noun.name(), id)).orElse(null);
+        return Reply.json(200, fold.report(stored, live));
+    }
+
+    /** A fold in progress: the state so far, and the differences found. */
+    static final class Fold {
+        private final NounModel noun;
+        private final ArrayNode diff = (ArrayNode) Json.of(List.of());
+        private EntityState state = EntityState.NONE;
+        private int events;
+        private String hash = "";
+
+        /** Whether the events are decrypted. The hashes are of the stored form. */
+        private final boolean isDecrypted;
+
+        Fold(NounModel noun, boolean isDecrypted) {
+            this.noun = noun;
+            this.isDecrypted = isDecrypted;
+        }
+
+        void next(EntityEvent event) {
+            if (event.version() != state.version() + 1) {
+                differs("version", Json.of(event.version()), Json.of(state.version() + 1));
+            }
+            if (!isDecrypted) {
+                link(event);
+            }
+            state = Entities.evolve(noun, state, event);
+            events++;
+        }
+
+        private void link(EntityEvent stored) {
+            if (!Entities.chained(hash, stored)) {
+                differs("hash of version " + stored.version(), Json.of(stored.hash()), Json.of("does not follow"));
+            }
+            hash = stored.hash();
+        }
+
+        private void differs(String field, JsonNode stored, JsonNode replayed) {
+            var entry = diff.addObject().put("field", field);
+            entry.set("stored", stored);
+            entry.set("replayed", replayed);
+        }
+
+        /** Compares the result with the stored row and, if there is one, with the live entity. */
+        ObjectNode report(EntityState stored, @Nullable EntityState live) {
+            compare(stored, "");
+            // A live entity that has changed since the history was read cannot be compared.
+            if (live != null && live.version() <= state.version()) {
+                compare(live, "live.");
+            }
+            var report = Json.object()
+                    .put("events", events)
+                    .put("version", state.version())
+                    .put("matches", diff.isEmpty())
+                    .put("deleted", state.deleted());
+            report.set("state", state.state() == null ? Json.of(null) : state.state());
+            return report.set("diff", diff);
+        }
+
+        private void compare(EntityState other, String prefix) {
+            compare(prefix + "version", Json.of(other.version()), Json.of(state.version()));
+            // A live entity hashes its unencrypted values.
+            if (!isDecrypted || prefix.isEmpty()) {
+                compare(prefix + "hash", Json.of(other.hash()), Json.of(state.hash()));
+            }
+            compare(prefix + "deleted", Json.of(other.deleted()), Json.of(state.deleted()));
+            compare(prefix + "createdAt", Json.of(other.createdAt()), Json.of(state.createdAt()));
+            compare(prefix + "updatedAt", Json.of(other.updatedAt()), Json.of(state.updatedAt()));
+            for (var field : names(other.state(), state.state())) {
+                compare(prefix + field, member(other.state(), field), member(state.state(), field));
+            }
+        }
+
+        private void compare(String field, JsonNode stored, JsonNode replayed) {
+            if (!same(stored, replayed)) {
+                differs(field, stored, replayed);
+            }
+        }
+
+        // Compares by value, not by Java type: 10 as an int equals 10 as a BigInteger.
+        private static boolean same(JsonNode one, JsonNode other) {
+            return one.isNumber() && other.isNumber()
+                    ? one.decimalValue().compareTo(other.decimalValue()) == 0
+                    : Json.text(one).equals(Json.text(other));
+        }
+
+        private static Set<String> names(@Nullable ObjectNode one, @Nullable ObjectNode other) {
+            var names = new LinkedHashSet<String>();
+            if (one != null) {
+                one.fieldNames().forEachRemaining(names::add);
+            }
+            if (other != null) {
+                other.fieldNames().forEachRemaining(names::add);
+            }
+            return names;
+        }
+
+        private static JsonNode member(@Nullable ObjectNode state, String field) {
+            var value = state == null ? null : state.get(field);
+            return value == null ? Json.of(null) : value;
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package kontor.ingress.routes.entities;
+
+import static kontor.kernel.access.Permission.Operation.READ;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import kontor.ingress.http.Call;
+import kontor.ingress.http.Reply;
+import kontor.ingress.http.RequiredAccess;
+import kontor.ingress.http.Route;
+import kontor.ingress.routes.Futures;
+import kontor.ingress.routes.Views;
+import kontor.kernel.message.Admission;
+import kontor.kernel.message.Refusal;
+import kontor.kernel.model.Fit;
+import kontor.kernel.model.Meaning;
+import kontor.kernel.model.Nearest;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Problem;
+import kontor.kernel.port.Embedder;
+import kontor.kernel.port.Queries;
+import kontor.kernel.where.Filter;
+import kontor.kernel.where.Filters;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/** {@code POST /db/{noun}/search}: semantic search, by a text or an embedding. */
+public final class SearchRoutes {
+    public static final int DEFAULT_LIMIT = 20;
+    public static final int MAX_LIMIT = 1_000;
+    private static final List<String> MEMBERS = List.of("text", "embedding", "limit", "where");
+
+    private final Function<String, NounModel> nouns;
+    private final Queries store;
+    private final Embedder embedder;
+
+    /**
+     * Creates the routes.
+     *
+     * @param nouns looks up a noun by its name, and refuses an unknown one
+     * @param store the store with the rows
+     * @param embedder computes a text's embedding; it must be the one that computed those of the rows
+     */
+    public SearchRoutes(Function<String, NounModel> nouns, Queries store, Embedder embedder) {
+        this.nouns = nouns;
+        this.store = store;
+        this.embedder = embedder;
+    }
+
+    public List<Route> routes() {
+        var doc = new Route.Doc(
+                "Rows nearest in meaning to a text or an embedding", List.of(), "Search", 200, "{noun}Found");
+        return List.of(Route.of("POST", "/db/{noun}/search", doc, this::search).needs(RequiredAccess.noun(READ)));
+    }
+
+    /** A search. Exactly one of text and vector is set. */
+    private record SearchRequest(@Nullable String text, float @Nullable [] vector, int limit, Filter where) {}
+
+    private Reply search(Call call) {
+        var noun = nouns.apply(call.variable("noun"));
+        if (!Meaning.any(noun)) {
+            throw new KontorException(
+                    "KON-1426",
+                    noun.name() + " has no @Searchable field, so it has no embeddings; mark a text field, or use"
+                            + " GET /db/" + noun.name() + "?where=");
+        }
+        var request = read(call.json(Admission.MAX_DATA), noun);
+        var vector = request.vector != null ? request.vector : embedder.embed(String.valueOf(request.text));
+        var found = Futures.join(store.nearest(noun.name(), vector, request.where, request.limit));
+        return Reply.json(
+                200,
+                Views.list(
+                        found,
+                        null,
+                        one -> Views.row(one.row().id(), one.row().entity()).put("score", one.score())));
+    }
+
+    // --- the body
+
+    private SearchRequest read(JsonNode body, NounModel noun) {
+        if (!body.isObject()) {
+            throw Refusal.at(
+                    "KON-1422", "", "expected an object with text or embedding, and optionally limit and where");
+        }
+        var problems = new ArrayList<Problem>();
+        for (var member : body.properties()) {
+            if (!MEMBERS.contains(member.getKey())) {
+                var hint = Nearest.hint(member.getKey(), MEMBERS, "expected " + String.join(", ", MEMBERS));
+                problems.add(new Problem("/" + Fit.escape(member.getKey()), "unknown member; " + hint));
+            }
+        }
+        if (isGiven(body, "text") == isGiven(body, "embedding")) {
+            problems.add(new Problem("", "expected either text or embedding"));
+        }
+        var text = text(body, problems);
+        var vector = vector(body, problems);
+        int limit = limit(body, problems);
+        if (!problems.isEmpty()) {
+            throw Refusal.misfit("KON-1422", "the search", problems);
+        }
+        return new SearchRequest(text, vector, limit, where(body, noun));
+    }
+
+    private static boolean isGiven(JsonNode body, String member) {
+        return body.hasNonNull(member);
+    }
+
+    private static @Nullable String text(JsonNode body, List<Problem> problems) {
+        var text = body.path("text");
+        if (isGiven(body, "text") && (!text.isTextual() || text.textValue().isBlank())) {
+            problems.add(new Problem("/text", "expected a text that is not blank"));
+        }
+        return text.textValue();
+    }
+
+    private float @Nullable [] vector(JsonNode body, List<Problem> problems) {
+        if (!isGiven(body, "embedding")) {
+            return null;
+        }
+        var given = body.path("embedding");
+        if (!given.isArray() || given.size() != embedder.dimensions()) {
+            var size = given.isArray() ? given.size() + " of them" : "something else";
+            problems.add(
+                    new Problem("/embedding", "expected a list of " + embedder.dimensions() + " numbers, got " + size));
+            return null;
+        }
+        var vector = new float[given.size()];
+        for (int i = 0; i < vector.length; i++) {
+            vector[i] = given.get(i).isNumber() ? given.get(i).floatValue() : Float.NaN;
+            if (!Float.isFinite(vector[i])) {
+                problems.add(new Problem("/embedding/" + i, "expected a number"));
+                return null;
+            }
+        }
+        return vector;
+    }
+
+    private static int limit(JsonNode body, List<Problem> problems) {
+        if (!isGiven(body, "limit")) {
+            return DEFAULT_LIMIT;
+        }
+        var limit = body.path("limit");
+        if (!limit.isInt() || limit.intValue() < 1 || limit.intValue() > MAX_LIMIT) {
+            problems.add(new Problem("/limit", "expected a whole number from 1 to " + MAX_LIMIT));
+        }
+        return limit.intValue();
+    }
+
+    private static Filter where(JsonNode body, NounModel noun) {
+        if (!isGiven(body, "where")) {
+            return Filter.EVERY;
+        }
+        try {
+            return Filters.parse(body.path("where"), noun);
+        } catch (Refusal refusal) {
+            var within = refusal.problems().stream()
+                    .map(problem -> new Problem("/where" + problem.pointer(), problem.detail()))
+                    .toList();
+            throw new Refusal(refusal.code(), String.valueOf(refusal.getMessage()), within);
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package kontor.ingress.routes.entities;
+
+import static kontor.kernel.access.Permission.Operation.WRITE;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import kontor.ingress.http.Call;
+import kontor.ingress.http.Problems;
+import kontor.ingress.http.Reply;
+import kontor.ingress.http.RequiredAccess;
+import kontor.ingress.http.Route;
+import kontor.ingress.routes.ApiContext;
+import kontor.ingress.routes.Views;
+import kontor.kernel.access.Permission;
+import kontor.kernel.message.Admission;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.message.Refusal;
+import kontor.kernel.model.VerbModel;
+import kontor.kernel.port.Gateway.Admitted;
+
+/** {@code POST /db/Task/{id}/complete} and the like: a verb of a noun, about one entity. */
+public final class VerbRoutes {
+
+    private final ApiContext context;
+
+    public VerbRoutes(ApiContext context) {
+        this.context = context;
+    }
+
+    public List<Route> routes() {
+        var routes = new ArrayList<Route>();
+        for (var verb : context.model().verbs()) {
+            var parts = verb.name().split("\\.", -1);
+            var subject = verb.subject();
+            if (subject != null
+                    && parts.length == 2
+                    && verb.external()
+                    && isEntityId(parts[0], subject)
+                    && !isReserved(parts[0], parts[1])) {
+                routes.add(route("/db/" + parts[0] + "/id/{id}/" + parts[1], verb, subject));
+                routes.add(route("/db/" + parts[0] + "/{id}/" + parts[1], verb, subject));
+            }
+        }
+        return routes;
+    }
+
+    // The node has its own route that forgets a person.
+    private boolean isReserved(String noun, String verb) {
+        return verb.equals("forget") && context.model().personal().persons().contains(noun);
+    }
+
+    // Whether the noun has entities, and the subject is the id of one of them.
+    private boolean isEntityId(String noun, String subject) {
+        var named = Character.toLowerCase(noun.charAt(0)) + noun.substring(1);
+        return context.model().noun(noun) != null && (subject.equals("id") || subject.equals(named));
+    }
+
+    private Route route(String pattern, VerbModel verb, String subject) {
+        var doc = new Route.Doc(
+                "Sends " + verb.name() + " about one entity, and waits for the outcome",
+                List.of("Idempotency-Key", "Prefer", "traceparent"),
+                "AnyObject",
+                200,
+                "Done");
+        return Route.of("POST", pattern, doc, call -> send(call, verb, subject))
+                .needs(RequiredAccess.of(Permission.verb(WRITE, verb.name())));
+    }
+
+    private Reply send(Call call, VerbModel verb, String subject) {
+        var body = call.json(context.maxBodyBytes());
+        if (!(body instanceof ObjectNode object)) {
+            throw Refusal.at("KON-1422", "", "expected an object with the fields of " + verb.name());
+        }
+        var inbound = context.inbound(
+                call, "/http/" + verb.name(), verb.name(), object.deepCopy().put(subject, call.variable("id")));
+        return answer(context.submitter().submitAsPreferred(call, Admission.admit(context.model(), inbound)));
+    }
+
+    private static Reply answer(Admitted admitted) {
+        if (admitted.answer() instanceof Outcome.Refused(var code, var detail)) {
+            return Problems.ofRefusedVerb(code, detail);
+        }
+        return admitted.done() ? Reply.json(200, Views.done(admitted)) : Reply.json(202, Views.accepted(admitted));
+    }
+}

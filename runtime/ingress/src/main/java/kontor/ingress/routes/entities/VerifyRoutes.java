@@ -1,0 +1,36 @@
+package kontor.ingress.routes.entities;
+
+import java.util.List;
+import kontor.ingress.http.Call;
+import kontor.ingress.http.Reply;
+import kontor.ingress.http.RequiredAccess;
+import kontor.ingress.http.Route;
+import kontor.ingress.routes.ApiContext;
+import kontor.ingress.routes.Futures;
+import kontor.kernel.model.Json;
+
+/** {@code /verify}: checks that the stored histories have not been altered. */
+public final class VerifyRoutes {
+    private final ApiContext context;
+
+    public VerifyRoutes(ApiContext context) {
+        this.context = context;
+    }
+
+    public List<Route> routes() {
+        return List.of(Route.get(
+                        "/verify",
+                        "Checks the hash chain and the row of every entity",
+                        "Verification",
+                        this::verify,
+                        "noun")
+                .needs(RequiredAccess.READ_ALL));
+    }
+
+    private Reply verify(Call call) {
+        var name = call.query().text("noun");
+        var problems = Futures.join(context.store()
+                .problems(name == null ? null : context.noun(name).name()));
+        return Reply.json(200, Json.object().put("intact", problems.isEmpty()).set("problems", Json.of(problems)));
+    }
+}

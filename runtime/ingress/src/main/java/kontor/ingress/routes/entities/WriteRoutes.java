@@ -1,0 +1,249 @@
+package kontor.ingress.routes.entities;
+
+import static kontor.kernel.access.Permission.Operation.ADMINISTER;
+import static kontor.kernel.access.Permission.Operation.READ;
+import static kontor.kernel.access.Permission.Operation.WRITE;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.helidon.http.HeaderNames;
+import java.util.ArrayList;
+import java.util.List;
+import kontor.ingress.http.Call;
+import kontor.ingress.http.Preconditions;
+import kontor.ingress.http.Problems;
+import kontor.ingress.http.Reply;
+import kontor.ingress.http.RequiredAccess;
+import kontor.ingress.http.Route;
+import kontor.ingress.http.UrlPaths;
+import kontor.ingress.routes.ApiContext;
+import kontor.ingress.routes.Views;
+import kontor.kernel.access.Permission;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.message.Admission;
+import kontor.kernel.message.HttpWrite;
+import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.message.Refusal;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.personal.Erasure;
+import kontor.kernel.port.Gateway.Admitted;
+import org.jspecify.annotations.Nullable;
+
+/** Writes under {@code /db}. Each is a message whose run performs the write, as a rule's run would. */
+public final class WriteRoutes {
+    private final ApiContext context;
+    private final EntityVersions versions;
+
+    public WriteRoutes(ApiContext context, EntityVersions versions) {
+        this.context = context;
+        this.versions = versions;
+    }
+
+    public List<Route> routes() {
+        var routes = new ArrayList<Route>();
+        routes.add(route("POST", "/db/{noun}", "Creates an entity", "{noun}New", 201, this::create));
+        for (var entity : List.of("/db/{noun}/id/{id}", "/db/{noun}/{id}")) {
+            routes.add(route("POST", entity, "Creates an entity with this id", "{noun}New", 201, this::create));
+            routes.add(route("PATCH", entity, "Changes fields of an entity", "{noun}Change", 200, this::update));
+            routes.add(Route.of(
+                            "DELETE",
+                            entity,
+                            new Route.Doc(
+                                    "Deletes an entity; its history stays",
+                                    List.of("Idempotency-Key", "If-Match", "Prefer", "traceparent", "forget"),
+                                    null,
+                                    204,
+                                    null),
+                            this::delete)
+                    .needs(RequiredAccess.noun(WRITE)));
+        }
+        return routes;
+    }
+
+    /**
+     * Returns the routes that forget a person. They must follow the verb routes, so that a noun without personal data
+     * can have its own verb {@code forget}.
+     */
+    public List<Route> forgetRoutes() {
+        var doc = new Route.Doc(
+                "Destroys the key of a person's data, permanently",
+                List.of("Idempotency-Key", "Prefer", "traceparent"),
+                null,
+                204,
+                null);
+        return List.of(
+                Route.of("POST", "/db/{noun}/id/{id}/forget", doc, this::forget).needs(RequiredAccess.noun(ADMINISTER)),
+                Route.of("POST", "/db/{noun}/{id}/forget", doc, this::forget).needs(RequiredAccess.noun(ADMINISTER)));
+    }
+
+    private static Route route(
+            String method, String pattern, String summary, @Nullable String body, int status, Route.Handler handler) {
+        var response = status == 204 ? null : "{noun}Row";
+        var parameters = List.of("Idempotency-Key", "If-Match", "Prefer", "traceparent");
+        return Route.of(method, pattern, new Route.Doc(summary, parameters, body, status, response), handler)
+                .needs(RequiredAccess.noun(WRITE));
+    }
+
+    // --- the writes
+
+    private Reply create(Call call) {
+        var noun = context.noun(call.variable("noun"));
+        var body = json(call);
+        var id = id(call, body);
+        var write = new Write(call, noun, id);
+        var message = HttpWrite.create(noun, id, body, write.asked());
+        return write.submit(message);
+    }
+
+    private Reply update(Call call) {
+        var noun = context.noun(call.variable("noun"));
+        var id = call.variable("id");
+        var write = new Write(call, noun, id);
+        return write.submit(HttpWrite.update(noun, id, withoutSameId(json(call), id), write.asked()));
+    }
+
+    private Reply delete(Call call) {
+        var noun = context.noun(call.variable("noun"));
+        var id = call.variable("id");
+        var write = new Write(call, noun, id);
+        if (!call.query().flag("forget")) {
+            return write.submit(HttpWrite.delete(noun, id, write.asked()));
+        }
+        call.require(Permission.noun(ADMINISTER, noun.name()));
+        if (!context.model().personal().isPerson(noun)) {
+            throw Erasure.noPerson(context.model().personal(), noun).thrown();
+        }
+        return write.submit(HttpWrite.forget(noun, id, true, write.asked()));
+    }
+
+    private Reply forget(Call call) {
+        var noun = context.noun(call.variable("noun"));
+        var id = call.variable("id");
+        var write = new Write(call, noun, id);
+        return write.submit(HttpWrite.forget(noun, id, false, write.asked()));
+    }
+
+    private JsonNode json(Call call) {
+        return call.json(context.maxBodyBytes());
+    }
+
+    /** Returns the id of a new entity: from the path, from the body, or generated. */
+    private String id(Call call, JsonNode body) {
+        var given = body.get("id");
+        if (given != null && !given.isNull() && !given.isTextual()) {
+            throw Refusal.at("KON-1422", "/id", "expected text: ids are strings");
+        }
+        var inBody = given == null || given.isNull() ? null : given.textValue();
+        var inPath = call.path().size() > 2 ? call.variable("id") : null;
+        if (inPath != null && inBody != null && !inPath.equals(inBody)) {
+            throw Refusal.at("KON-1422", "/id", "the path names '" + inPath + "', the body '" + inBody + "'");
+        }
+        if (inPath != null) {
+            return inPath;
+        }
+        return inBody != null ? inBody : context.ids().forEntity(call.source(HttpWrite.SOURCE), call.idempotencyKey());
+    }
+
+    private static JsonNode withoutSameId(JsonNode body, String id) {
+        return body instanceof ObjectNode object && id.equals(object.path("id").textValue())
+                ? object.deepCopy().without("id")
+                : body;
+    }
+
+    // --- one write
+
+    /** One write request: its key and precondition, and the reply to its outcome. */
+    private final class Write {
+        private final Call call;
+        private final NounModel noun;
+        private final String id;
+
+        Write(Call call, NounModel noun, String id) {
+            this.call = call;
+            this.noun = noun;
+            this.id = id;
+            Admission.checkId(id, "/id");
+        }
+
+        HttpWrite.Asked asked() {
+            return new HttpWrite.Asked(
+                    context.ids().forMessage(call),
+                    context.clock().instant(),
+                    call.by(),
+                    Preconditions.ifMatch(call),
+                    call.traceparent());
+        }
+
+        Reply submit(Message write) {
+            var message = write.from(call.source(HttpWrite.SOURCE));
+            if (Preconditions.ifNoneMatch(call) && !call.method().equals("POST")) {
+                refuseIfExists();
+            }
+            var admitted = context.submitter().submitAsPreferred(call, message);
+            return switch (admitted.answer()) {
+                case Outcome.Done(var value) -> answer(value);
+                case Outcome.Refused(var code, var detail) -> Problems.of(code, detail);
+                case null -> unanswered(admitted);
+            };
+        }
+
+        private void refuseIfExists() {
+            if (context.entity(noun, id).exists()) {
+                throw Preconditions.failed(noun.name() + " '" + id + "' exists, but the request has If-None-Match: *");
+            }
+        }
+
+        private Reply answer(JsonNode value) {
+            int status = value.path("status").asInt();
+            if (status >= 400) {
+                return problem(status, value);
+            }
+            if (status == 204) {
+                return Reply.empty(204);
+            }
+            var entity = written(value.path("version").asLong());
+            var row = call.rights().has(Permission.noun(READ, noun.name()))
+                    ? DbRoutes.row(status, id, entity)
+                    : Reply.json(status, Views.row(id, entity).without("state"))
+                            .with(HeaderNames.ETAG, "\"" + entity.version() + "\"");
+            return status == 201
+                    ? row.with(
+                            HeaderNames.LOCATION,
+                            call.prefix() + "/db/" + UrlPaths.encode(noun.name()) + "/id/" + UrlPaths.encode(id))
+                    : row;
+        }
+
+        /** Returns the entity as this write left it, even if it has changed since. */
+        private EntityState written(long version) {
+            var now = context.entity(noun, id);
+            return now.version() == version && now.exists()
+                    ? now
+                    : versions.at(noun, id, version).orElse(now);
+        }
+
+        private Reply problem(int status, JsonNode value) {
+            var exists = status == 409 && Preconditions.ifNoneMatch(call);
+            var code = exists ? "KON-2412" : value.path("code").asText();
+            var body = Problems.body(
+                    exists ? 412 : status, code, value.path("detail").asText(), List.of());
+            if (!value.path("errors").isEmpty()) {
+                body.set("errors", value.get("errors"));
+            }
+            return Problems.of(exists ? 412 : status, body);
+        }
+
+        private Reply unanswered(Admitted admitted) {
+            for (var run : admitted.runs()) {
+                if (run.state().ended() && run.error() != null) {
+                    return Problems.of(run.error().code(), run.error().detail());
+                }
+            }
+            return Reply.json(202, Views.accepted(admitted))
+                    .with(
+                            HeaderNames.LOCATION,
+                            call.prefix() + "/events/" + UrlPaths.encode(admitted.id()) + "?source="
+                                    + UrlPaths.encode(call.source(HttpWrite.SOURCE)));
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package kontor.ingress.routes.messages;
+
+import java.util.function.Predicate;
+import kontor.ingress.access.Keys;
+import kontor.ingress.http.Call;
+import kontor.ingress.http.RateLimiter;
+import kontor.kernel.model.RuleModel;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/** Authenticates and rate-limits the callers of a business's own API. */
+public final class ApiCallers {
+
+    private final ApiTokens tokens;
+    private final RateLimiter rateLimiter;
+    private final Predicate<RuleModel> needsAccount;
+
+    public ApiCallers(ApiTokens tokens, RateLimiter rateLimiter, Predicate<RuleModel> needsAccount) {
+        this.tokens = tokens;
+        this.rateLimiter = rateLimiter;
+        this.needsAccount = needsAccount;
+    }
+
+    /**
+     * A caller of {@code /api}.
+     *
+     * @param account the account; null if the token belongs to none
+     * @param token the token's hash
+     */
+    record Caller(@Nullable String account, String token) {
+        /** The scope of the caller's idempotency keys. Callers without an account do not share one. */
+        String owner() {
+            return account == null ? token : account;
+        }
+    }
+
+    /**
+     * Authenticates a caller. Refused with KON-1401 without a token, or with an invalid one if the rule requires an
+     * account, and with KON-1429 over the account's rate limit. Callers without an account share the limit of their
+     * address.
+     *
+     * @param rule the rule that answers the call; null if there is none, which is refused with KON-1423
+     */
+    Caller authenticate(Call call, @Nullable RuleModel rule) {
+        var token = token(call);
+        var account = token == null ? null : tokens.account(token);
+        rateLimiter.count(() -> account == null ? call.remote() : "/api/" + account);
+        if (token == null) {
+            throw ApiTokens.unauthenticated();
+        }
+        if (rule == null) {
+            throw new KontorException(
+                    "KON-1423",
+                    "no rule of a loaded business answers " + ApiTokens.CALLED + ", so nothing is behind /api");
+        }
+        if (account == null && needsAccount.test(rule)) {
+            throw new KontorException(
+                    "KON-1401",
+                    "the token belongs to no account: it is wrong, has expired or was deleted; send a valid one as"
+                            + " Authorization: Bearer <key or JWT>");
+        }
+        return new Caller(account, Keys.hash(token));
+    }
+
+    private static @Nullable String token(Call call) {
+        var token = call.bearerToken();
+        return token == null || token.isEmpty() ? null : token;
+    }
+}

@@ -1,0 +1,190 @@
+package kontor.ingress.routes.messages;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.helidon.http.HeaderNames;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import kontor.ingress.http.Call;
+import kontor.ingress.http.MediaType;
+import kontor.ingress.http.Prefer;
+import kontor.ingress.http.Problems;
+import kontor.ingress.http.Reply;
+import kontor.ingress.http.RequiredAccess;
+import kontor.ingress.http.Route;
+import kontor.ingress.http.UrlPaths;
+import kontor.ingress.routes.ApiContext;
+import kontor.kernel.message.Admission;
+import kontor.kernel.message.Admission.Inbound;
+import kontor.kernel.message.Ids;
+import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.model.Json;
+import kontor.kernel.port.Gateway.Admitted;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code /api/**}: a business's own API. The request becomes {@code $.API.called}, and the rule's reply is the
+ * response.
+ */
+public final class ApiRoutes {
+    /** The source of the messages. */
+    static final String SOURCE = "/api";
+
+    /** Response headers that only the server may set. */
+    private static final Set<String> SERVER_HEADERS = Set.of(
+            "connection", "content-length", "transfer-encoding", "keep-alive", "upgrade", "trailer", "te", "date");
+
+    private final ApiContext context;
+    private final ApiCallers callers;
+    private final HeaderFilter headerFilter;
+
+    public ApiRoutes(ApiContext context, ApiCallers callers) {
+        this.context = context;
+        this.callers = callers;
+        this.headerFilter = new HeaderFilter(context.settings().limits().apiHeaders());
+    }
+
+    public List<Route> routes() {
+        var doc = new Route.Doc(
+                "A business's own endpoint; returns the reply of its rule for API.called",
+                List.of(),
+                "AnyObject",
+                200,
+                null);
+        return List.of(Route.of("*", "/api/{path...}", doc, this::call).needs(RequiredAccess.NO_CREDENTIAL));
+    }
+
+    private Reply call(Call call) {
+        var caller = callers.authenticate(call, context.model().answering(ApiTokens.CALLED));
+
+        var admitted = context.submitter().submitAndWait(call, message(call, caller));
+        return switch (admitted.answer()) {
+            case Outcome.Done(var value) -> response(value);
+            case Outcome.Refused(var code, var detail) -> Problems.of(code, detail);
+            case null -> unanswered(admitted);
+        };
+    }
+
+    // --- the request
+
+    private Message message(Call call, ApiCallers.Caller caller) {
+        var path = "/" + String.join("/", call.path().subList(1, call.path().size()));
+        var data = Json.object()
+                .put("account", caller.account())
+                .put("endpoint", path)
+                .put("token", caller.token())
+                .put("method", call.method())
+                .put("path", path);
+        data.set("query", Json.of(call.query().joined()));
+        data.set("headers", headerFilter.apply(call.headers()));
+        var bytes = call.body(context.maxBodyBytes());
+        data.set("body", body(call, bytes));
+        if (bytes.length > 0 && !RawBodies.add(data, bytes) && data.get("body").isNull()) {
+            throw new KontorException(
+                    "KON-1413",
+                    "the body has " + bytes.length + " bytes of binary data; in Base64 at most " + Admission.MAX_DATA
+                            + " are accepted");
+        }
+        var key = call.idempotencyKey();
+        var message = Admission.admit(
+                context.model(),
+                new Inbound(
+                        context.ids().forMessage(call),
+                        key == null ? SOURCE : Call.sourceOf(SOURCE, caller.owner()),
+                        ApiTokens.CALLED,
+                        null,
+                        context.clock().instant(),
+                        data,
+                        "",
+                        caller.account() == null ? null : "api:" + caller.account(),
+                        call.traceparent()));
+        return message.identifiedBy(content(data));
+    }
+
+    // The hash ignores the token and the headers: a retry may carry a renewed token, and proxies number requests.
+    private static String content(ObjectNode data) {
+        var ignored =
+                data.get("body").isNull() ? List.of("token", "headers") : List.of("token", "headers", RawBodies.RAW);
+        return Ids.hash(ApiTokens.CALLED, Json.text(data.deepCopy().without(ignored)));
+    }
+
+    private static JsonNode body(Call call, byte[] raw) {
+        var media = MediaType.of(call);
+        if (media.isBinary(raw)) {
+            return Json.of(null);
+        }
+        var bytes = media.utf8(raw);
+        if (bytes.length == 0) {
+            return Json.of(null);
+        }
+        return media.isJson() && call.headers().contains(HeaderNames.CONTENT_TYPE)
+                ? Json.parseWhole(bytes)
+                : Json.of(new String(bytes, StandardCharsets.UTF_8));
+    }
+
+    // --- the response
+
+    private static Reply response(JsonNode value) {
+        int status = value.path("status").asInt();
+        if (status < 200 || status > 599) {
+            throw new KontorException(
+                    "KON-1502", "the rule answered the status " + value.path("status") + "; expected 200 to 599");
+        }
+        var reply = content(status, value.path("headers"), value.path("body"));
+        for (var header : value.path("headers").properties()) {
+            var name = header.getKey().toLowerCase(Locale.ROOT);
+            if (!SERVER_HEADERS.contains(name) && !name.equals("content-type")) {
+                reply = reply.with(
+                        HeaderNames.create(header.getKey()),
+                        sanitize(header.getValue().asText()));
+            }
+        }
+        return reply;
+    }
+
+    private static Reply content(int status, JsonNode headers, JsonNode body) {
+        if (body.isMissingNode() || body.isNull() || status == 204 || status == 205 || status == 304) {
+            return Reply.empty(status);
+        }
+        var type = contentType(headers);
+        if (body.isTextual() && (type == null || !MediaType.parse(type).isJson())) {
+            return Reply.text(status, type == null ? "text/plain; charset=utf-8" : type, body.textValue());
+        }
+        return Reply.of(status, type == null ? Reply.JSON : type, Json.bytes(body));
+    }
+
+    private static @Nullable String contentType(JsonNode headers) {
+        for (var header : headers.properties()) {
+            if (header.getKey().equalsIgnoreCase("content-type")) {
+                return sanitize(header.getValue().asText());
+            }
+        }
+        return null;
+    }
+
+    // Control characters in a value would allow header injection.
+    private static String sanitize(String value) {
+        return value.replaceAll("\\p{Cntrl}", " ");
+    }
+
+    private static Reply unanswered(Admitted admitted) {
+        for (var run : admitted.runs()) {
+            if (run.state().ended() && run.error() != null) {
+                return Problems.of(
+                        500,
+                        "KON-1500",
+                        "the rule " + run.rule() + " failed; GET /runs/" + run.id() + " shows why",
+                        List.of());
+            }
+        }
+        return Problems.of(
+                "KON-1505",
+                "the rule did not answer within " + Prefer.MAX_WAIT.toSeconds()
+                        + " seconds; its run continues, see /events/" + UrlPaths.encode(admitted.id()) + "?source="
+                        + SOURCE);
+    }
+}

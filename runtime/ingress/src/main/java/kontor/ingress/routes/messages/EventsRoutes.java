@@ -1,0 +1,229 @@
+package kontor.ingress.routes.messages;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.helidon.http.HeaderName;
+import io.helidon.http.HeaderNames;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import kontor.ingress.http.Call;
+import kontor.ingress.http.Prefer;
+import kontor.ingress.http.Reply;
+import kontor.ingress.http.RequiredAccess;
+import kontor.ingress.http.Route;
+import kontor.ingress.routes.ApiContext;
+import kontor.ingress.routes.Futures;
+import kontor.ingress.routes.RoleFilter;
+import kontor.ingress.routes.Views;
+import kontor.kernel.message.Admission;
+import kontor.kernel.message.Admission.Inbound;
+import kontor.kernel.message.Message;
+import kontor.kernel.message.Refusal;
+import kontor.kernel.message.SameContent;
+import kontor.kernel.model.Json;
+import kontor.kernel.port.Gateway.Admitted;
+import kontor.kernel.port.Store.LoggedMessage;
+import kontor.sdk.KontorException;
+
+/** {@code /events}: accepts messages, and reads the message log. */
+public final class EventsRoutes {
+    static final HeaderName PREFERENCE_APPLIED = HeaderNames.create("Preference-Applied");
+
+    private final ApiContext context;
+    private final EventReader reader;
+    private final ApiTokens tokens;
+
+    public EventsRoutes(ApiContext context, ApiTokens tokens) {
+        this.context = context;
+        this.reader = new EventReader(context.settings().limits(), context.clock(), context.ids());
+        this.tokens = tokens;
+    }
+
+    public List<Route> routes() {
+        return List.of(
+                Route.of(
+                                "POST",
+                                "/events",
+                                new Route.Doc(
+                                        "Accepts a message, or several as a CloudEvents batch",
+                                        List.of("Idempotency-Key", "Prefer", "traceparent"),
+                                        "Event",
+                                        202,
+                                        "Accepted"),
+                                this::post)
+                        .needs(RequiredAccess.SEND_SOME_VERB),
+                Route.get(
+                                "/events",
+                                "The message log, newest first",
+                                "Messages",
+                                this::list,
+                                "type",
+                                "since",
+                                "limit",
+                                "cursor")
+                        .needs(RequiredAccess.READ_SOME_MESSAGE),
+                Route.get("/events/{id}", "A message with its runs and its cause", "Message", this::one, "source")
+                        .needs(RequiredAccess.READ_SOME_MESSAGE));
+    }
+
+    private Reply post(Call call) {
+        var messages = new ArrayList<Message>();
+        var posted = reader.read(call, event -> messages.add(admit(call, event)));
+        var wait = Prefer.waitTime(call.headers());
+        var timeout = wait == null ? Duration.ZERO : wait;
+        var reply = switch (posted.form()) {
+            case BATCH -> batch(call, messages, timeout);
+            case SINGLE -> single(call, messages.getFirst(), timeout, false);
+            case FRESH -> single(call, messages.getFirst(), timeout, true);
+        };
+        return wait == null ? reply : reply.with(PREFERENCE_APPLIED, "wait=" + wait.toSeconds());
+    }
+
+    private Reply single(Call call, Message message, Duration wait, boolean fresh) {
+        var admitted = SenderPermissions.redact(
+                call, context.store(), message, context.submitter().submit(message, wait, fresh));
+        var reply = !wait.isZero() && admitted.done()
+                ? Reply.json(200, Views.done(admitted))
+                : Reply.json(202, Views.accepted(admitted));
+        return reply.with(Call.TRACEPARENT, admitted.traceparent());
+    }
+
+    private Message admit(Call call, Inbound inbound) {
+        SenderPermissions.check(call, inbound);
+        return Admission.admit(
+                context.model(), inbound.type().equals(ApiTokens.CALLED) ? withoutToken(inbound) : inbound);
+    }
+
+    private Inbound withoutToken(Inbound inbound) {
+        return new Inbound(
+                inbound.id(),
+                inbound.source(),
+                inbound.type(),
+                inbound.subject(),
+                inbound.time(),
+                tokens.withoutToken(inbound.data()),
+                inbound.pointer(),
+                inbound.by(),
+                inbound.traceparent());
+    }
+
+    // --- batch
+
+    private Reply batch(Call call, List<Message> messages, Duration wait) {
+        var distinct = DistinctMessages.of(messages);
+        var submitted = messages.isEmpty() ? List.<Admitted>of() : submit(distinct.messages, messages, wait);
+        var admitted = new ArrayList<Admitted>(submitted.size());
+        submitted.forEach(one -> admitted.add(
+                SenderPermissions.redact(call, context.store(), distinct.messages.get(admitted.size()), one)));
+        var done = !wait.isZero() && admitted.stream().allMatch(Admitted::done);
+        return Reply.json(done ? 200 : 202, answers(distinct.indexes, admitted, done));
+    }
+
+    private List<Admitted> submit(List<Message> distinct, List<Message> all, Duration wait) {
+        try {
+            return context.submitter().submit(distinct, wait, false);
+        } catch (KontorException refusal) {
+            if (refusal.code().equals("KON-1409")) {
+                refuseReusedIds(all);
+            }
+            throw refusal;
+        }
+    }
+
+    // Reports each event whose id was already used with different content.
+    private void refuseReusedIds(List<Message> messages) {
+        var refusals = new BatchRefusals();
+        for (int i = 0; i < messages.size(); i++) {
+            var message = messages.get(i);
+            refusals.collect(i, () -> {
+                var before = Futures.join(context.store().message(message.source(), message.id()));
+                if (before.isPresent() && !SameContent.test(before.get().message(), message)) {
+                    throw Refusal.at(
+                            "KON-1409",
+                            "/id",
+                            "the id '" + message.id() + "' was used before with other content; a retry sends the"
+                                    + " same body, a new message needs a new id");
+                }
+            });
+        }
+        refusals.throwIfAny();
+    }
+
+    /**
+     * The messages of a batch without duplicates.
+     *
+     * @param messages one for each source and id
+     * @param indexes for each event of the batch, the index of its message
+     */
+    private record DistinctMessages(List<Message> messages, List<Integer> indexes) {
+        /** Refused (KON-1409) if a source and id occur twice with different content. */
+        static DistinctMessages of(List<Message> all) {
+            var first = new HashMap<List<String>, Integer>();
+            var distinct = new DistinctMessages(new ArrayList<>(all.size()), new ArrayList<>(all.size()));
+            for (int i = 0; i < all.size(); i++) {
+                var message = all.get(i);
+                var index = first.putIfAbsent(List.of(message.source(), message.id()), distinct.messages.size());
+                if (index == null) {
+                    distinct.indexes.add(distinct.messages.size());
+                    distinct.messages.add(message);
+                } else if (SameContent.test(distinct.messages.get(index), message)) {
+                    distinct.indexes.add(index);
+                } else {
+                    throw Refusal.at(
+                            "KON-1409",
+                            "/" + i + "/id",
+                            "the id '" + message.id() + "' is in the batch twice with different bodies");
+                }
+            }
+            return distinct;
+        }
+    }
+
+    private static ArrayNode answers(List<Integer> indexes, List<Admitted> admitted, boolean done) {
+        var answers = (ArrayNode) Json.of(List.of());
+        var highest = -1;
+        for (var index : indexes) {
+            var one = admitted.get(index);
+            var view = done ? Views.done(one) : Views.accepted(one);
+            if (index <= highest) {
+                view.put("duplicate", true);
+            }
+            highest = Math.max(highest, index);
+            answers.add(view);
+        }
+        return answers;
+    }
+
+    // --- the log
+
+    private Reply list(Call call) {
+        var query = call.query();
+        var filter = new RoleFilter(context, call);
+        filter.requireType(query.text("type"));
+        var page = filter.page(
+                (limit, cursor) -> context.store().messages(query.text("type"), query.instant("since"), limit, cursor),
+                filter::sees);
+        return Reply.json(200, Views.page(page, Views::message));
+    }
+
+    private Reply one(Call call) {
+        var id = call.variable("id");
+        var source = call.query().text("source");
+        var found = source == null ? Futures.join(context.store().message(id)) : from(source, id);
+        var logged = found.orElseThrow(() -> new KontorException(
+                "KON-1404",
+                "there is no message '" + id + "'" + (source == null ? "" : " from " + source)
+                        + "; it was never accepted, or is no longer retained"));
+        new RoleFilter(context, call).require(logged);
+        return Reply.json(200, Views.message(logged));
+    }
+
+    // A message with an Idempotency-Key is stored under its caller's own source, below the route's source.
+    private Optional<LoggedMessage> from(String source, String id) {
+        return Futures.join(context.store().message(source, id))
+                .or(() -> Futures.join(context.store().message(id))
+                        .filter(found -> found.message().source().startsWith(source + "/")));
+    }
+}

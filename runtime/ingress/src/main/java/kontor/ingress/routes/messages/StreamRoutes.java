@@ -1,0 +1,169 @@
+package kontor.ingress.routes.messages;
+
+import io.helidon.http.HeaderName;
+import io.helidon.http.HeaderNames;
+import java.io.IOException;
+import java.util.List;
+import kontor.ingress.access.Authenticator;
+import kontor.ingress.http.Call;
+import kontor.ingress.http.Reply;
+import kontor.ingress.http.RequiredAccess;
+import kontor.ingress.http.Route;
+import kontor.ingress.routes.ApiContext;
+import kontor.ingress.routes.Futures;
+import kontor.ingress.routes.RoleFilter;
+import kontor.ingress.routes.Views;
+import kontor.kernel.message.Message;
+import kontor.kernel.port.Store.LoggedMessage;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/** {@code /events/stream}: the message log as server-sent events, resumable without gaps or duplicates. */
+public final class StreamRoutes {
+    private static final HeaderName LAST_EVENT_ID = HeaderNames.create("Last-Event-ID");
+    private static final HeaderName BUFFERING = HeaderNames.create("X-Accel-Buffering");
+
+    private final ApiContext context;
+    private final EventStreams streams;
+    private final Authenticator authenticator;
+
+    public StreamRoutes(ApiContext context, EventStreams streams, Authenticator authenticator) {
+        this.context = context;
+        this.streams = streams;
+        this.authenticator = authenticator;
+    }
+
+    public List<Route> routes() {
+        return List.of(Route.get(
+                        "/events/stream",
+                        "The messages from now on, or after Last-Event-ID, as server-sent events",
+                        "Message",
+                        this::stream,
+                        "type",
+                        "newest",
+                        "lastEventId",
+                        "Last-Event-ID")
+                .needs(RequiredAccess.READ_SOME_MESSAGE));
+    }
+
+    private Reply stream(Call call) {
+        var type = call.query().text("type");
+        new RoleFilter(context, call).requireType(type);
+        var newest = call.query().number("newest", 1);
+        if (newest != null && newest > EventStream.PAGE) {
+            throw new KontorException(
+                    "KON-1442",
+                    "the parameter 'newest' is " + newest + "; at most " + EventStream.PAGE + " are sent at a time");
+        }
+        var last = call.header(LAST_EVENT_ID);
+        long from = from(last == null ? call.query().text("lastEventId") : last);
+        if (call.method().equals("HEAD")) {
+            return Reply.text(200, "text/event-stream", "");
+        }
+        streams.reserve();
+        EventStreams.Body body = newest == null
+                ? stream -> follow(call, stream, from, type)
+                : stream -> watch(call, stream, from, type, newest.intValue());
+        return Reply.streamed("text/event-stream", out -> streams.run(out, body))
+                .with(HeaderNames.CACHE_CONTROL, "no-cache")
+                .with(BUFFERING, "no");
+    }
+
+    private long from(@Nullable String last) {
+        if (last == null || last.isEmpty()) {
+            return Futures.join(context.store().lastPosition());
+        }
+        var position = StreamEventIds.position(last);
+        if (position != null) {
+            // A log that was restored from a backup may end before this position.
+            return Math.min(position, Futures.join(context.store().lastPosition()));
+        }
+        return Futures.join(context.store().message(Message.EVENTS, last))
+                .or(() -> Futures.join(context.store().message(last)))
+                .map(LoggedMessage::position)
+                .orElseThrow(() -> new KontorException(
+                        "KON-1404",
+                        "there is no message '" + last + "' to resume after; it was never accepted, or is no"
+                                + " longer retained. Without Last-Event-ID the stream starts now"));
+    }
+
+    /**
+     * Tails the log from a position. The gateway only wakes the stream, so a slow reader costs no memory and no message
+     * is missed between catching up and following.
+     */
+    private void follow(Call call, EventStream stream, long from, @Nullable String type) throws IOException {
+        var filter = new RoleFilter(context, call);
+        listening(stream, () -> {
+            long position = from;
+            while (stream.open()) {
+                var page = Futures.join(context.store().messagesAfter(position, EventStream.PAGE));
+                // After the read, so that nothing accepted after a revocation is sent.
+                if (!authenticator.isStillValid(call.bearerToken())) {
+                    return;
+                }
+                for (var logged : page) {
+                    position = logged.position();
+                    if ((type == null || type.equals(logged.message().type())) && filter.sees(logged)) {
+                        stream.send(StreamEventIds.of(logged), Views.message(logged));
+                    }
+                }
+                stream.flush();
+                if (page.isEmpty()) {
+                    stream.await();
+                }
+            }
+        });
+    }
+
+    /**
+     * Reads a few times a second at most, and skips all but the newest messages, for a person watching. The work does
+     * not grow with the rate of messages.
+     */
+    private void watch(Call call, EventStream stream, long from, @Nullable String type, int newest) throws IOException {
+        var filter = new RoleFilter(context, call);
+        listening(stream, () -> {
+            long position = from;
+            while (stream.open()) {
+                var page = Futures.join(context.store().messages(type, null, newest, null));
+                if (!authenticator.isStillValid(call.bearerToken())) {
+                    return;
+                }
+                long seen = position;
+                var fresh = page.items().stream()
+                        .filter(logged -> logged.position() > seen)
+                        .toList()
+                        .reversed();
+                // The messages before this page may be new too.
+                if (fresh.size() == page.items().size() && page.cursor() != null) {
+                    stream.gap();
+                }
+                for (var logged : fresh) {
+                    position = logged.position();
+                    if (filter.sees(logged)) {
+                        stream.send(StreamEventIds.of(logged), Views.message(logged));
+                    }
+                }
+                stream.flush();
+                stream.pause();
+                stream.await();
+            }
+        });
+    }
+
+    /** A stream's loop, which new messages wake. */
+    @FunctionalInterface
+    private interface Loop {
+        void run() throws IOException;
+    }
+
+    private void listening(EventStream stream, Loop loop) throws IOException {
+        try (var _ = context.gateway().listen(_ -> stream.wake())) {
+            stream.comment("kontor");
+            loop.run();
+        } catch (IOException | RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new IllegalStateException("the listener could not be closed", e);
+        }
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The routes by which messages enter and leave a node: {@code /events} with its stream, {@code /api}, {@code /webhooks}
+ * and {@code /subscriptions}. Begin with {@link kontor.ingress.routes.messages.EventsRoutes}.
+ */
+@NullMarked
+package kontor.ingress.routes.messages;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,79 @@
+package kontor.ingress.routes.operations;
+
+import io.helidon.http.HeaderNames;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import kontor.ingress.http.Reply;
+import kontor.ingress.http.RequiredAccess;
+import kontor.ingress.http.Route;
+import kontor.ingress.metrics.PrometheusMetrics;
+import kontor.ingress.routes.ApiContext;
+import kontor.ingress.server.ActiveRequests;
+import kontor.kernel.model.Json;
+
+/** {@code /health} and {@code /metrics}: liveness, readiness, and metrics for Prometheus. */
+public final class HealthRoutes {
+    private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
+
+    private final ApiContext context;
+    private final ActiveRequests activeRequests;
+    private final PrometheusMetrics metrics;
+
+    public HealthRoutes(ApiContext context, ActiveRequests activeRequests, PrometheusMetrics metrics) {
+        this.context = context;
+        this.activeRequests = activeRequests;
+        this.metrics = metrics;
+        metrics.gauge(
+                "ready", "1 while the node can take messages", () -> notReady().isEmpty() ? 1 : 0);
+        metrics.gauge(
+                "store.trouble",
+                "1 while the store takes no writes",
+                () -> context.store().trouble() == null ? 0 : 1);
+    }
+
+    public List<Route> routes() {
+        return List.of(
+                Route.get("/health/alive", "Whether the process responds", "Health", _ -> alive())
+                        .needs(RequiredAccess.NO_CREDENTIAL),
+                Route.get("/health/ready", "Whether the node can accept messages", "Health", _ -> ready())
+                        .needs(RequiredAccess.NO_CREDENTIAL),
+                Route.of(
+                                "GET",
+                                "/metrics",
+                                new Route.Doc("Metrics in Prometheus' format", List.of(), null, 200, null),
+                                _ -> scrape())
+                        .needs(RequiredAccess.READ_NODE));
+    }
+
+    private static Reply alive() {
+        return Reply.json(200, Json.object().put("status", "up")).with(HeaderNames.CACHE_CONTROL, "no-store");
+    }
+
+    private Map<String, String> notReady() {
+        var notReady = new TreeMap<>(context.gateway().notReady());
+        var trouble = context.store().trouble();
+        if (trouble != null) {
+            notReady.put("store", trouble);
+        }
+        if (!activeRequests.open()) {
+            notReady.put("http", "shutting down");
+        }
+        return notReady;
+    }
+
+    private Reply ready() {
+        var notReady = notReady();
+        var body = Json.object().put("status", notReady.isEmpty() ? "up" : "down");
+        var parts = body.putObject("notReady");
+        notReady.forEach(parts::put);
+        return Reply.json(notReady.isEmpty() ? 200 : 503, body).with(HeaderNames.CACHE_CONTROL, "no-store");
+    }
+
+    private Reply scrape() {
+        Supplier<Map<String, Double>> ofNode = context.gateway()::figures;
+        Supplier<Map<String, Double>> ofStore = context.store()::figures;
+        return Reply.text(200, PROMETHEUS, metrics.scrape(Map.of("node", ofNode, "store", ofStore)));
+    }
+}

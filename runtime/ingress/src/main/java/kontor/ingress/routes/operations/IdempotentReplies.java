@@ -1,0 +1,78 @@
+package kontor.ingress.routes.operations;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import kontor.ingress.http.Call;
+import kontor.ingress.http.Problems;
+import kontor.ingress.http.Reply;
+import kontor.ingress.http.Route;
+import kontor.sdk.KontorException;
+
+/**
+ * Caches the replies to operations (retry, cancel, pause, …) by {@code Idempotency-Key}, so that the same key gets the
+ * same reply. The cache is in memory only, because each operation is safe to repeat.
+ */
+public final class IdempotentReplies {
+    private static final int MAX_ENTRIES = 10_000;
+
+    private final Map<String, Entry> entries = new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Entry> eldest) {
+            return size() > MAX_ENTRIES;
+        }
+    };
+
+    private record Entry(String operation, CompletableFuture<Reply> reply) {}
+
+    /** Executes an operation once per key. Refused (KON-1409) if the key was already used for another operation. */
+    Reply once(Call call, Route.Handler handler) throws Exception {
+        var key = call.idempotencyKey();
+        if (key == null) {
+            return handler.handle(call);
+        }
+        var owned = Call.sourceOf("", call.by()) + "/" + key;
+        var operation = String.join("/", call.path());
+        var mine = new Entry(operation, new CompletableFuture<>());
+        Entry first;
+        synchronized (entries) {
+            first = entries.putIfAbsent(owned, mine);
+        }
+        if (first == null) {
+            return execute(owned, mine, call, handler);
+        }
+        if (!first.operation.equals(operation)) {
+            throw new KontorException(
+                    "KON-1409", "the Idempotency-Key '" + key + "' was used for another operation; use a new one");
+        }
+        return waitFor(first);
+    }
+
+    private Reply execute(String key, Entry mine, Call call, Route.Handler handler) throws Exception {
+        try {
+            var reply = handler.handle(call);
+            mine.reply.complete(reply);
+            return reply;
+        } catch (Exception e) {
+            // A refusal is cached like any reply; a failure may be retried with the same key.
+            if (!(e instanceof KontorException refusal) || Problems.status(refusal.code()) >= 500) {
+                synchronized (entries) {
+                    entries.remove(key);
+                }
+            }
+            mine.reply.completeExceptionally(e);
+            throw e;
+        }
+    }
+
+    private static Reply waitFor(Entry first) throws Exception {
+        try {
+            return first.reply.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof Exception cause ? cause : e;
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package kontor.ingress.routes.operations;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.helidon.http.HeaderNames;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import kontor.ingress.access.Authenticator;
+import kontor.ingress.access.KeyAdmin;
+import kontor.ingress.http.Call;
+import kontor.ingress.http.Reply;
+import kontor.ingress.http.Route;
+import kontor.ingress.routes.ApiContext;
+import kontor.ingress.routes.JsonMembers;
+import kontor.ingress.routes.Views;
+import kontor.kernel.access.Permission;
+import kontor.kernel.access.Policy;
+import kontor.kernel.access.Roles;
+import kontor.kernel.message.Refusal;
+import kontor.kernel.model.Fit;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Nearest;
+import kontor.kernel.text.TimeText;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** {@code /keys} and {@code /roles}, for administrators. */
+public final class KeysRoutes {
+    private static final Logger LOG = LoggerFactory.getLogger(KeysRoutes.class);
+    private static final int MAX_BODY_BYTES = 64 * 1024;
+
+    private final Authenticator authenticator;
+    private final Policy policy;
+    private final Roles roles;
+    private final KeyAdmin admin;
+
+    public KeysRoutes(ApiContext context, Authenticator authenticator, Policy policy) {
+        this.authenticator = authenticator;
+        this.policy = policy;
+        this.roles = context.settings().access().roles();
+        this.admin = new KeyAdmin(
+                authenticator.keys(), roles, context.settings().keys().keySet());
+    }
+
+    public List<Route> routes() {
+        return List.of(
+                Route.get("/keys", "Keys, and people who are signed in", "Keys", _ -> reply(200, admin.list())),
+                post("/keys", "Creates a key, and shows its secret once", "NewKey", 201, this::add),
+                post("/keys/{id}/rotate", "Gives a key a new secret", "Rotation", 200, this::rotate),
+                Route.of(
+                        "POST",
+                        "/keys/{id}/revoke",
+                        new Route.Doc("Revokes a key, or signs a person out", List.of(), null, 200, "Key"),
+                        call -> logged(call, "revoked", 200, admin.revoke(call.variable("id"), call.by()))),
+                Route.get("/roles", "The named roles with their permissions", "Roles", _ -> roles()));
+    }
+
+    private static Route post(String pattern, String summary, String body, int status, Route.Handler handler) {
+        return Route.of("POST", pattern, new Route.Doc(summary, List.of(), body, status, "Key"), handler);
+    }
+
+    private Reply add(Call call) {
+        var body = body(call, List.of("name", "roles", "expiresAt"));
+        var given = body.path("roles");
+        if (!given.isArray() || !given.valueStream().allMatch(JsonNode::isTextual)) {
+            throw Refusal.at("KON-1422", "/roles", "expected a list of roles, as [\"reader\"]");
+        }
+        var wanted = given.valueStream().map(JsonNode::textValue).toList();
+        wanted.forEach(this::requireTarget);
+        var expires = body.hasNonNull("expiresAt") ? expiry(body) : null;
+        var made = admin.add(JsonMembers.required(body, "name", ""), wanted, expires, call.by());
+        return logged(call, "added", 201, made.put("open", authenticator.open()));
+    }
+
+    private static Instant expiry(ObjectNode body) {
+        try {
+            return TimeText.instant(JsonMembers.required(body, "expiresAt", ""));
+        } catch (DateTimeException e) {
+            throw Refusal.at("KON-1422", "/expiresAt", String.valueOf(e.getMessage()));
+        }
+    }
+
+    // Without this check, a misspelt noun would be noticed only when the key is used.
+    private void requireTarget(String given) {
+        var role = roles.require(given);
+        var unknown = role.contains(":") ? policy.unknownTarget(Permission.parse(role)) : null;
+        if (unknown != null) {
+            throw Refusal.at("KON-1651", "/roles", role + " would allow nothing: " + unknown);
+        }
+    }
+
+    private Reply rotate(Call call) {
+        var grace = body(call, List.of("graceSeconds")).path("graceSeconds");
+        if (!grace.isMissingNode() && !grace.isNull() && !grace.isInt()) {
+            throw Refusal.at("KON-1422", "/graceSeconds", "expected a whole number of seconds, up to 30 days");
+        }
+        var rotated = admin.rotate(call.variable("id"), Duration.ofSeconds(grace.asInt()), call.by());
+        return logged(call, "rotated", 200, rotated);
+    }
+
+    private static ObjectNode body(Call call, List<String> members) {
+        var bytes = call.jsonBytes(MAX_BODY_BYTES);
+        if (!((bytes.length == 0 ? Json.object() : Json.parseWhole(bytes)) instanceof ObjectNode body)) {
+            throw Refusal.at("KON-1422", "", "expected an object with " + String.join(", ", members));
+        }
+        body.fieldNames().forEachRemaining(name -> {
+            if (!members.contains(name)) {
+                var hint = Nearest.hint(name, members, "expected " + String.join(", ", members));
+                throw Refusal.at("KON-1422", "/" + Fit.escape(name), "unknown member; " + hint);
+            }
+        });
+        return body;
+    }
+
+    private static Reply logged(Call call, String done, int status, ObjectNode key) {
+        var by = call.by() == null ? "a caller on this machine" : call.by();
+        LOG.info("{} {} the key {} with the roles {}", by, done, key.path("name"), key.path("roles"));
+        return reply(status, key);
+    }
+
+    private static Reply reply(int status, ObjectNode body) {
+        return Reply.json(status, body).with(HeaderNames.CACHE_CONTROL, "no-store");
+    }
+
+    private Reply roles() {
+        return Reply.json(200, Views.list(roles.all(), null, role -> {
+            var view = Json.object().put("role", role.name());
+            var permissions = view.putArray("permissions");
+            role.permissions().forEach(one -> permissions.add(one.toString()));
+            return view;
+        }));
+    }
+}

@@ -1,0 +1,121 @@
+package kontor.ingress.routes.operations;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import kontor.ingress.http.Call;
+import kontor.ingress.http.Reply;
+import kontor.ingress.http.RequiredAccess;
+import kontor.ingress.http.Route;
+import kontor.ingress.routes.ApiContext;
+import kontor.ingress.routes.Futures;
+import kontor.ingress.routes.RoleFilter;
+import kontor.ingress.routes.Views;
+import kontor.kernel.model.Nearest;
+import kontor.kernel.model.RuleModel.Listens;
+import kontor.kernel.port.Gateway.ScheduleView;
+import kontor.kernel.port.Store.ScheduleRow;
+import kontor.sdk.KontorException;
+
+/** {@code /schedules}: lists the scheduled rules, and runs, pauses or resumes them. */
+public final class SchedulesRoutes {
+    /** The number of upcoming ticks that a schedule shows. */
+    private static final int UPCOMING = 5;
+
+    private final ApiContext context;
+    private final IdempotentReplies replies;
+
+    public SchedulesRoutes(ApiContext context, IdempotentReplies replies) {
+        this.context = context;
+        this.replies = replies;
+    }
+
+    public List<Route> routes() {
+        return List.of(
+                Route.get(
+                                "/schedules",
+                                "Every schedule: its next tick, its last ticks and their runs",
+                                "Schedules",
+                                this::list)
+                        .needs(RequiredAccess.SEE_SOME_BUSINESS),
+                Route.get(
+                                "/schedules/{rule}",
+                                "One schedule",
+                                "Schedule",
+                                call -> Reply.json(200, view(requireSchedule(call), rows())))
+                        .needs(RequiredAccess.SEE_SOME_BUSINESS),
+                operation("run", "Runs a schedule's rule now", 202, "Accepted", this::run),
+                operation("pause", "Pauses a schedule", 200, "Schedule", call -> pause(call, true)),
+                operation("resume", "Resumes a schedule", 200, "Schedule", call -> pause(call, false)));
+    }
+
+    private Route operation(String word, String summary, int status, String response, Route.Handler handler) {
+        return Route.of(
+                        "POST",
+                        "/schedules/{rule}/" + word,
+                        new Route.Doc(summary, List.of("Idempotency-Key"), null, status, response),
+                        call -> {
+                            new RoleFilter(context, call).requireOperating(call.variable("rule"));
+                            return replies.once(call, handler);
+                        })
+                .needs(RequiredAccess.OPERATE_SOME_BUSINESS);
+    }
+
+    private Reply list(Call call) {
+        var rows = rows();
+        var filter = new RoleFilter(context, call);
+        var schedules = Futures.join(context.gateway().schedules()).stream()
+                .filter(one -> filter.seesRule(one.rule()))
+                .toList();
+        return Reply.json(200, Views.list(schedules, null, one -> view(one, rows)));
+    }
+
+    private Map<String, ScheduleRow> rows() {
+        var rows = new HashMap<String, ScheduleRow>();
+        Futures.join(context.store().schedules()).forEach(row -> rows.put(row.rule(), row));
+        return rows;
+    }
+
+    private ObjectNode view(ScheduleView schedule, Map<String, ScheduleRow> rows) {
+        var row = rows.get(context.model().firstNameOf(schedule.rule()));
+        var view = Views.schedule(schedule, row == null ? List.of() : row.ticks());
+        var upcoming = view.put("skipped", row == null ? 0 : row.skipped()).putArray("upcoming");
+        var rule = context.model().rule(schedule.rule());
+        var next = schedule.next();
+        if (next != null && rule != null && rule.listens() instanceof Listens.Ticks ticks) {
+            upcoming.add(Views.time(next));
+            ticks.cron().following(next, UPCOMING - 1).forEach(tick -> upcoming.add(Views.time(tick)));
+        }
+        return view;
+    }
+
+    private Reply run(Call call) {
+        var rule = requireSchedule(call).rule();
+        return Reply.json(202, Views.accepted(Futures.join(context.gateway().tickNow(rule, call.by()))));
+    }
+
+    private Reply pause(Call call, boolean paused) {
+        var rule = requireSchedule(call).rule();
+        Futures.join(context.gateway().pause(rule, paused, call.by()));
+        return Reply.json(200, view(requireSchedule(call), rows()));
+    }
+
+    private ScheduleView requireSchedule(Call call) {
+        var rule = call.variable("rule");
+        new RoleFilter(context, call).requireRule(rule);
+        var schedules = Futures.join(context.gateway().schedules());
+        return schedules.stream()
+                .filter(one -> context.model().lineage().part(rule).names().contains(one.rule()))
+                .findFirst()
+                .orElseThrow(() -> new KontorException(
+                        "KON-1404",
+                        "there is no schedule '" + rule + "'; "
+                                + Nearest.hint(
+                                        rule,
+                                        schedules.stream()
+                                                .map(ScheduleView::rule)
+                                                .toList(),
+                                        "GET /schedules lists them")));
+    }
+}

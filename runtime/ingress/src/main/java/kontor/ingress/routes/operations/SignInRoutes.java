@@ -1,0 +1,154 @@
+package kontor.ingress.routes.operations;
+
+import static kontor.kernel.access.Permission.Operation.READ;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.helidon.http.HeaderNames;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import kontor.ingress.access.Keys;
+import kontor.ingress.access.OidcClient;
+import kontor.ingress.access.Principal;
+import kontor.ingress.http.Call;
+import kontor.ingress.http.Reply;
+import kontor.ingress.http.RequiredAccess;
+import kontor.ingress.http.Route;
+import kontor.ingress.routes.ApiContext;
+import kontor.ingress.routes.JsonMembers;
+import kontor.ingress.routes.Views;
+import kontor.kernel.access.Permission;
+import kontor.kernel.message.Refusal;
+import kontor.kernel.model.Json;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code /auth}: the caller's own identity, and the console's sign-in. The browser keeps the state and the PKCE verifier between
+ * the two steps, so any node of a cluster can answer either. No cookie is set, so no other site can act for a person.
+ */
+public final class SignInRoutes {
+    private static final int MAX_BODY_BYTES = 16 * 1024;
+
+    /** The areas that the console offers only to callers who may use them. */
+    private static final Map<String, RequiredAccess> AREAS = Map.of(
+            "administer", RequiredAccess.ADMINISTER,
+            "everything", RequiredAccess.READ_ALL,
+            "node", RequiredAccess.READ_NODE,
+            "entities", RequiredAccess.READ_SOME_NOUN,
+            "messages", RequiredAccess.READ_SOME_MESSAGE,
+            "send", RequiredAccess.SEND_SOME_VERB,
+            "runs", RequiredAccess.SEE_SOME_BUSINESS,
+            "operate", RequiredAccess.OPERATE_SOME_BUSINESS,
+            "tasks", RequiredAccess.of(Permission.noun(READ, "Task")),
+            "deliveries", RequiredAccess.of(Permission.noun(READ, "Delivery")));
+
+    private final ApiContext context;
+    private final Keys keys;
+    private final @Nullable OidcClient provider;
+
+    public SignInRoutes(ApiContext context, Keys keys, @Nullable OidcClient provider) {
+        this.context = context;
+        this.keys = keys;
+        this.provider = provider;
+    }
+
+    public List<Route> routes() {
+        return List.of(
+                Route.get("/auth", "Whether people can sign in", "AnyObject", _ -> options())
+                        .needs(RequiredAccess.NO_CREDENTIAL),
+                Route.get("/auth/me", "The caller, with its roles and permissions", "Caller", this::me)
+                        .needs(RequiredAccess.ANY_CALLER),
+                post("/auth/start", "Begins a sign-in with OpenID Connect", this::start)
+                        .needs(RequiredAccess.NO_CREDENTIAL),
+                post("/auth/finish", "Exchanges the provider's code for a session", this::finish)
+                        .needs(RequiredAccess.NO_CREDENTIAL),
+                post("/auth/sign-out", "Ends the caller's session", this::signOut)
+                        .needs(RequiredAccess.ANY_CALLER));
+    }
+
+    private static Route post(String pattern, String summary, Route.Handler handler) {
+        return Route.of("POST", pattern, new Route.Doc(summary, List.of(), "AnyObject", 200, "AnyObject"), handler);
+    }
+
+    private Reply options() {
+        return reply(Json.object().put("signIn", provider != null));
+    }
+
+    private Reply me(Call call) {
+        var caller = Objects.requireNonNull(call.principal());
+        var view = Json.object()
+                .put("name", caller.name())
+                .put("kind", caller.kind().name().toLowerCase(Locale.ROOT))
+                .put("expiresAt", Views.time(caller.expiresAt()));
+        caller.roles().forEach(view.putArray("roles")::add);
+        var permissions = view.putArray("permissions");
+        context.settings().access().roles().permissions(caller.roles()).forEach(one -> permissions.add(one.toString()));
+        AREAS.keySet().stream()
+                .filter(area ->
+                        AREAS.getOrDefault(area, RequiredAccess.ADMINISTER).isMetBy(call.rights(), ""))
+                .sorted()
+                .forEach(view.putArray("areas")::add);
+        return reply(view);
+    }
+
+    private Reply start(Call call) {
+        var start = provider().start(JsonMembers.required(body(call), "redirect", ""));
+        return reply(Json.object()
+                .put("url", start.url())
+                .put("state", start.state())
+                .put("verifier", start.verifier())
+                .put("redirect", start.redirect()));
+    }
+
+    private Reply finish(Call call) {
+        var client = provider();
+        var body = body(call);
+        var person = client.finish(
+                JsonMembers.required(body, "code", ""),
+                JsonMembers.required(body, "verifier", ""),
+                JsonMembers.required(body, "redirect", ""));
+        var roles = context.settings()
+                .access()
+                .roles()
+                .ofPerson(person.verified() ? person.name() : null, person.roles(), person.groups());
+        if (roles.isEmpty()) {
+            throw new KontorException(
+                    "KON-1662",
+                    person.name() + " has signed in, but has no role here; ask an administrator for one (a role at the"
+                            + " identity provider, or groups or people in http.roles)");
+        }
+        // No stored key has an @ or a colon in its name, so a person cannot be mistaken for a key in histories.
+        var name =
+                person.name().contains("@") && !person.name().contains(":") ? person.name() : "user:" + person.name();
+        return reply(Json.object().put("name", name).put("key", keys.signIn(name, roles, client.session())));
+    }
+
+    private Reply signOut(Call call) {
+        var token = call.bearerToken();
+        var person = Objects.requireNonNull(call.principal()).kind() == Principal.Kind.PERSON;
+        if (person && token != null) {
+            keys.signOut(token);
+        }
+        return reply(Json.object().put("signedOut", person));
+    }
+
+    private OidcClient provider() {
+        if (provider == null) {
+            throw new KontorException("KON-1404", "this node has no identity provider (http.oidc); use a key");
+        }
+        return provider;
+    }
+
+    private static ObjectNode body(Call call) {
+        if (call.json(MAX_BODY_BYTES) instanceof ObjectNode body) {
+            return body;
+        }
+        throw Refusal.at("KON-1422", "", "expected an object");
+    }
+
+    private static Reply reply(ObjectNode body) {
+        return Reply.json(200, body).with(HeaderNames.CACHE_CONTROL, "no-store");
+    }
+}

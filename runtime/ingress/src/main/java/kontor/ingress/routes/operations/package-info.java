@@ -1,0 +1,8 @@
+/**
+ * The routes for operating a node: runs, schedules, releases, keys, sign-in, health and the console. Begin with
+ * {@link kontor.ingress.routes.operations.RunsRoutes}.
+ */
+@NullMarked
+package kontor.ingress.routes.operations;
+
+import org.jspecify.annotations.NullMarked;

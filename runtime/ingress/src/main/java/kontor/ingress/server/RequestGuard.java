@@ -1,0 +1,122 @@
+package kontor.ingress.server;
+
+import io.helidon.http.HeaderName;
+import io.helidon.http.HeaderNames;
+import io.helidon.http.Headers;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import kontor.ingress.IngressSettings;
+import kontor.ingress.access.Authenticator;
+import kontor.ingress.http.Call;
+import kontor.ingress.http.RateLimiter;
+import kontor.ingress.http.Route;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/** Checks every request before it reaches a route: its origin, its credential and its rate. */
+public final class RequestGuard {
+
+    /** First path segments under which an unrouted request gets 404 or 405 without a credential, instead of 401. */
+    private static final Set<String> PUBLIC_AREAS = Set.of("health", "api", "console", "");
+
+    /**
+     * First path segments that are not rate-limited here: health has no limit, and {@code /api} is limited by account.
+     */
+    private static final Set<String> UNCOUNTED_AREAS = Set.of("health", "api");
+
+    private static final HeaderName FETCH_SITE = HeaderNames.create("Sec-Fetch-Site");
+    /** Headers that proxies add, as are all that begin with {@link #FORWARDED}. */
+    private static final Set<String> PROXY_HEADERS = Set.of("forwarded", "via", "x-real-ip");
+
+    private static final String FORWARDED = "x-forwarded-";
+    /** The names of this machine that a browser's address bar may show for this node. */
+    private static final Pattern THIS_MACHINE =
+            Pattern.compile("(localhost|[a-z0-9-]+\\.localhost|127(\\.\\d{1,3}){3}|\\[::1]|::1)");
+
+    private final IngressSettings settings;
+    private final Authenticator authenticator;
+    private final RateLimiter rateLimiter;
+
+    public RequestGuard(IngressSettings settings, RateLimiter rateLimiter, Authenticator authenticator) {
+        this.settings = settings;
+        this.rateLimiter = rateLimiter;
+        this.authenticator = authenticator;
+    }
+
+    /**
+     * Authenticates a call, or refuses it: KON-1403 from another site or through a proxy while the node is open,
+     * KON-1401 without a valid key, KON-1429 over the rate limit. Health is public; {@code /api} has the business's own
+     * tokens.
+     *
+     * @param route the call's route, which decides whether a credential is needed; null if it has none
+     */
+    void check(Call call, String authority, @Nullable Route route) {
+        var area = call.path().getFirst();
+        if (area.equals("webhooks")) {
+            // The route checks the signature, so a provider may also come through a tunnel to an open node.
+            rateLimiter.count(call::remote);
+            return;
+        }
+        var open = authenticator.open();
+        if (open) {
+            refuseForwarded(call.headers());
+            refuseOtherSites(authority, call.header(HeaderNames.ORIGIN), call.header(FETCH_SITE));
+        }
+        if (route == null ? !PUBLIC_AREAS.contains(area) : route.access().needsCredential()) {
+            var principal = authenticator.principal(call.bearerToken(), open);
+            call.caller(principal, authenticator.rights(principal));
+        }
+        if (!UNCOUNTED_AREAS.contains(area)) {
+            rateLimiter.count(() -> call.by() == null ? call.remote() : call.by());
+        }
+    }
+
+    // A proxy on this machine forwards remote requests, often with this machine's own name in the Host header.
+    private static void refuseForwarded(Headers headers) {
+        for (var header : headers) {
+            var name = header.name().toLowerCase(Locale.ROOT);
+            if (PROXY_HEADERS.contains(name) || name.startsWith(FORWARDED)) {
+                throw new KontorException(
+                        "KON-1403",
+                        "the request was forwarded by a proxy (" + header.name()
+                                + "), but without keys the node answers only to this machine; configure keys"
+                                + " (KONTOR_HTTP_KEYS or http.keys-file)");
+            }
+        }
+    }
+
+    // A page of another site must not reach an open node through its user's browser, either by a name that resolves to
+    // this machine (DNS rebinding) or by a cross-site request.
+    private void refuseOtherSites(String authority, @Nullable String origin, @Nullable String site) {
+        if (!isThisMachine(host(authority))) {
+            throw new KontorException(
+                    "KON-1403",
+                    "the Host header is '" + authority + "', but without keys the node answers only to"
+                            + " names of this machine, as localhost; configure keys (KONTOR_HTTP_KEYS or http.keys-file) to use another"
+                            + " name");
+        }
+        var foreign = (origin != null && !isThisMachine(host(origin.replaceFirst("^[a-z]+://", ""))))
+                || "cross-site".equals(site);
+        if (foreign) {
+            throw new KontorException(
+                    "KON-1403",
+                    "the request comes from a page of another site" + (origin == null ? "" : ", " + origin)
+                            + "; without keys only pages of this machine are answered");
+        }
+    }
+
+    private boolean isThisMachine(String host) {
+        return THIS_MACHINE.matcher(host).matches() || host.equals(settings.host());
+    }
+
+    private static String host(String authority) {
+        var lower = authority.toLowerCase(Locale.ROOT);
+        int bracket = lower.indexOf(']');
+        if (bracket >= 0) {
+            return lower.substring(0, bracket + 1);
+        }
+        int colon = lower.indexOf(':');
+        return colon < 0 ? lower : lower.substring(0, colon);
+    }
+}

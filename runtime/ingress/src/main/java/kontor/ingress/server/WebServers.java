@@ -1,0 +1,36 @@
+package kontor.ingress.server;
+
+import io.helidon.common.socket.SocketOptions;
+import io.helidon.http.DirectHandler;
+import io.helidon.webserver.ErrorHandling;
+import io.helidon.webserver.WebServer;
+import io.helidon.webserver.http.DirectHandlers;
+import io.helidon.webserver.http.HttpRouting;
+import kontor.ingress.IngressSettings;
+
+/** Configures Helidon's server. */
+public final class WebServers {
+    private WebServers() {}
+
+    /** Returns a server, not yet started, that passes every request to the handler. */
+    public static WebServer create(IngressSettings settings, IoWatchdog watchdog, RequestHandler handler) {
+        var direct = DirectHandlers.builder();
+        for (var event : DirectHandler.EventType.values()) {
+            direct.addHandler(event, new ProtocolErrorHandler());
+        }
+        return WebServer.builder()
+                .host(settings.host())
+                .port(settings.port())
+                .shutdownHook(false)
+                .featuresDiscoverServices(false)
+                .protocolsDiscoverServices(false)
+                .addConnectionSelector(new ConnectionSelector(
+                        settings.limits().headerBytes(), watchdog, ConnectionSelector.Timeouts.DEFAULT))
+                .maxTcpConnections(settings.limits().connections())
+                .connectionOptions(SocketOptions.builder().tcpNoDelay(true).build())
+                .directHandlers(direct.build())
+                .errorHandling(ErrorHandling.builder().includeEntity(true).build())
+                .addRouting(HttpRouting.builder().addFilter(handler))
+                .build();
+    }
+}
