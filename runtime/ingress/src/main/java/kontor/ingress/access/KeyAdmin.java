@@ -19,7 +19,10 @@ import kontor.kernel.text.TimeText;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** Adds, lists, rotates and revokes keys, for {@code /keys} and for {@code kontor keys} on a store. Results are the API's JSON. */
+/**
+ * Adds, lists, rotates and revokes keys, for {@code /keys} and for {@code kontor keys} on a store. Results are the
+ * API's JSON.
+ */
 public final class KeyAdmin {
     private static final int MAX_ROLES = 100;
     private static final Duration MAX_GRACE = Duration.ofDays(30);

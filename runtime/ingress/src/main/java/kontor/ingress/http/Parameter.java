@@ -10,7 +10,6 @@ import java.util.Map;
  * @param description its text in the OpenAPI document
  */
 public record Parameter(String in, String schema, String description) {
-
     private static final Map<String, Parameter> KNOWN = Map.ofEntries(
             Map.entry("where", new Parameter("query", "string", "A condition as JSON: {\"status\":\"trial\"}")),
             Map.entry("sort", new Parameter("query", "string", "Fields, comma-separated, each with - for descending")),

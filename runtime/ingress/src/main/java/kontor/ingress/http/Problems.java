@@ -157,7 +157,10 @@ public final class Problems {
         return of(status(code), code, detail, List.of());
     }
 
-    /** Like {@link #of(String, String)} for a verb about one entity: a business refuses it because of the entity's state. */
+    /**
+     * Like {@link #of(String, String)} for a verb about one entity: a business refuses it because of the entity's
+     * state.
+     */
     public static Reply ofRefusedVerb(String code, String detail) {
         return of(code.equals(REFUSED_BY_BUSINESS) ? 409 : status(code), code, detail, List.of());
     }

@@ -12,7 +12,6 @@ public final class Router {
     private final Map<String, List<Entry>> byFirst = new HashMap<>();
 
     public Router(List<Route> routes) {
-
         for (var route : routes) {
             var parts = List.of(route.pattern().substring(1).split("/", -1));
             byFirst.computeIfAbsent(parts.getFirst(), _ -> new ArrayList<>()).add(new Entry(route, parts));

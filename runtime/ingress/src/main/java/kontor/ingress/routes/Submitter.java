@@ -48,7 +48,10 @@ public final class Submitter {
         return submit(List.of(message), wait, fresh).getFirst();
     }
 
-    /** Submits the message of a request, whose id is from {@link IdGenerator#forMessage}, and waits as long as is allowed. */
+    /**
+     * Submits the message of a request, whose id is from {@link IdGenerator#forMessage}, and waits as long as is
+     * allowed.
+     */
     public Admitted submitAndWait(Call call, Message message) {
         return submit(message, Prefer.MAX_WAIT, call.idempotencyKey() == null);
     }

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks every request before it reaches a route: its origin, its credential and its rate. */
 public final class RequestGuard {
-
     /** First path segments under which an unrouted request gets 404 or 405 without a credential, instead of 401. */
     private static final Set<String> PUBLIC_AREAS = Set.of("health", "api", "console", "");
 

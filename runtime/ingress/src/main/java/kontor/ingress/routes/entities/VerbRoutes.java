@@ -21,7 +21,6 @@ import kontor.kernel.port.Gateway.Admitted;
 
 /** {@code POST /db/Task/{id}/complete} and the like: a verb of a noun, about one entity. */
 public final class VerbRoutes {
-
     private final ApiContext context;
 
     public VerbRoutes(ApiContext context) {

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Authenticates and rate-limits the callers of a business's own API. */
 public final class ApiCallers {
-
     private final ApiTokens tokens;
     private final RateLimiter rateLimiter;
     private final Predicate<RuleModel> needsAccount;

@@ -41,7 +41,10 @@ import kontor.sdk.words.Condition;
 import kontor.sdk.words.Noun;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /subscriptions}: partners that get events as webhooks. Each change is a command, so the history names its caller. */
+/**
+ * {@code /subscriptions}: partners that get events as webhooks. Each change is a command, so the history names its
+ * caller.
+ */
 public final class SubscriptionRoutes {
     private static final String PATH = "/subscriptions";
     private static final String SOURCE = "/http" + PATH;
