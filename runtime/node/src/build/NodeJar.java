@@ -18,14 +18,18 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /**
- * Packs the node and all that it needs into one jar: {@code NodeJar.java OUTPUT VERSION TIMESTAMP CLASSPATH}. The build runs it from
- * source.
+ * Packs the node and its dependencies into one jar: {@code NodeJar.java OUTPUT VERSION TIMESTAMP CLASSPATH}. The build
+ * runs this file from source.
  *
- * <p>Entries are copied as they are compressed. Unpacking and packing them again, as maven-shade-plugin does, takes longer than
- * compiling everything. The first jar of the class path that has an entry wins; files that several jars contribute to are joined.
+ * <p>Entries are copied in their compressed form. Recompressing them, as maven-shade-plugin does, takes longer than
+ * compiling everything. The first jar on the class path that has an entry wins; files that several jars contribute to
+ * are concatenated.
  */
 final class NodeJar {
-    /** Signatures and indexes of single jars, modules, and native libraries for debuggers and for systems without a tokenizer. */
+    /**
+     * Signatures and indexes of individual jars, module descriptors, debug symbols, and native libraries for systems
+     * that have no tokenizer.
+     */
     private static final Pattern LEFT_OUT = Pattern.compile(String.join(
             "|",
             "META-INF/[^/]+\\.(SF|DSA|RSA)",
@@ -33,7 +37,7 @@ final class NodeJar {
             "(META-INF/versions/\\d+/)?module-info\\.class",
             "ai/onnxruntime/native/osx-x64/.*",
             "ai/onnxruntime/native/.*(\\.pdb|\\.dSYM/.*)",
-            // The tokenizers of other models than ours.
+            // The tokenizers of models that Kontor does not use.
             "bert-.*"));
 
     private static final Pattern JOINED =
@@ -58,7 +62,7 @@ final class NodeJar {
             var node = new NodeJar(out, Instant.parse(arguments[2]));
             node.write("META-INF/MANIFEST.MF", manifest(arguments[1]));
             for (var part : arguments[3].split(java.io.File.pathSeparator)) {
-                // The module's own classes: their jar is named, too.
+                // A directory holds the module's own classes, whose jar is on the class path too.
                 if (!Files.isDirectory(Path.of(part))) {
                     node.add(Path.of(part));
                 }
@@ -67,7 +71,7 @@ final class NodeJar {
                 node.write(file.getKey(), file.getValue().toByteArray());
             }
         }
-        // A node that runs from the old file goes on with it.
+        // A node that is running from the old file keeps using it.
         Files.move(unfinished, jar, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
     }
 

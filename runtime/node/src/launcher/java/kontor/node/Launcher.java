@@ -2,7 +2,10 @@ package kontor.node;
 
 import java.lang.reflect.InvocationTargetException;
 
-/** The entry of the jar, in bytecode that any Java can load: refuses one that is too old in one line, else starts {@code Main}. */
+/**
+ * The jar's entry point, in bytecode that any Java version can load. Prints one line if the JVM is too old, and
+ * otherwise starts {@code Main}.
+ */
 public final class Launcher {
 
     private static final int NEEDED = 25;

@@ -24,17 +24,17 @@ import kontor.sdk.words.Index;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The businesses of a node, with the class loader that holds them.
+ * The businesses of a node, with their class loader.
  *
- * @param classes their classes, the built-in one first
- * @param loader where they, their vocabularies and their templates are
+ * @param classes the business classes, the built-in one first
+ * @param loader loads the businesses, their vocabularies and their templates
  */
 public record Businesses(List<Class<? extends Business>> classes, ClassLoader loader) {
     /**
-     * Loads business jars. A jar names its businesses in {@code META-INF/services/kontor.sdk.Business}; one that holds only
-     * a vocabulary names none. All jars share one class loader, so that patterns compose over one vocabulary.
+     * Loads business jars. A jar lists its businesses in {@code META-INF/services/kontor.sdk.Business}; a jar with only
+     * a vocabulary lists none. All jars share one class loader, so that patterns compose over one vocabulary.
      *
-     * <p>Refused with KON-1033 when a jar is not there, or a business in it cannot be loaded.
+     * <p>Refused with KON-1033 if a jar is missing or one of its businesses cannot be loaded.
      */
     public static Businesses load(List<Path> jars) {
         ClassLoader parent = Businesses.class.getClassLoader();
@@ -55,7 +55,7 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
         return new Businesses(List.copyOf(classes), loader);
     }
 
-    /** The built-in business and these, from this program's own class path. */
+    /** Returns the built-in business and the given ones, which are on this program's own class path. */
     public static Businesses of(List<Class<? extends Business>> businesses) {
         var classes = new ArrayList<Class<? extends Business>>();
         classes.add(BuiltIn.class);
@@ -79,19 +79,19 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
         }
     }
 
-    /** What they say, taken together. Refused with KON-11xx when it does not fit together. */
+    /** Builds the combined model of the businesses. Refused with KON-11xx if they do not fit together. */
     public Model model(Function<Object, String> fingerprint) {
         return ModelBuilder.build(indexes(), classes, fingerprint);
     }
 
-    /** Whether one of their vocabularies declares a verb of this wire name. */
+    /** Returns whether any of the vocabularies declares a verb with this wire name. */
     boolean declares(String verb) {
         return indexes().stream()
                 .flatMap(index -> index.verbs().stream())
                 .anyMatch(one -> one.name().equals(verb));
     }
 
-    /** Their model with all that their class files tell. */
+    /** Returns the model together with the analysis of the class files. */
     public BusinessCode code() {
         return new BusinessCode(indexes(), classes, this::classFile);
     }
@@ -104,12 +104,15 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
         }
     }
 
-    /** The jars and folders that they were loaded from; none where they are on this program's own class path. */
+    /**
+     * Returns the jars and folders that the businesses were loaded from; empty if they are on this program's own class
+     * path.
+     */
     public List<Path> jars() {
         return loader instanceof Jars jars ? jars.paths : List.of();
     }
 
-    /** Closes their jars. */
+    /** Closes the jars. */
     public void unload() {
         try {
             if (loader instanceof Jars jars) {

@@ -10,9 +10,9 @@ import java.util.function.IntConsumer;
 import jdk.management.VirtualThreadSchedulerMXBean;
 
 /**
- * Sizes the pool that carries virtual threads. One carrier for each core is fastest, because more only wake each other. But nothing
- * preempts a virtual thread: as many rules as there are cores, each in a long computation, would stop all requests. So the pool grows while
- * a new thread has to wait, and shrinks when threads start at once again.
+ * Sizes the pool of carrier threads. One carrier per core is fastest, because additional ones only wake each other. But
+ * virtual threads are not preempted: one long-computing rule per core would stall all requests. So the pool grows while
+ * a new thread has to wait, and shrinks once threads start promptly again.
  */
 final class Carriers {
     private static final String PARALLELISM = "jdk.virtualThreadScheduler.parallelism";
@@ -20,10 +20,10 @@ final class Carriers {
     private static final Duration INTERVAL = Duration.ofMillis(200);
     private static final Duration LATE = Duration.ofMillis(100);
 
-    /** So many long computations at a time leave the node responsive. */
+    /** The node stays responsive with this many long computations at a time. */
     private static final int SPARE = 16;
 
-    /** Probes in a row that start in time before the pool shrinks. */
+    /** The number of consecutive probes that must start on time before the pool shrinks. */
     private static final int CALM = 25;
 
     private final int fewest;

@@ -19,14 +19,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The key ring in a store's journal: both stores and their backups have it, and no rule, noun or message reaches it. Each version
- * is an event, which only one node can add.
+ * Stores the key ring in the store's journal, so that both stores and their backups contain it, and no rule, noun or
+ * message can reach it. Each version is an event, which only one node can append.
  */
 public final class JournalKeyRing implements KeyRingStore {
     private static final Logger LOG = LoggerFactory.getLogger(JournalKeyRing.class);
     private static final String NAME = "kontor|keys";
 
-    /** So many versions stay, so that a slow node finds the place of its own taken. */
+    /** This many versions are retained, so that a slow node finds its sequence number taken. */
     private static final int KEPT = 16;
 
     /** The id of Pekko's serializer of byte arrays. */
@@ -38,12 +38,12 @@ public final class JournalKeyRing implements KeyRingStore {
         this.journal = journal;
     }
 
-    /** The keys in a store. */
+    /** Returns the keys in a store. */
     public static Keys keys(JournalStore store) {
         return new Keys(new JournalKeyRing(store.plain()), PekkoNode.CLOCK);
     }
 
-    /** The same for a node that starts; refused with KON-1231 where it would be open in production. */
+    /** Returns the keys for a starting node. Refused with KON-1231 if the node would be open in production. */
     static Keys keysOfNode(NodeConfig config, JournalStore store) {
         var keys = keys(store);
         if (!keys.ring().closed()) {
@@ -77,7 +77,7 @@ public final class JournalKeyRing implements KeyRingStore {
             }
             throw e;
         }
-        // The place may have been free only because its version was deleted long ago.
+        // The sequence number may have been free only because that version was deleted long ago.
         if (!await(journal.read(NAME, number + KEPT, Long.MAX_VALUE, 1)).isEmpty()) {
             return false;
         }

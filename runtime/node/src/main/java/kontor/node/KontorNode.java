@@ -37,7 +37,7 @@ import kontor.store.personal.PersonalStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A running node: store, shards and HTTP, started in this order and stopped in the other. */
+/** A running node: store, shards and HTTP, started in this order and stopped in reverse. */
 public final class KontorNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KontorNode.class);
     private static final Duration START = Duration.ofSeconds(60);
@@ -77,11 +77,11 @@ public final class KontorNode implements AutoCloseable {
     }
 
     /**
-     * Starts a node and waits until it takes messages.
+     * Starts a node and waits until it accepts messages.
      *
      * <p>Refused with KON-1033 (a business cannot be loaded), KON-11xx (businesses do not fit together), KON-1112 (open
-     * runs of a rule that is gone), KON-1119 (rows that cannot be read), KON-1201 and KON-1231 (open to others), KON-1205 to KON-1207 (the cluster), KON-30xx (the store),
-     * KON-4401 (the language models).
+     * runs of a removed rule), KON-1119 (unreadable rows), KON-1201 and KON-1231 (open to others), KON-1205 to KON-1207
+     * (the cluster), KON-30xx (the store), KON-4401 (the language models).
      */
     public static KontorNode start(NodeConfig config, Businesses businesses) throws InterruptedException {
         Carriers.watch();
@@ -165,7 +165,10 @@ public final class KontorNode implements AutoCloseable {
         return candidate;
     }
 
-    /** Swaps the businesses while the node runs, and tells what that means. Refused as a start is; then those before go on. */
+    /**
+     * Swaps the businesses of the running node and returns a report of the effects. Refused for the same reasons as a
+     * start; the previous businesses then keep running.
+     */
     public ChangeReport deploy(Businesses businesses) {
         return deployments.deploy(candidate(businesses));
     }
@@ -175,12 +178,12 @@ public final class KontorNode implements AutoCloseable {
         return deployments;
     }
 
-    /** Shows in the console what is wrong with the last edit; nothing for an empty list. */
+    /** Shows the problems of the last edit in the console. An empty list clears them. */
     public void show(List<String> problems) {
         ingress.show(problems);
     }
 
-    // Each node of a cluster deletes what is old in the shards that it has.
+    // Each node of a cluster prunes the shards that it owns.
     private static ScheduledExecutorService housekeeping(NodeConfig config, Store store) {
         var executor = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("housekeeping").factory());
@@ -198,12 +201,12 @@ public final class KontorNode implements AutoCloseable {
         });
     }
 
-    /** Where the node listens. */
+    /** Returns the URL at which the node listens. */
     public String url() {
         return ingress.url();
     }
 
-    /** How it is configured. */
+    /** Returns the node's configuration. */
     public NodeConfig config() {
         return config;
     }
@@ -213,12 +216,18 @@ public final class KontorNode implements AutoCloseable {
         return (EmbeddedStore) ((PersonalStore) store).inner();
     }
 
-    /** Completes with the reason when the cluster has gone on without this node: it is to be closed and started anew. */
+    /**
+     * Completes with the reason when the cluster has continued without this node, which must then be closed and
+     * restarted.
+     */
     public CompletionStage<String> lost() {
         return pekko.lost().applyToEither(deployments.lost(), Function.identity());
     }
 
-    /** Stops taking messages, lets what is at work finish, and stops. What does not finish goes on after the next start. */
+    /**
+     * Stops accepting messages, lets executing runs finish, and shuts down. Unfinished runs continue after the next
+     * start.
+     */
     @Override
     public synchronized void close() {
         if (closed) {
@@ -229,7 +238,7 @@ public final class KontorNode implements AutoCloseable {
         ingress.close();
         keys.close();
         try {
-            // A node that is lost can finish nothing.
+            // A node that has lost its cluster cannot finish anything.
             if (!lost().toCompletableFuture().isDone() && !pekko.awaitQuiet(config.shutdown())) {
                 LOG.info("some rules are still at work; they go on after the next start");
             }

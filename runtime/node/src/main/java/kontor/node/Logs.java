@@ -9,15 +9,15 @@ import kontor.node.config.LogForm;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The log: lines for people as {@code logback.xml} has them, or JSON for programs. */
+/** Selects the log's format: text as configured in {@code logback.xml}, or JSON. */
 final class Logs {
     private static final String APPENDER = "err";
 
     private Logs() {}
 
-    /** Writes the log in this form from now on. */
+    /** Switches the log to this format. */
     static void use(LogForm form) {
-        // Whoever embeds a node may have brought another log.
+        // A program that embeds a node may use another logging backend.
         if (form == LogForm.JSON && LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             var root = context.getLogger(Logger.ROOT_LOGGER_NAME);
             if (root.getAppender(APPENDER) instanceof ConsoleAppender<ILoggingEvent> lines) {
@@ -26,7 +26,7 @@ final class Logs {
         }
     }
 
-    /** Makes an appender write JSON: an object a line, with what the thread is at work for as {@code mdc}. */
+    /** Makes an appender write one JSON object per line, with the thread's diagnostic context as {@code mdc}. */
     static void encode(OutputStreamAppender<ILoggingEvent> lines, LoggerContext context) {
         var encoder = new JsonEncoder();
         encoder.setContext(context);

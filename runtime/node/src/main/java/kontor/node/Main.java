@@ -36,10 +36,13 @@ import picocli.CommandLine.HelpCommand;
 public final class Main {
     private Main() {}
 
-    /** Runs a command; exits with 0 (done), 1 (refused), 2 (wrong usage), 3 (the node cannot be reached) or 4
-     * (the cluster has gone on without this node). */
+    /**
+     * Runs a command and exits with 0 (done), 1 (refused), 2 (wrong usage), 3 (the node is unreachable) or 4 (the
+     * cluster has continued without this node).
+     */
     public static void main(String[] args) {
-        // Read when the first virtual thread starts: for those who run the jar without the launcher's flags.
+        // The JVM reads this when the first virtual thread starts. It is set here for users who run the jar without the
+        // launcher's flags.
         System.getProperties().putIfAbsent("jdk.trackAllThreads", "false");
         StartUpCache.onlyAfterAStart();
         UnsafeWarning.silence();

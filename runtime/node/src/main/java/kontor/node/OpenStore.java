@@ -11,16 +11,19 @@ import kontor.store.embedded.EmbeddedStore;
 import kontor.store.embedded.Settings;
 import kontor.store.journal.JournalStore;
 
-/** Opens the store that is configured. */
+/** Opens the configured store. */
 public final class OpenStore {
     private OpenStore() {}
 
-    /** Opens it; refused with KON-30xx. To be closed by the caller. */
+    /** Opens the store, which the caller must close. Refused with KON-30xx. */
     public static JournalStore of(NodeConfig config, Model model, Meters meters) {
         return of(config, model.nouns(), meters);
     }
 
-    /** Opens it without nouns, which leaves their tables as they are: the stored releases tell which names are one. */
+    /**
+     * Opens the store without nouns, which leaves their tables unchanged: only the stored releases show which names
+     * belong to the same noun.
+     */
     public static JournalStore withoutNouns(NodeConfig config, Meters meters) {
         return of(config, List.of(), meters);
     }

@@ -25,8 +25,8 @@ import kontor.node.config.TracingSettings;
 import kontor.sdk.KontorException;
 
 /**
- * Sends spans to a collector, as OpenTelemetry's SDK does: from a bounded queue, in batches, beside the node's own work.
- * What the queue has no room for is lost, and so is what the collector does not take.
+ * Exports spans to a collector through OpenTelemetry's SDK: from a bounded queue, in batches, in the background. Spans
+ * are lost if the queue is full or the collector does not accept them.
  */
 final class OtlpSpans implements Spans {
     private static final ThreadLocal<TraceContext> IDS = new ThreadLocal<>();
@@ -36,7 +36,7 @@ final class OtlpSpans implements Spans {
     private final Sampler sampler;
     private final Tracer tracer;
 
-    /** Ids are functions of what a span is about, not of chance. */
+    /** Supplies ids that are derived from what a span describes, instead of random ones. */
     private static final class GivenIds implements IdGenerator {
         @Override
         public String generateSpanId() {
@@ -55,7 +55,9 @@ final class OtlpSpans implements Spans {
         this.tracer = sdk.getTracer("kontor");
     }
 
-    /** Spans that go where the settings say, nowhere where they say nothing. Refused with KON-1001 when they cannot be used. */
+    /**
+     * Returns an exporter for these settings, or a no-op if tracing is off. Refused with KON-1001 if they are invalid.
+     */
     static Spans open(TracingSettings settings) {
         return settings.isOn() ? open(settings.properties()) : Spans.NONE;
     }
@@ -67,7 +69,7 @@ final class OtlpSpans implements Spans {
                     .disableShutdownHook()
                     .addPropertiesCustomizer(_ -> properties)
                     .addSamplerCustomizer((sampler, _) -> {
-                        // Whether to record is decided once, where a trace begins; it goes with the trace from there.
+                        // Sampling is decided once, where a trace begins, and the decision travels with the trace.
                         configured.set(sampler);
                         return Sampler.alwaysOn();
                     })
@@ -118,7 +120,7 @@ final class OtlpSpans implements Spans {
         }
     }
 
-    /** Sends what is in the queue, for no longer than a few seconds. */
+    /** Flushes the queue, waiting a few seconds at most. */
     @Override
     public void close() {
         var _ = sdk.shutdown().join(LAST_SECONDS, TimeUnit.SECONDS);

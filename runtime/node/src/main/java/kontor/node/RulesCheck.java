@@ -8,10 +8,10 @@ import kontor.kernel.run.RunState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rules that a node does not run yet: whether they fit together, and what they mean for the runs that it has. So an edit can
- * be refused while the node goes on with the rules before.
+ * Checks rules that a node does not run yet: whether they fit together, and how they affect its open runs. An edit can
+ * thus be refused while the node keeps running the previous rules.
  *
- * @deprecated {@link KontorNode#deploy} and {@link kontor.kernel.release.ChangeCheck} tell what becomes of each run
+ * @deprecated {@link KontorNode#deploy} and {@link kontor.kernel.release.ChangeCheck} report the effect on each run
  */
 @Deprecated
 public final class RulesCheck {
@@ -24,11 +24,11 @@ public final class RulesCheck {
     }
 
     /**
-     * A rule that has other code than when its runs began, or none.
+     * A rule that was changed or removed after its runs began.
      *
-     * @param rule its name
-     * @param runs the first of its runs that are not ended
-     * @param code the fingerprint of its code now, null when no business has it any more
+     * @param rule the rule's name
+     * @param runs the first of its open runs
+     * @param code the fingerprint of its current code, or null if no business has the rule any more
      */
     public record Changed(
             String rule, List<String> runs, @Nullable String code) {}
@@ -38,7 +38,7 @@ public final class RulesCheck {
         return new RulesCheck(businesses.code().model());
     }
 
-    /** The rules that have changed under runs of this node which are not ended. */
+    /** Returns the changed rules that have open runs on this node. */
     public List<Changed> changedUnder(KontorNode node) {
         if (node.config().cassandra() != null) {
             return List.of();
@@ -59,7 +59,7 @@ public final class RulesCheck {
         return List.copyOf(changed);
     }
 
-    /** The newest runs of a node that stopped because their rule's code has changed (KON-5102, KON-5103). */
+    /** Returns a node's newest runs that failed because their rule's code changed (KON-5102, KON-5103). */
     public static List<RunRecord> stoppedByChange(KontorNode node) {
         if (node.config().cassandra() != null) {
             return List.of();

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Starts a node and stays until it is stopped. */
+/** Starts a node and blocks until it is stopped. */
 @Command(
         name = "run",
         mixinStandardHelpOptions = true,
@@ -31,7 +31,7 @@ final class RunCommand implements Callable<Integer> {
               curl -s URL/db             # what they keep; for people: URL/
             """;
 
-    /** The exit code of a node that the cluster has gone on without. */
+    /** The exit code when the cluster has continued without this node. */
     private static final int LOST = 4;
 
     @Mixin

@@ -6,12 +6,12 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JVM's start-up cache, which the launcher has the first node write when it stops. The JVM writes it however the process
- * ends. A command that fails has loaded a few classes only: its recording is taken away before the JVM makes a cache of it, which
- * also takes most of the time.
+ * The JVM's start-up cache, which the first node writes when it stops, as arranged by the launcher. The JVM writes it
+ * no matter how the process ends. A failed command has loaded only a few classes, so its recording is deleted before
+ * the JVM turns it into a cache, which is also the slowest part.
  */
 final class StartUpCache {
-    /** The folder of the cache, where this JVM is to write it. */
+    /** The cache's folder, or null if this JVM does not write a cache. */
     private static final @Nullable Path FOLDER = folder();
 
     private static volatile boolean trained;
@@ -23,7 +23,7 @@ final class StartUpCache {
         return folder == null ? null : Path.of(folder);
     }
 
-    /** Has the cache written only if a node has run when this process ends. */
+    /** Ensures that the cache is written only if this process has run a node. */
     static void onlyAfterAStart() {
         var folder = FOLDER;
         if (folder != null) {
@@ -31,7 +31,7 @@ final class StartUpCache {
         }
     }
 
-    /** A node runs. */
+    /** Records that a node has started. */
     static void trained() {
         trained = true;
     }
@@ -46,12 +46,12 @@ final class StartUpCache {
             }
             Files.deleteIfExists(folder);
         } catch (IOException e) {
-            // Another start that failed was faster, or the next start has a small cache.
+            // Either another failed start deleted it first, or the next start gets a small cache.
         }
         silence();
     }
 
-    /** Says why the process takes some seconds more to end, the last that this process prints. */
+    /** Explains why the process takes a few more seconds to end. This is its last output. */
     static void announce() {
         if (FOLDER == null || !trained) {
             return;
@@ -60,7 +60,7 @@ final class StartUpCache {
         silence();
     }
 
-    /** What the JVM prints while it writes is of no use to anybody, and no option silences it. */
+    /** The JVM's output while it writes the cache is useless, and no option silences it. */
     private static void silence() {
         System.err.close();
         System.out.close();

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stripe, Shippo and the web. In development a sandbox stands in for a vendor without a key, and for the supplier of the
- * examples; in production nothing stands in for anything.
+ * The connectors for Stripe, Shippo and {@code fetch}. In development a sandbox stands in for any vendor without a key,
+ * and for the examples' supplier. Production has no sandbox.
  */
 final class Vendors implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Vendors.class);
@@ -38,7 +38,7 @@ final class Vendors implements AutoCloseable {
         this.sandbox = sandbox;
     }
 
-    /** The connectors of a node; refused with KON-1001 when their settings cannot be meant. */
+    /** Opens a node's connectors. Refused with KON-1001 if their settings are invalid. */
     static Vendors open(NodeConfig config) {
         var settings = config.connectors();
         if (config.production()) {

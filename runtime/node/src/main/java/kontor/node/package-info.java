@@ -1,3 +1,7 @@
+/**
+ * The entry point, and the wiring of store, shards, connectors and HTTP server into a running node. Begin with
+ * {@link kontor.node.KontorNode}.
+ */
 @NullMarked
 package kontor.node;
 

@@ -3,7 +3,7 @@ package kontor.node.cli;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** The path and query of a call. Segments and values are percent-encoded, so that ids may hold anything. */
+/** The path and query of a request. Segments and values are percent-encoded, so ids may contain any character. */
 final class Address {
     private static final String UNRESERVED = "-._~";
 
@@ -12,7 +12,7 @@ final class Address {
 
     private Address() {}
 
-    /** A path of these segments. */
+    /** Returns the path with these segments. */
     static Address of(String... segments) {
         var address = new Address();
         for (var segment : segments) {
@@ -21,7 +21,7 @@ final class Address {
         return address;
     }
 
-    /** An entity: the long form, which is right for every id. */
+    /** Returns an entity's path in the long form, which works for every id. */
     static Address entity(String noun, String id, String... more) {
         var address = of("db", noun, "id", id);
         for (var segment : more) {
@@ -30,7 +30,7 @@ final class Address {
         return address;
     }
 
-    /** Adds a parameter, unless it is null. */
+    /** Adds a query parameter, unless its value is null. */
     Address with(String name, @Nullable Object value) {
         if (value != null) {
             text.append(queried ? '&' : '?').append(name).append('=').append(encode(value.toString()));
@@ -39,7 +39,6 @@ final class Address {
         return this;
     }
 
-    /** The same, to add other parameters to. */
     Address copy() {
         var copy = new Address();
         copy.text.append(text);
@@ -47,7 +46,7 @@ final class Address {
         return copy;
     }
 
-    // "." and ".." would be taken as steps in the tree.
+    // Unescaped, "." and ".." would be resolved as relative path segments.
     private static String segment(String segment) {
         var steps = segment.equals(".") || segment.equals("..");
         return steps ? segment.replace(".", "%2E") : encode(segment);

@@ -8,9 +8,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What every command has: help, and where it prints. */
+/** The base of all commands: the help option and the output streams. */
 abstract class BaseCommand implements Callable<Integer> {
-    // Picocli sets it before anything is asked of the command.
+    // Injected by picocli before the command is used.
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -19,7 +19,7 @@ abstract class BaseCommand implements Callable<Integer> {
             usageHelp = true,
             order = 100,
             description = "Show this help and exit.")
-    @SuppressWarnings("unused") // picocli asks for it
+    @SuppressWarnings("unused") // read by picocli
     private boolean help;
 
     @Override
@@ -31,10 +31,9 @@ abstract class BaseCommand implements Callable<Integer> {
         }
     }
 
-    /** Does it; answers the exit code. */
+    /** Runs the command and returns its exit code. */
     abstract int execute();
 
-    /** The command line that this command is of. */
     final CommandLine commandLine() {
         return spec.commandLine();
     }
@@ -47,7 +46,7 @@ abstract class BaseCommand implements Callable<Integer> {
         return spec.commandLine().getErr();
     }
 
-    /** Wrong usage: told with the way to the command's help, exit 2. */
+    /** Returns a usage error, which is printed with a pointer to the command's help and exits with 2. */
     final ParameterException usage(String message) {
         return new ParameterException(spec.commandLine(), message);
     }

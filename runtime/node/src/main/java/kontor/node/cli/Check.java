@@ -3,15 +3,14 @@ package kontor.node.cli;
 import java.util.Locale;
 
 /**
- * One thing that was looked at.
+ * The result of one of the doctor's checks.
  *
- * @param name what it is
- * @param state how it is
- * @param found what was found
- * @param advice what to do about it, empty when there is nothing to do
+ * @param name the subject of the check
+ * @param state the verdict
+ * @param found the observation behind the verdict
+ * @param advice the recommended action, or empty if none is needed
  */
 record Check(String name, State state, String found, String advice) {
-    /** How a thing is. */
     enum State {
         OK,
         NOTE,
@@ -23,22 +22,21 @@ record Check(String name, State state, String found, String advice) {
         }
     }
 
-    /** As it should be. */
     static Check ok(String name, String found) {
         return new Check(name, State.OK, found, "");
     }
 
-    /** Worth to know, and no hindrance. */
+    /** Worth knowing, but not an obstacle. */
     static Check note(String name, String found, String advice) {
         return new Check(name, State.NOTE, found, advice);
     }
 
-    /** Not looked at, because something else hinders. */
+    /** Not checked, because something else prevents it. */
     static Check skipped(String name, String found, String advice) {
         return new Check(name, State.SKIPPED, found, advice);
     }
 
-    /** A node would not start, or not work well. */
+    /** A node would not start, or would not work well. */
     static Check failed(String name, String found, String advice) {
         return new Check(name, State.FAILED, found, advice);
     }

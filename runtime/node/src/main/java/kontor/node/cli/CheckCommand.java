@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Tells what a deployment would do. */
+/** Reports what a deployment would do. */
 @Command(
         name = "check",
         description = {
@@ -48,7 +48,7 @@ final class CheckCommand extends NodeCommand {
             description = "A field or noun that is meant to go with its values.")
     private List<String> dropping = new ArrayList<>();
 
-    // So that --business target/*.jar works as it is typed.
+    // Makes --business target/*.jar work when the shell expands it to several jars.
     @Parameters(arity = "0..*", paramLabel = "JAR", description = "Further jars of the release.")
     private List<Path> more = new ArrayList<>();
 

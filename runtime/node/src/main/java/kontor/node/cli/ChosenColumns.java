@@ -7,19 +7,19 @@ import java.util.Set;
 import java.util.function.Supplier;
 import kontor.kernel.model.Nearest;
 
-/** The columns that somebody names for a table of rows. */
+/** The columns that the user selects with {@code --fields}. */
 final class ChosenColumns {
-    /** What every row has beside its fields. */
+    /** The columns that every row has in addition to its fields. */
     private static final Set<String> OF_ROWS = Set.of("id", "version", "createdAt", "updatedAt");
 
     private ChosenColumns() {}
 
     /**
-     * The columns as they are called in the rows.
+     * Returns the validated column names.
      *
-     * @param given what was typed, parts of a list with spaces
-     * @param known the noun's fields; asked for only when a row lacks a column
-     * @throws IllegalArgumentException when there is no such field; the message says which there are
+     * @param given the names as typed, possibly with surrounding spaces
+     * @param known the noun's fields; requested only if no row has one of the columns
+     * @throws IllegalArgumentException if a field does not exist; the message suggests those that do
      */
     static List<String> of(List<String> given, List<JsonNode> items, Supplier<Collection<String>> known) {
         var columns = given.stream()
@@ -39,7 +39,7 @@ final class ChosenColumns {
         return columns;
     }
 
-    /** What stands in a column. */
+    /** Returns a row's value in a column. */
     static JsonNode value(JsonNode item, String column) {
         var value = item.path("state");
         for (var part : column.split("\\.", -1)) {

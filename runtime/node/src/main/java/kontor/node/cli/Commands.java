@@ -10,14 +10,14 @@ import java.util.List;
 import picocli.CommandLine;
 
 /**
- * The commands beside {@code run}: those that call a running node, and those that work on its data folder.
+ * All commands except {@code run}: those that call a running node, and those that work on its data folder.
  *
- * <p>Exit codes: 0 done, 1 refused or not as it should be, 2 wrong usage, 3 no node answers.
+ * <p>Exit codes: 0 done, 1 refused or a check failed, 2 wrong usage, 3 the node is unreachable.
  */
 public final class Commands {
     private Commands() {}
 
-    /** A new object of every command. */
+    /** Returns a new instance of every command. */
     public static List<Object> all() {
         return List.of(
                 new SendCommand(),
@@ -47,8 +47,8 @@ public final class Commands {
     }
 
     /**
-     * Adds every command to a command line, with the way failures are told and the exit codes. Output is UTF-8 wherever it
-     * goes.
+     * Adds every command to a command line, together with the error handling and the exit codes. Output is always
+     * UTF-8.
      */
     public static CommandLine addTo(CommandLine line) {
         all().forEach(line::addSubcommand);
@@ -62,7 +62,7 @@ public final class Commands {
         var failures = new Failures();
         return line.setExecutionExceptionHandler(failures)
                 .setParameterExceptionHandler(failures)
-                // "@file" is the payload's, not a file of arguments.
+                // "@file" names a payload, not an argument file.
                 .setExpandAtFiles(false)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setUsageHelpWidth(100)

@@ -5,7 +5,7 @@ import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Prints the script by which a shell completes Kontor's commands and options. */
+/** Prints the shell completion script for Kontor's commands and options. */
 @Command(
         name = "completion",
         description = {
@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
             "  echo 'source <(/path/to/kontor completion zsh)' >> ~/.zshrc"
         })
 final class CompletionCommand extends BaseCommand {
-    /** The shells that can be told; the words of the command line. */
+    /** The supported shells, named as on the command line. */
     enum Shell {
         BASH,
         ZSH;
@@ -37,7 +37,7 @@ final class CompletionCommand extends BaseCommand {
 
     @Override
     int execute() {
-        // Picocli's script is for both: in a zsh it turns on what zsh has for bash's completions.
+        // Picocli's script serves both shells: in zsh it turns on the emulation of bash completion.
         var kontor = commandLine().getParent();
         out().print(AutoComplete.bash(kontor.getCommandName(), kontor));
         return Exit.OK;

@@ -3,11 +3,11 @@ package kontor.node.cli;
 import kontor.node.transfer.NounFields;
 import kontor.sdk.KontorException;
 
-/** What a node says that a noun consists of. */
+/** Reads a noun's fields from a node's OpenAPI description. */
 final class Described {
     private Described() {}
 
-    /** The noun's fields; refused with the nouns that are near when there is none of this name. */
+    /** Returns the noun's fields. An unknown noun is refused, with similar names as suggestions. */
     static NounFields fields(NodeClient client, String noun) {
         var fields = NounFields.of(noun, client.get(Address.of("openapi.json")));
         if (fields == null) {

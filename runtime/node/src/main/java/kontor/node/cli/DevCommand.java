@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Runs a project and follows its sources. */
+/** Runs a project and reloads it when its sources change. */
 @Command(
         name = "dev",
         description = {
@@ -90,7 +90,7 @@ final class DevCommand extends BaseCommand {
     private NodeConfig config(Path project) {
         var config = options.config();
         var given = commandLine().getParseResult().hasMatchedOption("--data");
-        // What the project keeps belongs to its folder, wherever the command is given.
+        // The data folder is relative to the project, not to the working directory.
         var placed = given ? config : config.withData(project.resolve(config.data()));
         return port == null ? placed : placed.withPort(port);
     }

@@ -17,7 +17,7 @@ import kontor.sdk.KontorException;
 import kontor.store.embedded.DataFolder;
 import org.jspecify.annotations.Nullable;
 
-/** Examines what a node needs, in the order in which a start would come to it. */
+/** Checks a node's prerequisites, in the order in which a start needs them. */
 final class Doctor {
     private static final int JAVA = 25;
     private static final long GIB = 1024L * 1024 * 1024;
@@ -33,7 +33,7 @@ final class Doctor {
         this.progress = progress;
     }
 
-    /** All checks that could be made. */
+    /** Runs every check that is possible and returns the results. */
     List<Check> examine() {
         checks.add(java());
         checks.add(flags());
@@ -46,7 +46,7 @@ final class Doctor {
         checks.add(connectors(config));
         checks.add(models(config));
         var candidate = businesses(config);
-        // A node of a cluster has nothing in its folder.
+        // A cluster node stores nothing in its data folder.
         var folder = config.cassandra() == null ? folder(config.data()) : null;
         if (folder != null) {
             checks.add(folder);
@@ -149,7 +149,7 @@ final class Doctor {
             candidate.code().refuseFutileWaits();
             var model = candidate.code().model();
             var names = new ArrayList<>(model.businesses());
-            // The built-in one is loaded first, and told last.
+            // The built-in business is loaded first but listed last.
             Collections.rotate(names, -1);
             var found = Text.count(model.nouns().size(), "noun") + ", "
                     + Text.count(model.rules().size(), "rule") + " of " + String.join(", ", names);

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Looks whether a node can start and whether its store is whole. */
+/** Checks that a node can start and that its store is intact. */
 @Command(
         name = "doctor",
         description = {

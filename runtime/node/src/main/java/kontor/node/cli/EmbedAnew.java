@@ -9,8 +9,8 @@ import kontor.store.journal.JournalStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Embeds the entities of a noun that {@code search} would not find: those from before a field became searchable, and those
- * that another model has embedded.
+ * Embeds the entities of a noun that {@code search} would miss: those written before a field became searchable, and
+ * those embedded by another model.
  */
 final class EmbedAnew {
     private static final int PIECE = 500;
@@ -25,7 +25,7 @@ final class EmbedAnew {
         this.embedder = embedder;
     }
 
-    /** Does it; answers how many were embedded. */
+    /** Embeds all such entities and returns the number of texts embedded. */
     long all(Progress progress) {
         long count = 0;
         String last = null;
@@ -47,7 +47,7 @@ final class EmbedAnew {
         return RebuildCommand.done(store.notEmbedded(noun.name(), embedder.dimensions(), after, PIECE));
     }
 
-    // Whether it says anything.
+    // Returns whether the entity has any searchable text.
     private boolean embed(String id) {
         var entity = RebuildCommand.done(store.entity(noun.name(), id)).orElse(EntityState.NONE);
         var text = Meaning.text(noun, entity.state());

@@ -14,14 +14,14 @@ import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** The messages of one event stream. A stream that is silent for too long is taken for broken. */
+/** Reads the messages of one event stream. A stream that is silent for too long is considered broken. */
 final class EventLines implements AutoCloseable {
     /** The media type of event streams. */
     static final String TYPE = "text/event-stream";
 
     private static final String DATA = "data:";
     private static final String ID = "id:";
-    /** The node says at least every 15 seconds that it is there. */
+    /** The node sends a heartbeat at least every 15 seconds. */
     private static final Duration SILENCE = Duration.ofSeconds(45);
 
     private final InputStream in;
@@ -43,7 +43,7 @@ final class EventLines implements AutoCloseable {
         }
     }
 
-    /** The next message, null at the end. */
+    /** Returns the next message, or null at the end of the stream. */
     @Nullable
     JsonNode next() throws IOException {
         var data = new StringBuilder();
@@ -60,7 +60,7 @@ final class EventLines implements AutoCloseable {
         return null;
     }
 
-    /** After what the stream can be resumed, as it said last; null when it has not. */
+    /** Returns the last event id, after which the stream can be resumed, or null if none was sent. */
     @Nullable
     String id() {
         return id;
@@ -80,7 +80,7 @@ final class EventLines implements AutoCloseable {
         try {
             in.close();
         } catch (IOException e) {
-            // It is given up anyway.
+            // The stream is abandoned anyway.
         }
     }
 }

@@ -111,7 +111,7 @@ final class EventsCommand extends ListingCommand {
         var shown = new long[1];
         new Follower(client, type, err()).follow(since, message -> {
             out().println(json() ? Json.text(message) : followed(message, width));
-            // A reader that has gone, as head does, is seen only here.
+            // A closed pipe, as after head, shows only in checkError.
             return !out().checkError() && ++shown[0] < most;
         });
         return Exit.OK;

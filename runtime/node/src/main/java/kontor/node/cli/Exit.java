@@ -1,14 +1,12 @@
 package kontor.node.cli;
 
-/** What a command exits with. */
+/** The exit codes of commands. */
 final class Exit {
-    /** Done. */
     static final int OK = 0;
-    /** Refused, or not as it should be: the message says why. */
+    /** The request was refused or a check failed; the message says why. */
     static final int REFUSED = 1;
-    /** The command line cannot be understood. */
+    /** The command line is invalid. */
     static final int USAGE = 2;
-    /** No node answers. */
     static final int UNREACHABLE = 3;
 
     private Exit() {}

@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Writes everything out as lines of JSON. */
+/** Exports rows, messages or open runs as JSON lines, or the rows of one noun as CSV. */
 @Command(
         name = "export",
         description = {
@@ -107,7 +107,7 @@ final class ExportCommand extends NodeCommand {
         return whole ? Exit.OK : Exit.REFUSED;
     }
 
-    /** The table that is asked for; null for lines of JSON. */
+    /** Returns the requested CSV export, or null for JSON lines. */
     private @Nullable ExportTable table(NodeClient client) {
         if (!csv) {
             if (separator != null || decimal != null || encoding != null) {
@@ -157,7 +157,7 @@ final class ExportCommand extends NodeCommand {
         }
     }
 
-    /** Answers whether all of it could be written. */
+    /** Returns whether everything was written. */
     private boolean export(NodeClient client, PrintWriter out) {
         if (events) {
             return export(client, Address.of("events"), null, "message", out);
@@ -212,7 +212,7 @@ final class ExportCommand extends NodeCommand {
         return true;
     }
 
-    /** Who reads the output has gone, or there is no more room. */
+    /** The reader has closed the output, or the disk is full. */
     private static final class Gone extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }

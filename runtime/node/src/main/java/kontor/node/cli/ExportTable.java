@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import kontor.node.transfer.CsvExport;
 
-/** Writes the rows of a noun as a table. */
+/** Exports the rows of a noun as CSV. */
 final class ExportTable {
     private final NodeClient client;
     private final String noun;
@@ -24,7 +24,6 @@ final class ExportTable {
         this.err = err;
     }
 
-    /** Writes a file. */
     void toFile(Path file) throws IOException {
         try (var table = CsvExport.to(Files.newOutputStream(file), Described.fields(client, noun), form)) {
             rows(table, () -> false);
@@ -33,13 +32,13 @@ final class ExportTable {
         }
     }
 
-    /** Writes to the standard output; answers whether all of it was taken. */
+    /** Writes to standard output and returns whether everything was written. */
     boolean toStdout(PrintWriter out) {
         try {
             if (form.charset().equals(StandardCharsets.UTF_8)) {
                 return rows(CsvExport.to(out, Described.fields(client, noun), form), out::checkError);
             }
-            // What is printed is UTF-8 everywhere else.
+            // The command's own writer always encodes as UTF-8.
             return rows(
                     CsvExport.to(new FileOutputStream(FileDescriptor.out), Described.fields(client, noun), form),
                     () -> false);
@@ -48,7 +47,7 @@ final class ExportTable {
         }
     }
 
-    /** Whether whoever reads has gone. */
+    /** Reports whether the reader has closed the output. */
     @FunctionalInterface
     private interface Gone {
         boolean now();

@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Values of options about how a file is written. */
+/** Converters for the options that describe a file's format. */
 final class FileOptions {
     private FileOptions() {}
 
-    /** One character; tab and a new line by their names. */
+    /** Parses one character, or the name of one, such as {@code tab} or {@code newline}. */
     static final class Sign implements ITypeConverter<Character> {
         @Override
         public Character convert(String value) {
@@ -31,14 +31,13 @@ final class FileOptions {
     }
 
     /**
-     * An encoding.
+     * A parsed {@code --encoding}.
      *
-     * @param charset the encoding
-     * @param mark whether its name asks for a byte-order mark
+     * @param mark whether the name asks for a byte-order mark
      */
     record Encoding(Charset charset, boolean mark) {}
 
-    /** The name of an encoding; {@code utf-8-bom} for one with a byte-order mark. */
+    /** Parses the name of an encoding; {@code utf-8-bom} asks for a byte-order mark. */
     static final class EncodingName implements ITypeConverter<Encoding> {
         @Override
         public Encoding convert(String value) {

@@ -7,7 +7,7 @@ import kontor.node.config.NodeConfig;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that say which node is meant: its configuration, data folder and businesses. */
+/** The options that identify a node: its configuration, data folder and businesses. */
 public final class FolderOptions {
     @Option(
             names = "--conf",
@@ -32,7 +32,7 @@ public final class FolderOptions {
         return conf != null;
     }
 
-    /** Reads the configuration; refused with KON-1001 when it cannot be used. */
+    /** Reads the configuration. Refused with KON-1001 if it is invalid. */
     public NodeConfig config() {
         var environment = System.getenv();
         var named = environment.get("KONTOR_CONF");

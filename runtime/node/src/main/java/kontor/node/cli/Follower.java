@@ -11,11 +11,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the message log through {@code /events/stream}, and goes on after the last message when the connection breaks
+ * Follows the message log through {@code /events/stream}, and resumes after the last message when the connection breaks
  * (<a href="https://html.spec.whatwg.org/multipage/server-sent-events.html">server-sent events</a>).
  */
 final class Follower {
-    /** Messages among which the place to begin is sought. */
+    /** The number of recent messages that are searched for a starting point. */
     private static final int START = 100;
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
@@ -24,9 +24,9 @@ final class Follower {
     private final NodeClient client;
     private final @Nullable String type;
     private final PrintWriter err;
-    /** The last message that was seen and whose id a header can carry: where the stream goes on. */
+    /** The resume point: the last message seen whose id is valid in a header. */
     private @Nullable String last;
-    /** Messages that were seen after it. */
+    /** The number of messages seen after the resume point. */
     private int beyond;
 
     private long shown;
@@ -38,11 +38,11 @@ final class Follower {
     }
 
     /**
-     * Shows each message in order, those since a time first, until the reader has enough (answers false). Ends with
-     * {@link Unreachable} only when the node cannot be reached at the start.
+     * Passes each message to the reader in order, starting with those since the given time, until the reader returns
+     * false. Throws {@link Unreachable} only if the node cannot be reached at the start.
      */
     void follow(@Nullable Instant since, Predicate<JsonNode> reader) {
-        // Before anything is shown: what comes while the connection is made comes after it.
+        // Fix the resume point first, so that messages which arrive while connecting come after it.
         begin();
         if (since != null && !reached(since, reader)) {
             return;
@@ -70,7 +70,7 @@ final class Follower {
         beyond = 0;
     }
 
-    // The log is given newest first, so the oldest message is sought, and the stream begins there.
+    // The log is listed newest first, so page through to the oldest message and start the stream there.
     private boolean reached(Instant since, Predicate<JsonNode> reader) {
         var oldest = new ArrayDeque<JsonNode>();
         Paging.every(
@@ -101,7 +101,7 @@ final class Follower {
         return reader.test(message);
     }
 
-    // The stream's own id names one message, also where two sources use the same.
+    // The stream's own id identifies one message, even if two sources use the same message id.
     private void resumeAfter(@Nullable String id) {
         if (id != null && carried(id)) {
             last = id;
@@ -113,12 +113,12 @@ final class Follower {
         return message.path("id").asText();
     }
 
-    /** Whether a header can carry the id: headers are ASCII, ids need not be. */
+    /** Returns whether the id is valid in a header: headers are ASCII, ids need not be. */
     private static boolean carried(String id) {
         return id.chars().allMatch(character -> character > ' ' && character < 127);
     }
 
-    /** Reads one connection to its end; answers whether more is wanted. */
+    /** Reads one connection to its end and returns whether to reconnect. */
     private boolean connected(Predicate<JsonNode> reader) {
         int skipped = beyond;
         try (var lines =

@@ -36,7 +36,7 @@ final class HistoryCommand extends ListingCommand {
         return table;
     }
 
-    /** {@code Customer.signup > saas.signup, step 0}, or who wrote it over HTTP. */
+    /** {@code Customer.signup > saas.signup, step 0}, or the caller who made the write over HTTP. */
     static String cause(JsonNode cause) {
         if (!cause.isObject()) {
             return Text.NOTHING;

@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Brings the rows of a file into a node. */
+/** Imports the rows of a file into a node. */
 @Command(
         name = "import",
         description = {
@@ -119,14 +119,14 @@ final class ImportCommand extends NodeCommand {
         } catch (Unclear e) {
             throw usage(String.valueOf(e.getMessage()));
         } catch (KontorException e) {
-            // What the file is told by, and cannot be told.
+            // The file's encoding could not be detected.
             throw e.code().equals("KON-1902") ? usage(e.getMessage() + ": --encoding NAME") : e;
         } catch (IOException | UncheckedIOException e) {
             throw usage("the file " + file + " cannot be read" + (Files.exists(file) ? ": " + e : ": there is none"));
         }
     }
 
-    // Since JDK 25 there is none again where nobody sits.
+    // Since JDK 25, System.console() again returns null without a terminal.
     @SuppressWarnings("SystemConsoleNull")
     private Questions questions() {
         var console = System.console();
@@ -156,7 +156,7 @@ final class ImportCommand extends NodeCommand {
                 charset, separator, decimal, dates, yearsFrom, zone, lists, fields, skipped, skipUnknown, id);
     }
 
-    // --- taking the rows
+    // --- uploading
 
     private int take(NodeClient client, ImportFile input) throws IOException {
         var name = String.valueOf(file.getFileName());

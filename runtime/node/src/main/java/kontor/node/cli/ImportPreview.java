@@ -6,7 +6,7 @@ import java.util.List;
 import kontor.node.transfer.ImportFile;
 import kontor.node.transfer.ImportFile.Item;
 
-/** The first rows of an import as they will be, a line for each field. */
+/** Shows the first rows of an import as they would be stored, one line per field. */
 record ImportPreview(ImportFile input, List<Item> first) {
     Table table() {
         var heads = new ArrayList<>(List.of("FIELD", "COLUMN", "READ AS"));

@@ -11,7 +11,7 @@ import kontor.node.transfer.ImportFile.Item;
 import kontor.node.transfer.RefusedRows;
 import org.jspecify.annotations.Nullable;
 
-/** Counts what becomes of the rows of an import, keeps those that are refused, and shows how far it is. */
+/** Counts the outcomes of an import, records the refused rows, and shows progress. */
 final class ImportTally {
     private static final List<String> OUTCOMES = List.of("created", "changed", "unchanged", "refused");
     private static final int TOLD = 5;
@@ -25,7 +25,7 @@ final class ImportTally {
     private final long began = System.nanoTime();
     private final long[] counts = new long[OUTCOMES.size()];
 
-    /** A tally; {@code refusals} null to keep none. */
+    /** Creates a tally. Refused rows are not written if {@code refusals} is null. */
     ImportTally(ImportFile input, @Nullable RefusedRows refusals, PrintWriter err) {
         this.input = input;
         this.refusals = refusals;
@@ -39,7 +39,7 @@ final class ImportTally {
         if (which == OUTCOMES.size() - 1) {
             refuse(item, reason(outcome));
         }
-        // Outcomes come many at one time; a rate within them says nothing.
+        // Outcomes arrive in batches, and a rate measured within a batch is meaningless.
         if (rows() % SHOWN_EACH == 0) {
             progress.at(bar(System.nanoTime() - began));
         }
@@ -58,7 +58,7 @@ final class ImportTally {
         }
     }
 
-    /** What the node says is wrong, with the names that the file has for its fields. */
+    /** Returns the node's reasons for a refusal, with the file's column names in place of field names. */
     private String reason(JsonNode outcome) {
         var reasons = new ArrayList<String>();
         for (var error : outcome.path("errors")) {
@@ -69,7 +69,7 @@ final class ImportTally {
         return reasons.isEmpty() ? outcome.path("detail").asText() : String.join("; ", reasons);
     }
 
-    // --- how far it is
+    // --- progress
 
     long rows() {
         long rows = 0;
@@ -101,7 +101,7 @@ final class ImportTally {
         progress.clear();
     }
 
-    // --- what it came to
+    // --- summary
 
     String told(boolean dryRun) {
         var told = new ArrayList<String>();

@@ -11,7 +11,7 @@ import kontor.sdk.KontorException;
 import kontor.store.cassandra.CassandraStore;
 import org.jspecify.annotations.Nullable;
 
-/** The doctor's check of access for a node without configured keys. Null leaves the verdict to the configuration. */
+/** The doctor's access checks for a node without configured keys. A null result defers to the configuration. */
 final class KeyChecks {
     private KeyChecks() {}
 

@@ -56,7 +56,7 @@ final class KeysCommand extends NodeCommand {
         }
     }
 
-    /** Reads a length of time, as {@code 90d}. */
+    /** Parses a duration such as {@code 90d}. */
     static final class Length implements ITypeConverter<Duration> {
         private static final Pattern FORM = Pattern.compile("(\\d{1,6}) ?(s|m|h|d)(ec|econd|in|inute|our|ay)?s?");
         private static final Map<String, ChronoUnit> UNITS =
@@ -204,7 +204,7 @@ final class KeysCommand extends NodeCommand {
         return grace == null ? Duration.ZERO : grace;
     }
 
-    // The secret alone is on standard output, for KONTOR_KEY=$(./kontor keys add …).
+    // Only the secret goes to standard output, so that KONTOR_KEY=$(./kontor keys add …) works.
     private void secret(JsonNode key) {
         out().println(Text.of(key, "key"));
         out().flush();

@@ -122,7 +122,7 @@ final class ListCommand extends ListingCommand {
         return Times.exact(ChosenColumns.value(item, column));
     }
 
-    /** The fields that are chosen, or else as many as a line has room for; none that is empty everywhere. */
+    /** Returns the selected fields, or else as many as fit on a line, omitting those that are null in every row. */
     List<String> columns(List<JsonNode> items, int width) {
         if (!fields.isEmpty()) {
             return ChosenColumns.of(fields, items, known);

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 
-/** A command that lists: lines of JSON for programs, a table for people. */
+/** A command that prints a list, as JSON lines or as a table. */
 abstract class ListingCommand extends NodeCommand {
     @Mixin
     private final Paging paging = new Paging();
@@ -13,7 +13,7 @@ abstract class ListingCommand extends NodeCommand {
         return paging;
     }
 
-    /** Lists what is at the address. */
+    /** Prints the items at the address, or the given message if there are none. */
     final int list(NodeClient client, Address address, String nothing) {
         var seen = new long[1];
         String more;
@@ -42,6 +42,6 @@ abstract class ListingCommand extends NodeCommand {
         }
     }
 
-    /** A page for people. */
+    /** Formats one page of items. */
     abstract Table table(List<JsonNode> items);
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Calls a node over HTTP. */
 final class NodeClient implements AutoCloseable {
     private static final Duration CONNECT = Duration.ofSeconds(5);
-    /** The longest that a node takes for an answer which nobody asked it to wait for. */
+    /** The time limit for a request that does not ask the node to wait. */
     private static final Duration ANSWER = Duration.ofSeconds(60);
 
     private final HttpClient http = HttpClient.newBuilder()
@@ -36,14 +36,13 @@ final class NodeClient implements AutoCloseable {
         this(url, key, ANSWER);
     }
 
-    /** One that waits so long for an answer. */
     NodeClient(String url, @Nullable String key, Duration patience) {
         this.url = url;
         this.key = key;
         this.patience = patience;
     }
 
-    /** An answer that is no problem. */
+    /** A successful response. */
     record Answer(int status, JsonNode body) {}
 
     JsonNode get(Address address) {
@@ -54,7 +53,7 @@ final class NodeClient implements AutoCloseable {
         return post(address, Json.object(), Map.of(), Duration.ZERO).body();
     }
 
-    /** Posts JSON; {@code wait} is how much longer than usual the answer may take. */
+    /** Posts JSON; {@code wait} is added to the usual timeout. */
     Answer post(Address address, JsonNode body, Map<String, String> headers, Duration wait) {
         var request = request(address)
                 .POST(BodyPublishers.ofByteArray(Json.bytes(body)))
@@ -64,7 +63,7 @@ final class NodeClient implements AutoCloseable {
         return answer(request.build());
     }
 
-    /** The bytes of an answer as they come; to be closed. */
+    /** Returns the response body as a stream, which the caller must close. */
     InputStream stream(Address address, Map<String, String> headers) {
         var request = request(address).GET();
         headers.forEach(request::header);

@@ -48,7 +48,7 @@ abstract class NodeCommand extends BaseCommand {
         }
     }
 
-    /** Does it with a node; answers the exit code. */
+    /** Runs the command against a node and returns its exit code. */
     abstract int run(NodeClient client);
 
     private String url() {
@@ -67,12 +67,12 @@ abstract class NodeCommand extends BaseCommand {
                 return full.replaceFirst("/+$", "");
             }
         } catch (URISyntaxException e) {
-            // Told below.
+            // Reported below.
         }
         throw usage("the URL of the node is '" + Text.plain(given) + "'; expected one as " + URL);
     }
 
-    // What is wrong with a key is told without the key.
+    // The error message must not contain the key.
     private @Nullable String key() {
         var given = key != null ? key : System.getenv("KONTOR_KEY");
         if (given == null || given.isBlank()) {
@@ -85,7 +85,7 @@ abstract class NodeCommand extends BaseCommand {
         return stripped;
     }
 
-    /** Prints JSON in one line. */
+    /** Prints JSON on one line. */
     final void line(JsonNode json) {
         out().println(Json.text(json));
     }

@@ -4,11 +4,11 @@ import kontor.kernel.text.NumberText;
 import picocli.CommandLine;
 import picocli.CommandLine.TypeConversionException;
 
-/** Numbers of options, read as everywhere else. */
+/** Parses integer options by the same rules as all other numeric input. */
 final class Numbers {
     private Numbers() {}
 
-    /** Lets a command line and its subcommands read whole numbers so. */
+    /** Registers the converters with a command line and its subcommands. */
     static void addTo(CommandLine line) {
         line.registerConverter(int.class, Numbers::small)
                 .registerConverter(Integer.class, Numbers::small)

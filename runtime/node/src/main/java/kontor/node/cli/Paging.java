@@ -7,10 +7,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How much of a list is wanted; follows cursors. */
+/** The options that limit a list, and the loop that follows its cursors. */
 final class Paging {
     private static final int USUAL = 100;
-    /** The most items that the node gives at one time. */
+    /** The largest page that the node returns. */
     private static final int PAGE = 1_000;
 
     @Option(names = "--limit", paramLabel = "N", description = "At most so many; 100 unless told.")
@@ -22,16 +22,16 @@ final class Paging {
     @Option(names = "--cursor", paramLabel = "CURSOR", description = "Go on where a list before ended.")
     private @Nullable String cursor;
 
-    /** The limit, null when none was given. */
+    /** Returns the limit, or null if none was given. */
     @Nullable
     Integer limit() {
         return limit;
     }
 
     /**
-     * Hands over page by page. Answers the cursor that leads on, null at the end.
+     * Passes each page to the consumer. Returns the cursor for the remaining items, or null if there are none.
      *
-     * @throws IllegalArgumentException when the limit is no count
+     * @throws IllegalArgumentException if the limit is less than 1
      */
     @Nullable
     String each(NodeClient client, Address address, Consumer<List<JsonNode>> page) {
@@ -42,7 +42,7 @@ final class Paging {
         return each(client, address, most, cursor, page);
     }
 
-    /** Hands over everything, page by page. */
+    /** Passes every page to the consumer, without a limit. */
     static void every(NodeClient client, Address address, Consumer<List<JsonNode>> page) {
         each(client, address, Long.MAX_VALUE, null, page);
     }

@@ -9,14 +9,14 @@ import kontor.kernel.model.Json;
 import kontor.node.text.SavedText;
 import kontor.sdk.KontorException;
 
-/** JSON from the command line: itself, {@code @file}, or {@code -} for stdin. */
+/** A JSON argument: a literal, {@code @file}, or {@code -} for stdin. */
 final class Payload {
     private Payload() {}
 
     /**
-     * Reads it.
+     * Reads the JSON that the argument denotes.
      *
-     * @throws IllegalArgumentException when there is no JSON to be had; the message says why
+     * @throws IllegalArgumentException if it cannot be read or parsed; the message says why
      */
     static JsonNode read(String argument, InputStream in) {
         try {

@@ -7,7 +7,7 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import kontor.ingress.IngressSettings;
 
-/** Whether the HTTP port can be had. */
+/** Checks that the HTTP port is available. */
 final class PortCheck {
     private static final String NAME = "port";
     private static final Duration PATIENCE = Duration.ofSeconds(3);

@@ -3,7 +3,7 @@ package kontor.node.cli;
 import java.io.PrintWriter;
 import java.time.Duration;
 
-/** Says on stderr how far long work is, where a person looks. */
+/** Shows the progress of a long task on stderr, if there is a terminal. */
 final class Progress {
     private static final Duration PERIOD = Duration.ofMillis(250);
 
@@ -16,7 +16,7 @@ final class Progress {
         this.err = err;
     }
 
-    /** How far it is now; shown a few times a second. */
+    /** Updates the progress line, at most a few times a second. */
     void at(String text) {
         if (shown && System.nanoTime() - next >= 0) {
             next = System.nanoTime() + PERIOD.toNanos();
@@ -24,14 +24,14 @@ final class Progress {
         }
     }
 
-    /** What it came to; always shown. */
+    /** Prints the final result, with or without a terminal. */
     void done(String text) {
         clear();
         err.println(text);
         err.flush();
     }
 
-    /** Takes away what is shown. */
+    /** Erases the progress line. */
     void clear() {
         if (length > 0) {
             over("");
@@ -40,7 +40,7 @@ final class Progress {
         }
     }
 
-    // Spaces wipe out what the line before had more.
+    // Trailing spaces erase the rest of a longer previous line.
     private void over(String text) {
         err.print('\r' + text + " ".repeat(Math.max(0, length - text.length())));
         err.flush();

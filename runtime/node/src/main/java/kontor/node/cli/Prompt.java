@@ -7,12 +7,12 @@ import kontor.node.transfer.Questions;
 import kontor.node.transfer.Unclear;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the person at the terminal. */
+/** Asks the user at the terminal. */
 final class Prompt implements Questions {
     private final PrintWriter err;
     private final Supplier<@Nullable String> lines;
 
-    /** Asks there, and reads the answers from here; null is the end. */
+    /** Prints questions to {@code err} and reads answers from {@code lines}, which returns null at the end of input. */
     Prompt(PrintWriter err, Supplier<@Nullable String> lines) {
         this.err = err;
         this.lines = lines;

@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Makes the rows of a noun anew. */
+/** Rebuilds the rows of a noun from its events. */
 @Command(
         name = "rebuild",
         description = {

@@ -2,7 +2,7 @@ package kontor.node.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** The node answered with a problem (RFC 9457). */
+/** The node responded with a problem document (RFC 9457). */
 final class Refused extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -23,7 +23,7 @@ final class Refused extends RuntimeException {
         return problem;
     }
 
-    /** Whether the same request may be taken a little later. */
+    /** Returns whether the same request may succeed a little later. */
     boolean passes() {
         return status == 429 || status == 503;
     }

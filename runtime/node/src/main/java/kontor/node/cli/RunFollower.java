@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Asks for a run until it has ended, and tells how far its {@code each} is. */
+/** Polls a run until it ends, and shows the progress of its {@code each}. */
 final class RunFollower {
     private static final Duration PAUSE = Duration.ofMillis(500);
 
@@ -17,7 +17,7 @@ final class RunFollower {
         this.progress = progress;
     }
 
-    /** The run as it ended. */
+    /** Waits for the run to end and returns it. */
     JsonNode follow(String id) {
         while (true) {
             var run = client.get(Address.of("runs", id));
@@ -49,7 +49,7 @@ final class RunFollower {
                 + (failed == 0 ? "" : ", " + Text.number(failed) + " of them failed");
     }
 
-    // Counted once: rows that are done may not match any more.
+    // Counted only once, because processed rows may no longer match.
     private @Nullable Long rows(JsonNode run, JsonNode each) {
         if (rows == null) {
             var steps = run.path("steps");

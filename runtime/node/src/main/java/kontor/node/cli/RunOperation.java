@@ -4,7 +4,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Operates one run. */
+/** A command that applies an operation to one run. */
 abstract class RunOperation extends NodeCommand {
     private final String word;
 
@@ -31,7 +31,7 @@ abstract class RunOperation extends NodeCommand {
         return address;
     }
 
-    /** Tries a failed run again. */
+    /** Retries a failed run. */
     @Command(
             name = "retry",
             description = "Try a failed run again from the step that failed; what was done stays done.",

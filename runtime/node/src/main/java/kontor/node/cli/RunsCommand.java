@@ -38,7 +38,7 @@ final class RunsCommand extends ListingCommand {
             description = "running, sleeping, waiting, blocked, retrying, completed, failed, refused or cancelled.")
     private @Nullable String state;
 
-    /** The words of the states. */
+    /** The names of the states, for shell completion. */
     static final class States implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
@@ -94,7 +94,7 @@ final class RunsCommand extends ListingCommand {
         return table;
     }
 
-    /** Runs in a line each, with their states where they are known. */
+    /** Formats runs one per line, with their states if these are known. */
     static Table brief(JsonNode runs) {
         var states = !runs.findValues("state").isEmpty();
         var table = states ? new Table("RUN", "RULE", "STATE") : new Table("RUN", "RULE");

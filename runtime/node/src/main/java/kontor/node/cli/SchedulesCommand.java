@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Lists the rules that run by the clock, and operates them. */
+/** Lists the scheduled rules, and runs, pauses or resumes one. */
 @Command(
         name = "schedules",
         description = {
@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
             "  ./kontor schedules pause SaaS.weekly"
         })
 final class SchedulesCommand extends NodeCommand {
-    /** What can be done with a schedule; the words of the API. */
+    /** The operations on a schedule, named as in the API. */
     enum Action {
         NEXT,
         RUN,

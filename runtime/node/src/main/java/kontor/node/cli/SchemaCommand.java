@@ -10,7 +10,7 @@ import kontor.store.personal.PersonalStore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Makes the keyspace and the tables of a cluster's store. */
+/** Creates the keyspace and the tables of a cluster's store. */
 @Command(
         name = "schema",
         description = {

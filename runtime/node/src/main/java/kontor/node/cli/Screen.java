@@ -2,22 +2,22 @@ package kontor.node.cli;
 
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** What the output goes to. */
+/** Properties of the terminal, if there is one. */
 final class Screen {
-    /** Wide enough for anything: what is piped on is not shortened. */
+    /** The width of piped output, which is never truncated. */
     static final int ENDLESS = 1 << 20;
 
     private Screen() {}
 
-    /** Whether a person sits there. */
-    // Since JDK 25 there is none again where nobody sits.
+    /** Returns whether the process is attached to a terminal. */
+    // Since JDK 25, System.console() again returns null without a terminal.
     @SuppressWarnings("SystemConsoleNull")
     static boolean isTerminal() {
         var console = System.console();
         return console != null && console.isTerminal();
     }
 
-    /** The characters of a line; endless where nobody looks. */
+    /** Returns the line width in characters, which is unlimited without a terminal. */
     static int width() {
         return isTerminal() ? new UsageMessageSpec().autoWidth(true).width() : ENDLESS;
     }

@@ -9,13 +9,13 @@ import kontor.node.config.Setting;
 import kontor.pekko.ClusterSettings;
 import kontor.sdk.KontorException;
 
-/** What is set in place of the defaults, and where; and what is set in vain. */
+/** Reports the settings that override defaults, with their origins, and those that have no effect. */
 final class SettingChecks {
     private SettingChecks() {}
 
     static List<Check> of(NodeConfig config) {
         var checks = new ArrayList<Check>();
-        // First, since the variables of the cluster are read only then.
+        // This comes first, because it is what reads the cluster's variables.
         if (config.cluster() != null) {
             checks.add(cluster(config.cluster()));
         }
@@ -28,7 +28,7 @@ final class SettingChecks {
         return checks;
     }
 
-    // Commands work without a place in the cluster, and may be called from anywhere.
+    // Only a note: commands do not join the cluster, and may run on any machine.
     private static Check cluster(Supplier<ClusterSettings> settings) {
         try {
             var found = settings.get();
@@ -38,7 +38,7 @@ final class SettingChecks {
         }
     }
 
-    // An option comes before both, and the data folder is told with its path.
+    // --data overrides both file and variable, and the data folder's own check reports its path.
     private static boolean isUsed(Setting setting, NodeConfig config) {
         return !setting.key().equals("data") || config.data().equals(Path.of(setting.value()));
     }

@@ -22,7 +22,7 @@ import kontor.store.journal.JournalStore;
 import kontor.store.personal.PersonalStore;
 import kontor.store.personal.StoredNouns;
 
-/** Whether the store can be opened, is whole, and fits the businesses. */
+/** Checks that the store can be opened, is intact, and fits the businesses. */
 final class StoreChecks {
     private static final String IN_USE = "KON-3001";
     private static final int SHOWN = 5;
@@ -73,7 +73,7 @@ final class StoreChecks {
         }
     }
 
-    // Nothing is made or changed; nodes may go on meanwhile.
+    // Read-only, so nodes may keep running.
     private List<Check> cluster(CassandraSettings settings) {
         try (var releases = PersonalStore.ofCommand(
                         CassandraStore.asItIs(settings, List.of(), config.node().shards()), config.personalKeys());
@@ -117,7 +117,7 @@ final class StoreChecks {
         return number == 1 ? "1 entity" : String.format(Locale.ROOT, "%,d entities", number);
     }
 
-    // Open runs cannot be read without the keys of their persons.
+    // Open runs cannot be read without the keys to their personal data.
     private List<Check> keysAndRules(PersonalStore store) {
         try {
             var folder = store.keyFolder();
@@ -146,7 +146,7 @@ final class StoreChecks {
                                 + " the runs");
     }
 
-    // There is nothing to check yet but that a store can be made here.
+    // There is no store yet, so check only that one can be created on this machine.
     private List<Check> engine() {
         try {
             var folder = Files.createTempDirectory("kontor-doctor");

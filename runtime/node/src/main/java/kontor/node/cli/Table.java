@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** A table with aligned columns. Where it is too wide for the terminal, long cells are shortened. */
+/** A table with aligned columns. Long cells are truncated if it is too wide for the terminal. */
 final class Table {
     private static final String GAP = "  ";
     private static final int NARROWEST = 12;
@@ -27,7 +27,7 @@ final class Table {
         this.heads = List.copyOf(heads);
     }
 
-    /** A column whose cells are never shortened: what a person copies. */
+    /** Exempts a column from truncation, because users copy its values. */
     Table keep(String head) {
         kept.add(head);
         return this;
@@ -49,7 +49,7 @@ final class Table {
         return rows.isEmpty();
     }
 
-    /** Prints it, not wider than so many characters where that can be. */
+    /** Prints the table, within the given width if possible. */
     void print(PrintWriter out, int width) {
         var widths = widths(width);
         var numeric = IntStream.range(0, heads.size()).mapToObj(this::isNumeric).toList();
@@ -83,7 +83,7 @@ final class Table {
         return Math.max(longest, Text.length(heads.get(column)));
     }
 
-    /** The widest column of those that may be shortened, -1 when there is none. */
+    /** Returns the widest column that may be truncated, or -1 if there is none. */
     private int widest(int[] widths) {
         return IntStream.range(0, widths.length)
                 .filter(column -> widths[column] > NARROWEST && !kept.contains(heads.get(column)))

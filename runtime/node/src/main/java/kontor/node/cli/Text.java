@@ -6,14 +6,14 @@ import java.util.Locale;
 import kontor.kernel.model.Json;
 import org.jspecify.annotations.Nullable;
 
-/** Values as a person reads them in a terminal. */
+/** Formats values for a terminal. */
 final class Text {
-    /** What stands where there is nothing. */
+    /** The placeholder for a missing value. */
     static final String NOTHING = "-";
 
     private Text() {}
 
-    /** A value in one line: text without quotes, {@code -} for nothing, JSON for what has parts. */
+    /** Formats a value on one line: text without quotes, {@code -} for null, JSON for anything else. */
     static String of(@Nullable JsonNode value) {
         if (value == null || value.isMissingNode() || value.isNull()) {
             return NOTHING;
@@ -21,12 +21,12 @@ final class Text {
         return plain(value.isTextual() ? value.textValue() : Json.text(value));
     }
 
-    /** A member's value in one line. */
+    /** Formats a member's value on one line. */
     static String of(JsonNode object, String member) {
         return of(object.get(member));
     }
 
-    /** Every member as {@code name=value}. */
+    /** Formats every member as {@code name=value}. */
     static String members(@Nullable JsonNode object) {
         if (object == null || !object.isObject()) {
             return of(object);
@@ -36,7 +36,7 @@ final class Text {
         return members.isEmpty() ? NOTHING : String.join(", ", members);
     }
 
-    /** Escapes what would steer the terminal: what is stored may come from anybody. */
+    /** Escapes characters that could control the terminal, because stored data is untrusted. */
     static String plain(String text) {
         if (text.codePoints().noneMatch(Text::steers)) {
             return text;
@@ -59,7 +59,7 @@ final class Text {
         return plain.toString();
     }
 
-    // Controls, and the formats that turn the direction of writing.
+    // Control characters, bidirectional formatting characters, and line and paragraph separators.
     private static boolean steers(int point) {
         return Character.isISOControl(point)
                 || (point >= 0x202a && point <= 0x202e)
@@ -68,7 +68,7 @@ final class Text {
                 || point == 0x2029;
     }
 
-    /** At most so many characters, with an ellipsis where some are gone. */
+    /** Truncates the text to this many characters, ending with an ellipsis if any were removed. */
     static String shortened(String text, int most) {
         if (length(text) <= most) {
             return text;
@@ -76,7 +76,7 @@ final class Text {
         return text.substring(0, text.offsetByCodePoints(0, Math.max(0, most - 1))) + "…";
     }
 
-    /** Characters, as a person counts them. */
+    /** Returns the length in code points. */
     static int length(String text) {
         return text.codePointCount(0, text.length());
     }

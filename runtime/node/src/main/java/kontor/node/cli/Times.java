@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Times as a person reads and writes them. */
+/** Formats and parses times for the command line. */
 final class Times {
     private static final DateTimeFormatter SECONDS =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -26,13 +26,16 @@ final class Times {
 
     private Times() {}
 
-    /** To the second, in UTC; what is no time as it is. */
+    /** Formats a time to the second, in UTC. Any other value is formatted as it is. */
     static String exact(@Nullable JsonNode time) {
         var instant = instant(time);
         return instant == null ? Text.of(time) : SECONDS.format(instant);
     }
 
-    /** In UTC and, where it is another, in a zone: {@code 2026-11-01 08:00:00 UTC, 2026-11-01 09:00:00 Europe/Berlin}. */
+    /**
+     * Formats a time in UTC and, if it differs, in the zone: {@code 2026-11-01 08:00:00 UTC, 2026-11-01 09:00:00
+     * Europe/Berlin}.
+     */
     static String local(JsonNode time, ZoneId zone) {
         var instant = instant(time);
         var utc = exact(time) + " UTC";
@@ -41,7 +44,7 @@ final class Times {
                 : utc + ", " + SECONDS.withZone(zone).format(instant) + " " + zone;
     }
 
-    /** {@code 5 min ago}, {@code in 14 days}; the day when it is far. */
+    /** {@code 5 min ago}, {@code in 14 days}; the date if the time is far from now. */
     static String relative(@Nullable JsonNode time, Instant now) {
         var instant = instant(time);
         return instant == null ? Text.of(time) : relative(instant, now);
@@ -58,13 +61,13 @@ final class Times {
         return time.isAfter(now) ? "in " + length(distance) : length(distance) + " ago";
     }
 
-    /** Both, as {@code 2026-11-01 00:00:00 (5 min ago)}. */
+    /** Formats a time both ways: {@code 2026-11-01 00:00:00 (5 min ago)}. */
     static String both(@Nullable JsonNode time, Instant now) {
         var instant = instant(time);
         return instant == null ? Text.of(time) : SECONDS.format(instant) + " (" + relative(instant, now) + ")";
     }
 
-    /** How long it took from one to the other, {@code -} when it has not ended. */
+    /** Formats the time between two instants, or {@code -} if either is missing. */
     static String took(@Nullable JsonNode from, @Nullable JsonNode until) {
         var start = instant(from);
         var end = instant(until);
@@ -100,7 +103,7 @@ final class Times {
         }
     }
 
-    /** Reads a point in time: RFC 3339, a day, or how long ago it was ({@code 90s}, {@code 15m}, {@code 2h}, {@code 7d}). */
+    /** Parses an instant: RFC 3339, a date, or an age ({@code 90s}, {@code 15m}, {@code 2h}, {@code 7d}). */
     static final class Converter implements ITypeConverter<Instant> {
         @Override
         public Instant convert(String value) {

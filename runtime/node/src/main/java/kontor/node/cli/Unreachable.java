@@ -2,7 +2,7 @@ package kontor.node.cli;
 
 import org.jspecify.annotations.Nullable;
 
-/** No node answered, or something answered that is none. */
+/** Nothing responded, or the response did not come from a Kontor node. */
 final class Unreachable extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

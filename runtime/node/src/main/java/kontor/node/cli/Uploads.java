@@ -16,13 +16,13 @@ import kontor.kernel.model.Json;
 import kontor.node.transfer.ImportFile.Item;
 
 /**
- * Sends rows to a node, many in a request and several requests at one time, and hands over the outcome of each in the order
- * of the file. A row may be sent twice: the second time it is there already.
+ * Uploads rows to a node in concurrent batches, and reports each row's outcome in file order. Sending a row twice is
+ * safe: the second time it already exists.
  */
 final class Uploads {
     private static final int ROWS = 500;
     private static final int AT_ONE_TIME = 4;
-    /** A node that is busy for longer is told of. */
+    /** A node that is still busy after this many attempts is reported to the user. */
     private static final int ATTEMPTS = 8;
 
     private static final Duration ANSWER = Duration.ofSeconds(120);
@@ -37,10 +37,10 @@ final class Uploads {
     private final Deque<Sent> sent = new ArrayDeque<>();
     private List<Item> next = new ArrayList<>();
 
-    /** Rows under way, and what will have become of those that can be read. */
+    /** A batch in flight, with the future outcomes of its readable rows. */
     private record Sent(List<Item> items, CompletableFuture<List<JsonNode>> answers) {}
 
-    /** Rows for a noun; {@code from} is the file's name, which the history of each row will have. */
+    /** Creates an uploader for a noun; {@code from} is the file name that each row's history will show. */
     Uploads(NodeClient client, String noun, String from, boolean dryRun, BiConsumer<Item, JsonNode> outcomes) {
         this.client = client;
         this.address = Address.of("import", noun);
@@ -56,7 +56,7 @@ final class Uploads {
         }
     }
 
-    /** Waits for everything. */
+    /** Sends the remaining rows and waits for all outcomes. */
     void finish() {
         send();
         while (!sent.isEmpty()) {
@@ -99,7 +99,7 @@ final class Uploads {
 
     // --- one request
 
-    /** An outcome for each row. Those for which the node had no time are sent again. */
+    /** Returns an outcome for each row. Rows that the node was too busy for are retried. */
     private List<JsonNode> answers(List<JsonNode> rows) {
         var answers = new ArrayList<>(posted(rows, 0));
         for (int attempt = 1; attempt < ATTEMPTS; attempt++) {
@@ -143,7 +143,7 @@ final class Uploads {
         }
     }
 
-    // What is too large as a whole is sent in halves; a single row that is too large is refused like any other.
+    // An oversized batch is split in half; a single oversized row is refused like any other.
     private List<JsonNode> smaller(List<JsonNode> rows, Refused refused) {
         if (rows.size() == 1) {
             return List.of(refused(refused.getMessage()));

@@ -28,7 +28,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Walks the hash chains. */
+/** Verifies the hash chains of the histories. */
 @Command(
         name = "verify",
         description = {
@@ -60,7 +60,7 @@ final class VerifyCommand extends NodeCommand {
         return problems.isEmpty() ? Exit.OK : Exit.REFUSED;
     }
 
-    // As a stream, which has no time limit: a large store takes minutes.
+    // Streamed, so that there is no timeout: a large store takes minutes.
     private List<String> ofNode(NodeClient client) {
         try (var body = client.stream(Address.of("verify").with("noun", noun), Map.of())) {
             return Json.parse(body.readAllBytes())
@@ -71,7 +71,7 @@ final class VerifyCommand extends NodeCommand {
         } catch (IOException e) {
             throw new Unreachable("the connection to the node broke: " + e.getMessage(), e);
         } catch (Unreachable e) {
-            // A store that is damaged is most often one whose node does not start.
+            // The node of a damaged store often does not start, so fall back to the data folder.
             var isNamed =
                     hasUrl() || !System.getenv().getOrDefault("KONTOR_URL", "").isBlank();
             if (isNamed || !Files.exists(folder.config().data().resolve("kontor.db"))) {

@@ -20,7 +20,7 @@ import kontor.kernel.model.Nearest;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** Roles and identity providers: {@code http.roles}, {@code http.jwt.roles-claim} and {@code http.oidc}. */
+/** Reads roles and identity providers: {@code http.roles}, {@code http.jwt.roles-claim} and {@code http.oidc}. */
 final class AccessPart {
     static final String ROLES = "http.roles";
 
@@ -41,7 +41,7 @@ final class AccessPart {
         return new AccessSettings(new Roles(roles), claim == null ? null : claim.strip(), oidc(source));
     }
 
-    /** The mistakes in the roles of a configuration file, each with its place. */
+    /** Returns the mistakes in a configuration file's roles, each with its location. */
     static List<String> problems(ConfigObject roles) {
         var problems = new ArrayList<String>();
         roles.forEach((name, value) -> {

@@ -14,7 +14,9 @@ import kontor.kernel.text.NumberText;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** The language models: {@code ai}. A provider's key comes from {@code KONTOR_<PROVIDER>_KEY} or from its file. */
+/**
+ * Reads {@code ai}: the language models. A provider's key comes from {@code KONTOR_<PROVIDER>_KEY} or from its file.
+ */
 final class AiPart {
     private AiPart() {}
 
@@ -41,7 +43,7 @@ final class AiPart {
         return new TreeSet<>(config.root().keySet());
     }
 
-    // A name as gpt-4.1 is no path.
+    // A name such as gpt-4.1 must not be parsed as a path.
     private static Config at(Config config, String name) {
         return config.getConfig(ConfigUtil.joinPath(name));
     }

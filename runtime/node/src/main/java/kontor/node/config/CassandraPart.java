@@ -12,13 +12,12 @@ import kontor.store.cassandra.CassandraSettings.Replication;
 import kontor.store.cassandra.CassandraSettings.Tls;
 import org.jspecify.annotations.Nullable;
 
-/** The store: {@code store}. */
+/** Reads {@code store}: the kind of store, and the connection to Cassandra. */
 final class CassandraPart {
     private static final int PORT = 9042;
 
     private CassandraPart() {}
 
-    /** Where everything is kept. */
     enum Kind {
         /** In the data folder: one node. */
         EMBEDDED,
@@ -26,7 +25,7 @@ final class CassandraPart {
         CASSANDRA
     }
 
-    /** Where Cassandra is; null when the store is embedded. */
+    /** Returns the Cassandra settings, or null if the store is embedded. */
     static @Nullable CassandraSettings read(Source source, Environment environment) {
         if (source.choice("KONTOR_STORE", "store.kind", Kind.class) == Kind.EMBEDDED) {
             return null;
@@ -34,7 +33,7 @@ final class CassandraPart {
         var config = source.config().getConfig("store.cassandra");
         var development = environment == Environment.DEVELOPMENT;
         int copies = source.number("KONTOR_CASSANDRA_REPLICATION", "store.cassandra.replication");
-        // In development tables are made on start; elsewhere ./kontor schema does it, once for all nodes.
+        // In development a node creates the tables when it starts; otherwise ./kontor schema does, once for all nodes.
         return new CassandraSettings(
                 contactPoints(source.text("KONTOR_CASSANDRA_CONTACT_POINTS", "store.cassandra.contact-points")),
                 source.text("KONTOR_CASSANDRA_DATACENTER", "store.cassandra.datacenter"),
@@ -58,7 +57,7 @@ final class CassandraPart {
         return file;
     }
 
-    /** A warning where what customers said crosses a network that others may read, null where it does not. */
+    /** Returns a warning if customer data would cross a network unencrypted, or else null. */
     static @Nullable String warning(Source source, @Nullable CassandraSettings settings) {
         if (settings == null
                 || settings.tls() != Tls.OFF
@@ -100,7 +99,7 @@ final class CassandraPart {
         return points;
     }
 
-    // Unresolved: the store looks the name up again when Cassandra has moved.
+    // Left unresolved, so that the store looks the name up again if Cassandra moves.
     private static InetSocketAddress point(String text) {
         int colon = text.lastIndexOf(':');
         if (colon < 0) {

@@ -11,11 +11,11 @@ import kontor.pekko.ClusterSettings.Tls;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** The other nodes: {@code cluster}. */
+/** Reads {@code cluster}: how nodes find and reach each other. */
 final class ClusterPart {
     private static final String ANY = "0.0.0.0";
     private static final String LOCAL = "127.0.0.1";
-    /** Asking so many nodes is enough to find one that is there. */
+    /** This many seeds are enough to find a live node. */
     private static final int SEEDS = 5;
 
     private final Source source;
@@ -25,10 +25,10 @@ final class ClusterPart {
     }
 
     /**
-     * How the node finds the others; refused with KON-1204 when it cannot, or when others could read what the nodes tell each
-     * other.
+     * Returns the cluster settings. Refused with KON-1204 if the node cannot find the others, or if traffic between
+     * nodes would be exposed.
      *
-     * @param store what tells the store from others
+     * @param store identifies the store
      */
     static ClusterSettings read(Source source, String store, Environment environment) {
         return new ClusterPart(source).read(store, environment);
@@ -57,7 +57,7 @@ final class ClusterPart {
                 source.config().getDuration("cluster.join-within"));
     }
 
-    // The name that others know the node by: of a StatefulSet's pod, its own name under the service's.
+    // The name under which other nodes reach this one. A StatefulSet's pod uses its own name under the service's.
     private String host(@Nullable String service) {
         var host = source.textOrNull("KONTOR_CLUSTER_HOST", "cluster.host");
         if (host != null || service == null) {
@@ -97,7 +97,8 @@ final class ClusterPart {
         return List.of(host + ":" + port);
     }
 
-    // The pods of a StatefulSet have numbers, and names under its service. Number 0 may form a cluster: it comes first.
+    // The pods of a StatefulSet are numbered and named under its service. Pod 0 comes first, so it may form the
+    // cluster.
     private List<String> derived(String service, String host, int port) {
         int size = source.number("KONTOR_CLUSTER_SIZE", "cluster.size");
         if (size < 1) {

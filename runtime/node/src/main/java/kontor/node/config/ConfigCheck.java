@@ -17,19 +17,19 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds what a configuration file says against the defaults, which have every key with a value of its kind: a key that they
- * lack is misspelt, and a value of another kind cannot be meant. All problems are told at one time (KON-1001).
+ * Validates a configuration file against the defaults, which contain every key with a value of the right type: any
+ * other key is misspelt, and a value of another type is a mistake. All problems are reported together (KON-1001).
  */
 final class ConfigCheck {
     private static final String ROOT = "kontor";
-    /** A default with a unit, as {@code 30 days} or {@code 64 KiB}. */
+    /** Matches a default with a unit, such as {@code 30 days} or {@code 64 KiB}. */
     private static final Pattern WITH_UNIT = Pattern.compile("\\d+ ([A-Za-z]+)");
 
     private static final Pattern SIZE = Pattern.compile("[KMGT]i?B");
     private static final Set<String> YES_OR_NO = Set.of("true", "false", "yes", "no", "on", "off");
     private static final int FEWEST_BYTES = 1024;
     private static final int HIGHEST_PORT = 65_535;
-    /** Where people choose the names themselves; an entry has the keys that one of the defaults' entries has. */
+    /** Sections whose entries have user-chosen names. An entry may have any key that a default entry has. */
     private static final Set<String> NAMED = Set.of("ai.providers", "ai.models");
 
     private static final String CREDENTIALS = "fetch.credentials";
@@ -43,11 +43,9 @@ final class ConfigCheck {
     }
 
     /**
-     * Refuses (KON-1001) keys that no node has, and values that cannot be meant.
+     * Refuses (KON-1001) unknown keys and invalid values.
      *
-     * @param file the file
-     * @param all what it says on top of the defaults, resolved
-     * @param defaults what a node does without it
+     * @param all the file's values merged over the defaults, resolved
      */
     static void check(ConfigFile file, Config all, Config defaults) {
         var known = defaults.getConfig(ROOT).root();
@@ -66,8 +64,8 @@ final class ConfigCheck {
         }
     }
 
-    // Other libraries have keys in the same file, and values may be there to be referred to. One with a name of ours is
-    // neither.
+    // The file may also hold keys of other libraries, and values that exist only for substitution. A key that has one
+    // of Kontor's names is neither.
     private void outside(ConfigFile file, String name, ConfigValue value) {
         if (name.equals(ROOT) || file.refersTo(name)) {
             return;
@@ -206,13 +204,13 @@ final class ConfigCheck {
         }
     }
 
-    // --- telling
+    // --- reporting
 
     private static String plain(ConfigValue value) {
         return String.valueOf(value.unwrapped()).strip();
     }
 
-    // As it stands in the file: 1.0 is kept as 1.
+    // Returns the number as written in the file, because 1.0 is unwrapped as 1.
     private static String written(ConfigValue number) {
         return number.atKey("number").getString("number");
     }

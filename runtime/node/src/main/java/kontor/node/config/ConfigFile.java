@@ -29,14 +29,14 @@ final class ConfigFile {
     private static final List<String> ENDINGS = List.of(".conf", ".json", ".properties");
 
     private final Set<String> references = new HashSet<>();
-    /** Files that are being read: one that includes itself would never end. */
+    /** The files currently being read, to detect an include cycle. */
     private final Set<Path> open = new HashSet<>();
 
     private final List<String> remarks = new ArrayList<>();
     private final Config config;
     private final String description;
 
-    /** Reads a file; refused with KON-1001 where there is none, with KON-1230 where its encoding cannot be told. */
+    /** Reads a file. Refused with KON-1001 if it is missing, or KON-1230 if its encoding cannot be detected. */
     ConfigFile(Path file) {
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
             throw new KontorException("KON-1001", "there is no readable configuration file " + file.toAbsolutePath());
@@ -54,22 +54,22 @@ final class ConfigFile {
         }
     }
 
-    /** Its name, and its encoding where that is not UTF-8. */
+    /** Returns the file's name, and its encoding unless that is UTF-8. */
     String description() {
         return description;
     }
 
-    /** What it says, not resolved yet. */
+    /** Returns the file's content, not yet resolved. */
     Config config() {
         return config;
     }
 
-    /** Whether a value somewhere in the files refers to this path, as in <code>${folder}</code>. */
+    /** Returns whether any value in the files refers to this path, as in <code>${folder}</code>. */
     boolean refersTo(String path) {
         return references.stream().anyMatch(one -> one.equals(path) || one.startsWith(path + "."));
     }
 
-    /** What is worth a warning: an included file that is not there counts as empty, misspelt or not. */
+    /** Returns warnings about missing includes, which count as empty even if the name is misspelt. */
     List<String> remarks() {
         return remarks;
     }
@@ -100,7 +100,7 @@ final class ConfigFile {
         }
     }
 
-    /** Finds what a file includes: beside it, with or without its ending, or else on the class path. */
+    /** Resolves an include next to the including file, with or without its extension, or else on the class path. */
     private final class Includes implements ConfigIncluder, ConfigIncluderFile {
         private final @Nullable Path folder;
         private final @Nullable ConfigIncluder others;

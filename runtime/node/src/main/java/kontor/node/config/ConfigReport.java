@@ -7,16 +7,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node was told, for {@code doctor} and the log.
+ * A node's effective settings and their origins, for {@code doctor} and the log.
  *
- * @param file the configuration file, null for none
- * @param inFile the values of the configuration file that are not the defaults
- * @param inEnvironment the values of variables by their key, each from when it is read
- * @param remarks what is no mistake for certain, and worth a warning
+ * @param file the configuration file, or null if there is none
+ * @param inFile the file's values that differ from the defaults
+ * @param inEnvironment the values of environment variables by key, each added when it is read
+ * @param remarks warnings about possible mistakes
  */
 public record ConfigReport(
         @Nullable String file, List<Setting> inFile, Map<String, Setting> inEnvironment, List<String> remarks) {
-    /** Everything that is not left to the defaults, by key; a variable comes before the file. */
+    /** Returns all settings that override a default, sorted by key. A variable takes precedence over the file. */
     public List<Setting> settings() {
         var all = new TreeMap<String, Setting>();
         inFile.forEach(setting -> all.put(setting.key(), setting));
@@ -24,7 +24,7 @@ public record ConfigReport(
         return List.copyOf(all.values());
     }
 
-    /** The values that are not the defaults'. */
+    /** Returns the values that differ from the defaults. */
     static List<Setting> values(Config all, Config defaults) {
         var usual = defaults.getConfig("kontor");
         return all.getConfig("kontor").entrySet().stream()

@@ -15,16 +15,16 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a node reaches the world outside.
+ * The settings of a node's connectors.
  *
- * @param mail the SMTP server, null for none: mail is held
- * @param slack the Slack workspace, null for none: messages are held
- * @param templates a folder whose templates come before those of the businesses, null for none
- * @param ai who serves the language models
- * @param stripe the account at Stripe, null for none: in development a sandbox stands in, in production payments stay due
- * @param shippo the account at Shippo, null for none: in development a sandbox stands in, in production calls are refused
- * @param fetch how far {@code api.fetch} reaches
- * @param webhooks the webhooks of providers and for subscribers
+ * @param mail the SMTP server; if null, mail is held
+ * @param slack the Slack workspace; if null, messages are held
+ * @param templates a folder whose templates override those of the businesses, or null
+ * @param ai the providers of language models
+ * @param stripe the Stripe account; if null, development uses the sandbox, and in production payments stay due
+ * @param shippo the Shippo account; if null, development uses the sandbox, and in production calls are refused
+ * @param fetch the limits and allowed addresses of {@code api.fetch}
+ * @param webhooks incoming and outgoing webhooks
  */
 public record ConnectorSettings(
         @Nullable MailSettings mail,
@@ -35,7 +35,7 @@ public record ConnectorSettings(
         @Nullable ShippoSettings shippo,
         FetchSettings fetch,
         WebhookSettings webhooks) {
-    /** With the defaults for webhooks. */
+    /** Creates settings with the defaults for webhooks. */
     public ConnectorSettings(
             @Nullable MailSettings mail,
             @Nullable SlackSettings slack,
@@ -62,7 +62,7 @@ public record ConnectorSettings(
                 WebhookPart.read(source));
     }
 
-    /** What a node in this environment makes up, because nobody is configured who does it. */
+    /** Returns the things that a node in this environment simulates because no provider is configured for them. */
     public List<String> madeUp(Environment environment) {
         return environment == Environment.PRODUCTION
                 ? List.of()
@@ -74,7 +74,7 @@ public record ConnectorSettings(
                         .toList();
     }
 
-    // A misspelt folder would go unnoticed: mails go out with the texts of the businesses.
+    // A misspelt folder would go unnoticed, because mails would use the businesses' own templates.
     private static @Nullable Path templates(Source source) {
         var folder = Source.pathOrNull(source.config().getString("templates"), "kontor.templates");
         if (folder != null && !Files.isDirectory(folder)) {
@@ -89,7 +89,7 @@ public record ConnectorSettings(
         return folder;
     }
 
-    // Otherwise the first mail would tell that a template is in an encoding that nobody knows.
+    // Otherwise a template in an unknown encoding would be noticed only with the first mail.
     private static void readable(Path folder) {
         try (var files = Files.newDirectoryStream(folder, "*.{txt,html}")) {
             for (var file : files) {

@@ -1,9 +1,9 @@
 package kontor.node.config;
 
-/** What a node is for: the key {@code environment}, or {@code KONTOR_ENV}. */
+/** The purpose of a node: the key {@code environment}, or {@code KONTOR_ENV}. */
 public enum Environment {
-    /** For trying things out: what is not configured is stood in for, and says so. */
+    /** For experiments: unconfigured services are simulated, and the node says so. */
     DEVELOPMENT,
-    /** For customers: nothing is made up, what is not configured is refused. */
+    /** For customers: nothing is simulated, and calls to unconfigured services are refused. */
     PRODUCTION
 }

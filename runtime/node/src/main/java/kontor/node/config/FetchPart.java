@@ -9,7 +9,7 @@ import kontor.connectors.fetch.FetchSettings;
 import kontor.connectors.fetch.FetchSettings.Credential;
 import kontor.sdk.KontorException;
 
-/** How far {@code api.fetch} reaches: {@code fetch}. */
+/** Reads {@code fetch}: the limits, allowed addresses and credentials of {@code api.fetch}. */
 final class FetchPart {
     private FetchPart() {}
 

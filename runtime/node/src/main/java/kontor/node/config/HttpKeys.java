@@ -6,19 +6,19 @@ import java.util.regex.Pattern;
 import kontor.sdk.KontorException;
 
 /**
- * Who may call the node: {@code name=key} pairs, separated by commas or line breaks, from {@code KONTOR_HTTP_KEYS} or from
- * {@code http.keys-file}. What follows a {@code #} at the beginning of a line or after a space is a comment.
+ * Reads the callers' keys: {@code name=key} pairs, separated by commas or line breaks, from {@code KONTOR_HTTP_KEYS} or
+ * {@code http.keys-file}. A {@code #} at the start of a line or after a space begins a comment.
  */
 final class HttpKeys {
     private static final Pattern COMMENT = Pattern.compile("(^|\\s)#.*");
-    /** What can stand in a header: others would never be let in with such a key. */
+    /** The characters that are valid in a header; a key with any others could never authenticate. */
     private static final Pattern KEY = Pattern.compile("[ -~]*");
 
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}_].*");
 
     private HttpKeys() {}
 
-    /** The keys by name; none where neither the variable nor the file is given. */
+    /** Returns the keys by name; empty if neither the variable nor the file is set. */
     static Map<String, String> read(Source source) {
         var given = source.variable("KONTOR_HTTP_KEYS", "http.keys-file");
         if (given != null) {
@@ -32,7 +32,7 @@ final class HttpKeys {
         return required(keys(Source.content(file), name), name);
     }
 
-    // Whoever names keys and has none left would open the node without noticing.
+    // An operator who removes the last key would otherwise open the node without noticing.
     private static Map<String, String> required(Map<String, String> keys, String where) {
         if (keys.isEmpty()) {
             throw new KontorException(
@@ -57,7 +57,7 @@ final class HttpKeys {
         return keys;
     }
 
-    // No key is shown: this is written to logs.
+    // The error messages are logged, so they must not contain a key.
     private static void add(Map<String, String> keys, String pair, String where) {
         var at = pair.indexOf('=');
         var name = pair.substring(0, Math.max(at, 0)).strip();

@@ -3,7 +3,7 @@ package kontor.node.config;
 import java.util.List;
 import kontor.ingress.IngressSettings;
 
-/** The HTTP side: {@code http}. */
+/** Reads {@code http}: the HTTP server. */
 final class HttpPart {
     private HttpPart() {}
 

@@ -9,7 +9,7 @@ import kontor.ingress.JwtSettings.Keys;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** JWTs at {@code /api}: {@code http.jwt}. */
+/** Reads {@code http.jwt}: the JWTs that {@code /api} accepts. */
 final class JwtPart {
     private JwtPart() {}
 

@@ -8,13 +8,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import kontor.kernel.model.Nearest;
 
-/** Guesses which key of the configuration was meant. */
+/** Suggests the configuration key that the user meant. */
 final class KeyNames {
     private static final int MOST = 3;
 
     private KeyNames() {}
 
-    /** "did you mean …?" for a key that is not among the known ones; both without {@code kontor}. */
+    /** Returns "did you mean …?" for an unknown key. Both arguments are relative to {@code kontor}. */
     static String hint(String given, ConfigObject known) {
         var all = new TreeSet<String>();
         collect("", known, all);
@@ -37,8 +37,7 @@ final class KeyNames {
         });
     }
 
-    // The same letters first, then a longer name at the same place, then the same name at another place, then misspelt
-    // ones.
+    // In order: the same letters, a longer name in the same section, the same name in another section, a misspelling.
     private static Set<String> likely(String given, Set<String> all) {
         var plain = plain(given);
         var name = last(given);

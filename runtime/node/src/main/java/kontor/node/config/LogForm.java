@@ -1,9 +1,9 @@
 package kontor.node.config;
 
-/** How the log is written: the key {@code log}, or {@code KONTOR_LOG}. */
+/** The log's format: the key {@code log}, or {@code KONTOR_LOG}. */
 public enum LogForm {
-    /** A line for people. */
+    /** Human-readable lines. */
     TEXT,
-    /** A JSON object a line, for programs. */
+    /** One JSON object per line. */
     JSON
 }

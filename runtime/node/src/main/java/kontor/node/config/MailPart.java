@@ -3,7 +3,7 @@ package kontor.node.config;
 import kontor.connectors.MailSettings;
 import org.jspecify.annotations.Nullable;
 
-/** The SMTP server: {@code mail}. */
+/** Reads {@code mail}: the SMTP server. */
 final class MailPart {
     private MailPart() {}
 

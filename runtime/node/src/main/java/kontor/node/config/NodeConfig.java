@@ -19,26 +19,26 @@ import kontor.store.personal.PersonalSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a node is configured: {@code kontor.conf} on top of the defaults, and the environment on top of both. Every key is
- * explained in {@code conf/kontor.conf}. Each part is read by a class of its own.
+ * A node's configuration: {@code kontor.conf} overrides the defaults, and environment variables override both.
+ * {@code conf/kontor.conf} explains every key. Each section is read by a class of its own.
  *
- * @param environment what the node is for
+ * @param environment development or production
  * @param data the data folder
- * @param businesses business jars
- * @param http the HTTP side
- * @param node how shards and runs work
- * @param connectors the ways to the world outside
- * @param retention how long messages and their runs are kept
- * @param acceptLoss open the store even where acknowledged writes were lost
- * @param allowLostRules start although open runs name rules that are gone
- * @param shutdown how long runs at work may take to finish when the node is stopped
- * @param tracing where traces go
- * @param log how the log is written
- * @param cassandra the store of a cluster, null for the embedded one
- * @param cluster how the node finds the others, null on its own; refused with KON-1204 when asked, since commands that only look
- *     at the store have no place in the cluster
- * @param report what was given, and where
- * @param personal the keys of persons, as they are configured; see {@link #personalKeys}
+ * @param businesses the business jars
+ * @param http the HTTP server
+ * @param node the settings of shards and runs
+ * @param connectors the settings of the connectors
+ * @param retention how long messages and their runs are retained
+ * @param acceptLoss whether to open the store even if acknowledged writes were lost
+ * @param allowLostRules whether to start even if open runs belong to removed rules
+ * @param shutdown how long executing runs may take to finish when the node stops
+ * @param tracing the export of traces
+ * @param log the log's format
+ * @param cassandra the store of a cluster, or null for the embedded store
+ * @param cluster how the node finds the others, or null for a single node; read lazily, and only then refused with
+ *     KON-1204, because commands that only use the store do not join the cluster
+ * @param report the settings that override defaults, with their origins
+ * @param personal the configured keys for personal data; see {@link #personalKeys}
  */
 public record NodeConfig(
         Environment environment,
@@ -58,7 +58,7 @@ public record NodeConfig(
         ConfigReport report,
         PersonalSettings personal) {
 
-    /** A configuration that says nothing about the keys of persons. */
+    /** Creates a configuration without settings for personal data. */
     public NodeConfig(
             Environment environment,
             Path data,
@@ -95,8 +95,7 @@ public record NodeConfig(
     }
 
     /**
-     * Reads the configuration; refused (KON-1001) when a value is missing or of the wrong kind, or when the file has a key that
-     * no node has.
+     * Reads the configuration. Refused with KON-1001 if a value is missing or of the wrong type, or a key is unknown.
      */
     public static NodeConfig load(@Nullable Path file, Map<String, String> environment) {
         try {
@@ -155,7 +154,7 @@ public record NodeConfig(
                 personal);
     }
 
-    // "0" is meant as "for ever" as often as not.
+    // Users often write "0" to mean "forever".
     private static Duration retention(Config config) {
         var retention = config.getDuration("retention");
         if (retention.isZero()) {
@@ -179,14 +178,14 @@ public record NodeConfig(
                 clustered);
     }
 
-    /** Whether it is for customers: nothing may be made up or stood in for. */
+    /** Returns whether this is a production node, on which nothing may be simulated. */
     public boolean production() {
         return environment == Environment.PRODUCTION;
     }
 
     /**
-     * Refuses (KON-1231) a node for customers that anybody may call: a proxy in front of it can make every request look as if
-     * it came from this machine.
+     * Refuses (KON-1231) a production node without authentication: a reverse proxy can make every request appear to
+     * come from this machine.
      */
     public void refuseOpenProduction() {
         if (production() && http.open()) {
@@ -198,34 +197,37 @@ public record NodeConfig(
         }
     }
 
-    /** The keys of persons. A single node has them in its data folder unless told; the nodes of a cluster have no folder in common. */
+    /**
+     * Returns the settings of the keys for personal data. A single node stores them in its data folder by default; the
+     * nodes of a cluster share no folder.
+     */
     public PersonalSettings personalKeys() {
         return cassandra == null ? personal.orIn(data.resolve("personal-keys")) : personal;
     }
 
-    /** The same with another data folder. */
+    /** Returns a copy with another data folder. */
     public NodeConfig withData(Path folder) {
         return with(folder, businesses, http, allowLostRules, shutdown);
     }
 
-    /** The same with business jars added. */
+    /** Returns a copy with additional business jars. */
     public NodeConfig withBusinesses(List<Path> more) {
         var all = new ArrayList<>(businesses);
         all.addAll(more);
         return with(data, all, http, allowLostRules, shutdown);
     }
 
-    /** The same on another port. */
+    /** Returns a copy with another HTTP port. */
     public NodeConfig withPort(int port) {
         return with(data, businesses, http.withPort(port), allowLostRules, shutdown);
     }
 
-    /** The same, starting or not although open runs name rules that are gone. */
+    /** Returns a copy with another value of {@link #allowLostRules}. */
     public NodeConfig withLostRules(boolean allowed) {
         return with(data, businesses, http, allowed, shutdown);
     }
 
-    /** The same with another time for runs at work to finish when the node is stopped. */
+    /** Returns a copy with another value of {@link #shutdown}. */
     public NodeConfig withShutdown(Duration limit) {
         return with(data, businesses, http, allowLostRules, limit);
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import kontor.sdk.KontorException;
 import kontor.store.personal.PersonalSettings;
 
-/** Reads {@code personal}: where the keys of persons are, and what encrypts them. */
+/** Reads {@code personal}: the folder of the keys for personal data, and the master keys that encrypt them. */
 final class PersonalPart {
     private static final String KEYS = "KONTOR_PERSONAL_KEYS";
     private static final String MASTER_KEY = "KONTOR_PERSONAL_MASTER_KEY";

@@ -3,7 +3,7 @@ package kontor.node.config;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Finds quotes that were meant to stand around a value and became part of it. */
+/** Detects quotes that were meant to delimit a value but became part of it. */
 final class Quotes {
     private static final String TYPOGRAPHIC = "“”„‟«»‘’‚‹›";
     /** A text that begins and ends with the same straight quote. */
@@ -11,7 +11,7 @@ final class Quotes {
 
     private Quotes() {}
 
-    /** What is wrong with a value of the configuration file, null when nothing is. */
+    /** Returns the problem with a value from the configuration file, or null if there is none. */
     static @Nullable String trouble(String value) {
         if (around(value)) {
             return "is " + value + " with these quotes; write \"straight double quotes\" around it, or none";
@@ -22,7 +22,7 @@ final class Quotes {
         return null;
     }
 
-    /** Whether quotes stand around a value. */
+    /** Returns whether a value is enclosed in quotes. */
     static boolean around(String value) {
         return value.length() > 1
                 && (AROUND.matcher(value).matches()

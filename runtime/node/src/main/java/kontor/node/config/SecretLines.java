@@ -20,7 +20,7 @@ final class SecretLines implements Supplier<List<String>> {
     private long readAt;
     private boolean failing;
 
-    /** Reads them for the first time; refused as the reader refuses. */
+    /** Reads the secrets for the first time; a refusal by the reader is thrown. */
     SecretLines(Supplier<List<String>> reader, LongSupplier nanos) {
         this.reader = reader;
         this.nanos = nanos;

@@ -3,22 +3,22 @@ package kontor.node.config;
 import java.util.regex.Pattern;
 
 /**
- * A value that a node uses in place of the default.
+ * A value that overrides a default.
  *
- * @param key the key in the configuration, or the variable where there is no key
- * @param value the value; that of a secret is not told
- * @param origin the place in the file, the variable or the option that it comes from
+ * @param key the configuration key, or the variable's name if there is no key
+ * @param value the value, or a placeholder for a secret
+ * @param origin the location in the file, the variable or the option that set it
  */
 public record Setting(String key, String value, String origin) {
     private static final String HIDDEN = "a secret";
     private static final Pattern SECRET = Pattern.compile(".*_(KEYS?|PASSWORD|SECRET|TOKEN)");
 
-    /** The value of a variable that comes before a key. */
+    /** Returns the setting for a variable that overrides a key. */
     static Setting ofVariable(String key, String variable, String value) {
         return new Setting(key, SECRET.matcher(variable).matches() ? HIDDEN : value, variable);
     }
 
-    /** A variable that holds a secret. */
+    /** Returns the setting for a variable that holds a secret. */
     static Setting ofSecret(String variable) {
         return new Setting(variable, HIDDEN, variable);
     }

@@ -3,7 +3,7 @@ package kontor.node.config;
 import kontor.connectors.SlackSettings;
 import org.jspecify.annotations.Nullable;
 
-/** The Slack workspace: {@code slack}. */
+/** Reads {@code slack}: the Slack workspace. */
 final class SlackPart {
     private SlackPart() {}
 

@@ -19,24 +19,24 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where values come from: the environment first, then the configuration. What cannot be used is refused with KON-1001.
+ * Looks values up in the environment first, then in the configuration. Invalid values are refused with KON-1001.
  *
  * @param config the keys under {@code kontor}, defaults included
  * @param environment the variables of the process
- * @param used the values of variables, by the key that they come before
+ * @param used the variables read so far, by the key that each overrides
  */
 record Source(Config config, Map<String, String> environment, Map<String, Setting> used) {
     private static final int HIGHEST_PORT = 65_535;
-    /** What a shell would have replaced: {@code ~}, {@code $HOME}, {@code %USERPROFILE%}. */
+    /** Matches text that a shell would have expanded: {@code ~}, {@code $HOME}, {@code %USERPROFILE%}. */
     private static final Pattern OF_SHELLS = Pattern.compile("~|\\$|%\\w+%");
 
-    /** A text; an empty variable counts as none. */
+    /** Returns a string. An empty variable counts as unset. */
     String text(String variable, String key) {
         var value = variable(variable, key);
         return value == null ? config.getString(key) : value;
     }
 
-    /** A text, null where it is blank. */
+    /** Returns a string, or null if it is blank. */
     @Nullable
     String textOrNull(String variable, String key) {
         var text = text(variable, key);
@@ -54,12 +54,11 @@ record Source(Config config, Map<String, String> environment, Map<String, Settin
                 return (int) number;
             }
         } catch (NumberFormatException e) {
-            // Told below.
+            // Reported below.
         }
         throw new KontorException("KON-1001", variable + " is '" + value + "'; expected a number, as 8080");
     }
 
-    /** Whether something is so. */
     boolean flag(String variable, String key) {
         var value = variable(variable, key);
         if (value == null) {
@@ -72,7 +71,7 @@ record Source(Config config, Map<String, String> environment, Map<String, Settin
         };
     }
 
-    /** A time with its unit. */
+    /** Returns a duration, which must have a unit. */
     Duration duration(String variable, String key) {
         var value = variable(variable, key);
         if (value == null) {
@@ -83,17 +82,17 @@ record Source(Config config, Map<String, String> environment, Map<String, Settin
                 return ConfigFactory.parseMap(Map.of("value", value)).getDuration("value");
             }
         } catch (ConfigException e) {
-            // Told below.
+            // Reported below.
         }
         throw new KontorException("KON-1001", variable + " is '" + value + "'; expected a time with its unit, as 60 s");
     }
 
-    /** One of a few words, in any case. */
+    /** Returns an enum constant, ignoring case. */
     <E extends Enum<E>> E choice(String variable, String key, Class<E> type) {
         return oneOf(text(variable, key), variable + " or " + key, type);
     }
 
-    /** One of a few words, as given under a name. */
+    /** Parses an enum constant; {@code name} identifies the setting in an error. */
     static <E extends Enum<E>> E oneOf(String given, String name, Class<E> type) {
         return Arrays.stream(type.getEnumConstants())
                 .filter(one -> one.name().equalsIgnoreCase(given.strip()))
@@ -108,13 +107,13 @@ record Source(Config config, Map<String, String> environment, Map<String, Settin
                 .collect(Collectors.joining(", "));
     }
 
-    /** A file or folder that is always named. */
+    /** Returns a required path. */
     Path path(String variable, String key) {
         var value = variable(variable, key);
         return value == null ? required(config.getString(key), "kontor." + key) : required(value, variable);
     }
 
-    /** The path of this text; {@code name} is the setting's. */
+    /** Parses a required path; {@code name} identifies the setting in an error. */
     static Path required(String named, String name) {
         var path = pathOrNull(named, name);
         if (path == null) {
@@ -123,7 +122,7 @@ record Source(Config config, Map<String, String> environment, Map<String, Settin
         return path;
     }
 
-    /** The path of this text, null where it is blank; {@code name} is the setting's. */
+    /** Parses a path, or returns null if it is blank; {@code name} identifies the setting in an error. */
     @Nullable
     static Path pathOrNull(String named, String name) {
         var text = named.strip();
@@ -147,13 +146,13 @@ record Source(Config config, Map<String, String> environment, Map<String, Settin
         }
     }
 
-    /** A secret from the environment, or from the file that a key names; null where there is neither. */
+    /** Returns a secret from a variable or from the file that a key names, or null if neither is set. */
     @Nullable
     String secret(String variable, String fileKey) {
         return secretIn(variable, config.getString(fileKey));
     }
 
-    /** A secret from the environment, or from a file that has nothing else; null where neither is given. */
+    /** Returns a single-line secret from a variable or a file, or null if neither is set. */
     @Nullable
     String secretIn(String variable, String file) {
         var secret = secretText(variable, file);
@@ -166,7 +165,7 @@ record Source(Config config, Map<String, String> environment, Map<String, Settin
         return secret;
     }
 
-    /** The same of a secret that may have several lines. */
+    /** Like {@link #secretIn}, but the secret may have several lines. */
     @Nullable
     String secretText(String variable, String file) {
         var value = variable(variable);
@@ -185,7 +184,7 @@ record Source(Config config, Map<String, String> environment, Map<String, Settin
         return secret;
     }
 
-    /** A variable that comes before a key, null where it is missing or blank. */
+    /** Returns a variable that overrides a key and records its use, or returns null if it is unset or blank. */
     @Nullable
     String variable(String name, String key) {
         var value = variable(name);
@@ -195,7 +194,7 @@ record Source(Config config, Map<String, String> environment, Map<String, Settin
         return value;
     }
 
-    /** A variable of the environment, null where it is missing or blank. */
+    /** Returns an environment variable, or null if it is unset or blank. */
     @Nullable
     String variable(String name) {
         var value = environment.get(name);
@@ -212,7 +211,7 @@ record Source(Config config, Map<String, String> environment, Map<String, Settin
         return stripped;
     }
 
-    /** The text of a file. */
+    /** Returns the text of a file. */
     static String content(Path file) {
         try {
             return SavedText.of(file);

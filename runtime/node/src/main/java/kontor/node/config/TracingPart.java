@@ -7,9 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import kontor.sdk.KontorException;
 
-/**
- * Where traces go: {@code tracing}, with OpenTelemetry's own variables on top.
- */
+/** Reads {@code tracing}, which OpenTelemetry's own variables override. */
 final class TracingPart {
     private static final String ENDPOINT = "otel.exporter.otlp.endpoint";
     private static final String TRACES_ENDPOINT = "otel.exporter.otlp.traces.endpoint";
@@ -44,13 +42,13 @@ final class TracingPart {
             return new TracingSettings(Map.of());
         }
         refuseOtherProtocols(properties);
-        // Only traces: Prometheus reads the figures, and the log is written to standard error.
+        // Only traces: Prometheus scrapes the metrics, and the log goes to standard error.
         properties.put("otel.metrics.exporter", "none");
         properties.put("otel.logs.exporter", "none");
         return new TracingSettings(properties);
     }
 
-    // One name=value a line. OpenTelemetry ends a value at a comma, and decodes it as it decodes a URL's query.
+    // One name=value per line. OpenTelemetry splits at commas and URL-decodes each value.
     private static String headers(String lines) {
         return lines.lines()
                 .map(String::strip)

@@ -3,21 +3,21 @@ package kontor.node.config;
 import java.util.Map;
 
 /**
- * Where traces go.
+ * The settings for exporting traces.
  *
- * @param properties OpenTelemetry's; empty where traces go nowhere
+ * @param properties OpenTelemetry's properties; empty if tracing is off
  */
 public record TracingSettings(Map<String, String> properties) {
     public TracingSettings {
         properties = Map.copyOf(properties);
     }
 
-    /** Whether traces go anywhere. */
+    /** Returns whether traces are exported. */
     public boolean isOn() {
         return !properties.isEmpty();
     }
 
-    /** The settings without their values: there are secrets among them. */
+    /** Lists only the property names, because some values are secrets. */
     @Override
     public String toString() {
         return "TracingSettings[" + String.join(", ", properties.keySet()) + "]";

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import kontor.connectors.ai.AiSettings;
 import kontor.kernel.model.Nearest;
 
-/** The variables of the environment that a node or its launcher reads, and those that were probably meant to be one. */
+/** Knows the environment variables that a node or its launcher reads, and detects probable misspellings. */
 final class Variables {
-    /** Every variable but those of the providers of language models and of {@code fetch.credentials}. */
+    /** All variables except those of model providers, {@code fetch.credentials} and webhooks. */
     static final Set<String> KNOWN = Set.of(
             ("KONTOR_APP_VERSION KONTOR_AI_MODEL KONTOR_BUILD KONTOR_CASSANDRA_CA_FILE KONTOR_CASSANDRA_CONTACT_POINTS KONTOR_CASSANDRA_DATACENTER"
                             + " KONTOR_CASSANDRA_KEYSPACE KONTOR_CASSANDRA_PASSWORD KONTOR_CASSANDRA_PASSWORD_FILE"
@@ -36,13 +36,13 @@ final class Variables {
                     .split(" "));
 
     private static final String PREFIX = "KONTOR_";
-    /** What Kubernetes sets in each pod for a service that is called kontor. */
+    /** The variables that Kubernetes sets in each pod for a service named kontor. */
     private static final Pattern OF_KUBERNETES =
             Pattern.compile("KONTOR_(.+_)?(SERVICE_(HOST|PORT(_.+)?)|PORT(_\\d+_(TCP|UDP)(_.+)?)?)");
 
     private Variables() {}
 
-    /** What is to be said about variables that begin as Kontor's do and are read by nobody. */
+    /** Returns a warning for each variable that has Kontor's prefix but is never read. */
     static List<String> unread(Map<String, String> environment, Config config) {
         var known = new TreeSet<>(KNOWN);
         for (var provider : config.getConfig("ai.providers").root().keySet()) {

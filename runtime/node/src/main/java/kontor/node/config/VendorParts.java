@@ -5,7 +5,7 @@ import kontor.connectors.stripe.StripeSettings;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** The accounts at vendors: {@code stripe}, {@code shippo}. */
+/** Reads {@code stripe} and {@code shippo}: the vendor accounts. */
 final class VendorParts {
     private VendorParts() {}
 
@@ -29,7 +29,9 @@ final class VendorParts {
                         source.config().getDuration("shippo.timeout"));
     }
 
-    /** Refuses (KON-1232) to ship real parcels while payments are made up: one variable that was forgotten would be enough. */
+    /**
+     * Refuses (KON-1232) to ship real parcels while payments are simulated, which one forgotten variable could cause.
+     */
     static void refuseUnpaid(
             @Nullable StripeSettings stripe, @Nullable ShippoSettings shippo, Environment environment) {
         var ships = shippo != null && shippo.key().startsWith("shippo_live_");

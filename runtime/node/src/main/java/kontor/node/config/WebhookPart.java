@@ -19,7 +19,7 @@ import kontor.connectors.webhook.SenderSettings;
 import kontor.connectors.webhook.StandardSecrets;
 import kontor.sdk.KontorException;
 
-/** Webhooks: each entry of {@code webhooks}, and {@code subscriptions}. */
+/** Reads each entry of {@code webhooks}, and {@code subscriptions}. */
 final class WebhookPart {
     private static final List<String> OF_HMAC = List.of(
             "header",
@@ -119,7 +119,7 @@ final class WebhookPart {
         if (signed.split(Pattern.quote(HmacFormat.BODY), -1).length != 2) {
             throw refused(".signed", "is '" + signed + "'; expected {body} once, as in \"{timestamp}.{body}\"");
         }
-        // Anybody could change a time that is not signed.
+        // An unsigned timestamp could be forged.
         if (signed.contains(HmacFormat.TIMESTAMP) == timestamp.isEmpty()) {
             throw refused(".signed", "is '" + signed + "'; {timestamp} and timestamp-header need each other");
         }

@@ -7,8 +7,8 @@ import kontor.connectors.webhook.SenderSettings;
 /**
  * The configuration of webhooks.
  *
- * @param incoming those of providers, by name
- * @param outgoing those for subscribers
+ * @param incoming the webhooks received from providers, by name
+ * @param outgoing the webhooks sent to subscribers
  */
 public record WebhookSettings(Map<String, ReceiverSettings> incoming, SenderSettings outgoing) {
     /** The defaults. */

@@ -1,4 +1,7 @@
-/** How a node is configured: files and the environment become settings, one small class a part. */
+/**
+ * Turns the configuration file and the environment into a node's settings, with one small class per section. Begin with
+ * {@link kontor.node.config.NodeConfig}.
+ */
 @NullMarked
 package kontor.node.config;
 

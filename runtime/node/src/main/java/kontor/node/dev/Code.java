@@ -9,13 +9,14 @@ import java.util.stream.Stream;
 import kontor.node.Businesses;
 
 /**
- * A compiled state of the sources, in a folder and class loader of its own: what runs is not touched by what is compiled next.
+ * One compilation of a project. It has its own folder and class loader, so the next compilation does not affect running
+ * code.
  *
- * @param folder its classes and resources, in a folder that goes with it
- * @param businesses what it holds
+ * @param folder the classes and resources, which are deleted on close
+ * @param businesses the businesses loaded from them
  */
 record Code(Path folder, Businesses businesses) implements AutoCloseable {
-    /** Loads classes with the jars that they need. Refused with KON-1033. */
+    /** Loads the classes together with the jars that they need. Refused with KON-1033. */
     static Code load(Path folder, List<Path> jars) {
         return new Code(
                 folder,

@@ -10,10 +10,10 @@ import org.codehaus.plexus.util.xml.Xpp3Dom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@code pom.xml} tells {@code maven-compiler-plugin}, as far as it matters to the compiler.
+ * The settings of {@code maven-compiler-plugin} in a {@code pom.xml} that affect compilation.
  *
- * @param options options of javac
- * @param processors coordinates of annotation processors
+ * @param options javac's options
+ * @param processors the Maven coordinates of the annotation processors
  */
 record CompilerSettings(List<String> options, List<String> processors) {
     private static final String PLUGIN = "org.apache.maven.plugins:maven-compiler-plugin";
@@ -40,7 +40,7 @@ record CompilerSettings(List<String> options, List<String> processors) {
                         .toList());
     }
 
-    // A plugin that a pom only manages is in no list of plugins: the lifecycle adds it.
+    // A plugin that a pom only manages is not in its list of plugins; the lifecycle adds it.
     private static @Nullable Xpp3Dom configuration(Model model) {
         var build = model.getBuild();
         Plugin plugin = build.getPluginsAsMap().get(PLUGIN);

@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The same command in a JVM that a debugger can attach to: a JVM that has started without its agent cannot load it. */
+/** Reruns a command in a JVM that a debugger can attach to, because a running JVM cannot load the debug agent. */
 public final class DebuggedJvm {
     private static final String AGENT = "-agentlib:jdwp=";
     private static final String NATIVE_ACCESS = "--enable-native-access=ALL-UNNAMED";
 
     private DebuggedJvm() {}
 
-    /** Whether a debugger can attach to this JVM. */
+    /** Returns whether a debugger can attach to this JVM. */
     public static boolean isThis() {
         return flags().stream().anyMatch(flag -> flag.startsWith(AGENT));
     }
@@ -23,7 +23,7 @@ public final class DebuggedJvm {
         return ManagementFactory.getRuntimeMXBean().getInputArguments();
     }
 
-    /** Runs a command line of Kontor with a port for debuggers of this machine, until it ends; returns its exit code. */
+    /** Runs a Kontor command with a debug port on the loopback address, waits for it, and returns its exit code. */
     public static int run(int port, List<String> arguments) throws IOException, InterruptedException {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -36,7 +36,7 @@ public final class DebuggedJvm {
         command.add("kontor.node.Launcher");
         command.addAll(arguments);
         var process = new ProcessBuilder(command).inheritIO().start();
-        // Ctrl-C reaches both; whoever ends only this one means the other.
+        // Ctrl-C reaches both processes, but a signal sent only to this one is meant for the child too.
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(
                         () -> {

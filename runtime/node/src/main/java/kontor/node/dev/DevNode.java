@@ -8,9 +8,9 @@ import kontor.node.KontorNode;
 import kontor.node.config.NodeConfig;
 import org.jspecify.annotations.Nullable;
 
-/** The one node of this process. It is started with the first code that can run, and each edit is deployed to it. */
+/** The node of a development session. It starts with the first code that can run, and each edit is deployed to it. */
 final class DevNode implements AutoCloseable {
-    /** How long Ctrl-C waits for runs at work. They go on after the next start, so a long call need not be waited for. */
+    /** How long Ctrl-C waits for executing runs. They continue after the next start, so a long call need not finish. */
     private static final Duration LAST_STEPS = Duration.ofMillis(500);
 
     private final NodeConfig config;
@@ -18,11 +18,11 @@ final class DevNode implements AutoCloseable {
     private @Nullable Code code;
 
     DevNode(NodeConfig config) {
-        // A rule that is deleted with its nouns would else stop the work.
+        // Otherwise deleting a rule together with its nouns would block development.
         this.config = config.withLostRules(true).withShutdown(LAST_STEPS);
     }
 
-    /** Runs this code instead of what runs now. Refused as {@link KontorNode#start} is; then the code before goes on. */
+    /** Replaces the running code. Refused like {@link KontorNode#start}; the previous code then keeps running. */
     ChangeReport run(Code next) throws InterruptedException {
         ChangeReport report;
         try {
@@ -47,12 +47,12 @@ final class DevNode implements AutoCloseable {
         return node != null;
     }
 
-    /** Where it listens; only while it runs. */
+    /** Returns the node's URL. The node must be running. */
     String url() {
         return Objects.requireNonNull(node).url();
     }
 
-    /** Shows in the console what is wrong with the last edit. */
+    /** Shows the problems of the last edit in the console. */
     void show(List<String> problems) {
         if (node != null) {
             node.show(problems);

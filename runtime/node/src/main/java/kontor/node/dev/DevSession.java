@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * A project at work: compiled, run, and after each edit compiled and swapped in the running node. Compiler and node live in
- * this one JVM, which stays warm; what cannot run is told, and what ran before goes on.
+ * Compiles and runs a project, and after each edit recompiles it and swaps it into the running node. The compiler and
+ * the node share this JVM, which stays warm. Errors are reported, and the previous code keeps running.
  */
 public final class DevSession implements AutoCloseable {
     private static final long PAUSE_MILLIS = 150;
@@ -44,20 +44,20 @@ public final class DevSession implements AutoCloseable {
         quieten();
     }
 
-    /** What the node says about its starts and stops would bury what is said about the edits. */
+    /** The node's messages about starting and stopping would bury those about the edits. */
     private static void quieten() {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             context.getLogger("kontor").setLevel(Level.WARN);
-            // Its report is told with the edit.
+            // The rollout's report is printed with the edit.
             context.getLogger("kontor.node.release.Rollout").setLevel(Level.OFF);
         }
     }
 
     /**
-     * Runs the project and follows its files until somebody asks to stop.
+     * Runs the project and watches its files until {@code stop} is released.
      *
-     * <p>Refused when there is no project (KON-1952), or the node cannot start for another reason than the project's code: the
-     * port is taken, another node has the data folder.
+     * <p>Refused if there is no project (KON-1952), or if the node cannot start for a reason other than the project's
+     * code, such as a port or data folder that is in use.
      */
     public void follow(CountDownLatch stop) throws IOException, InterruptedException {
         begin();
@@ -88,7 +88,7 @@ public final class DevSession implements AutoCloseable {
         tell(attempt(project == null || changed.stream().anyMatch(project.poms()::contains)));
     }
 
-    /** Compiles and runs the project; returns the node's refusal, where there is one. */
+    /** Compiles and runs the project. Returns the node's refusal, or null. */
     private @Nullable KontorException attempt(boolean readsProject) throws IOException, InterruptedException {
         var code = !readsProject || readProject() ? compiled() : null;
         try {
@@ -160,7 +160,7 @@ public final class DevSession implements AutoCloseable {
         }
     }
 
-    /** The code as it is now, null when it cannot run; then it has been told why. */
+    /** Compiles and loads the current sources. Returns null, after printing the reason, if they cannot run. */
     private @Nullable Code compiled() throws IOException {
         if (project == null || compiler == null) {
             return null;

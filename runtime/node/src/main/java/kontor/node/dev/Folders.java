@@ -6,16 +6,16 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 
-/** Whole folders: copied, deleted. */
+/** Copies and deletes folders recursively. */
 public final class Folders {
     private Folders() {}
 
-    /** Copies all files of a folder over those of another one; nothing when there is none. */
+    /** Copies all files of a folder into another, overwriting existing ones. Does nothing if the source is missing. */
     static void copy(Path from, Path to) throws IOException {
         if (!Files.isDirectory(from)) {
             return;
         }
-        // A link to a folder would else be one file.
+        // Otherwise a symbolic link to a folder would be treated as a single file.
         var real = from.toRealPath();
         try (var files = Files.walk(real)) {
             for (var file : files.filter(Files::isRegularFile).toList()) {

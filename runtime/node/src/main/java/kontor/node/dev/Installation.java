@@ -8,14 +8,14 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The folder that Kontor was unpacked to, as its launcher tells it with {@code -Dkontor.home}.
+ * The folder that Kontor was unpacked to, which the launcher passes as {@code -Dkontor.home}.
  *
- * @param folder where {@code bin}, {@code lib} and {@code repository} are
+ * @param folder the parent of {@code bin}, {@code lib} and {@code repository}
  */
 record Installation(Path folder) {
     private static final String HOME = "kontor.home";
 
-    /** Refused with KON-1950 where the launcher has not told it, or the folder is not whole. */
+    /** Refused with KON-1950 if the property is not set or the folder is incomplete. */
     static Installation find() {
         var told = told();
         if (told == null) {
@@ -39,14 +39,14 @@ record Installation(Path folder) {
                 : new Installation(Path.of(told).toAbsolutePath().normalize());
     }
 
-    /** The Maven repository with what a business is built with. */
+    /** Returns the Maven repository that holds a business's dependencies. */
     Path repository() {
         return folder.resolve("repository");
     }
 
     /**
-     * Writes into a project where Kontor is on this machine, so that its {@code Main} finds the node from an IDE. Nothing
-     * when the launcher has not told it.
+     * Records the installation's path in a project, so that its {@code Main} finds the node when started from an IDE.
+     * Does nothing if the property is not set.
      */
     static void noteIn(Path project) {
         var told = told();

@@ -10,18 +10,18 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a new project is called in Maven and in Java.
+ * The Maven and Java names of a new project.
  *
- * @param artifact its name in Maven, as {@code my-business}
- * @param pack its package, as {@code mybusiness}
- * @param type the class of its rules, as {@code MyBusiness}
+ * @param artifact the artifact id, such as {@code my-business}
+ * @param pack the package, such as {@code mybusiness}
+ * @param type the business class, such as {@code MyBusiness}
  */
 record Names(String artifact, String pack, String type) {
-    /** Classes that the first sources name. */
+    /** The class names that the template's sources already use. */
     private static final Set<String> TAKEN =
             Set.of("Business", "Rule", "Order", "Mail", "Main", "Place", "Ship", "Do", "String");
 
-    /** Derives them from any name; a package may be given. Refused with KON-1951 when it is none that Java knows. */
+    /** Derives the names from any text. The package is optional; an invalid one is refused with KON-1951. */
     static Names of(String name, @Nullable String pack) {
         var words = words(name);
         var type = Arrays.stream(words.split("-"))
@@ -31,7 +31,7 @@ record Names(String artifact, String pack, String type) {
         return new Names(words.toLowerCase(Locale.ROOT), pack == null ? pack(words) : checked(pack), own);
     }
 
-    /** Letters and digits, with hyphens between: {@code Müllers Café 2.0} is {@code Mullers-Cafe-2-0}. */
+    /** Reduces a name to letters, digits and hyphens: {@code Müllers Café 2.0} becomes {@code Mullers-Cafe-2-0}. */
     private static String words(String name) {
         var plain = Normalizer.normalize(name.replace("ß", "ss"), Normalizer.Form.NFD)
                 .replaceAll("\\p{M}", "")

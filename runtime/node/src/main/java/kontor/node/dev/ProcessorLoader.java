@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Annotation processors and their libraries, apart from those of the node: the JDK is all that they share. The compiler would
- * close it after each use; here it stays, so that processors are loaded once.
+ * Loads annotation processors and their libraries in isolation from the node; they share only the JDK. The loader
+ * ignores the compiler's {@code close} after each use, so that processors are loaded once.
  */
 final class ProcessorLoader extends URLClassLoader {
     ProcessorLoader(List<Path> jars) {
@@ -26,14 +26,14 @@ final class ProcessorLoader extends URLClassLoader {
 
     @Override
     public void close() {
-        // The compiler asks for it.
+        // Called by the compiler; see dispose().
     }
 
     void dispose() throws IOException {
         super.close();
     }
 
-    /** The JDK with its compiler, which has its classes beside those of the program. */
+    /** The JDK including its compiler, whose classes are in the application class loader. */
     private static final class Jdk extends ClassLoader {
         Jdk() {
             super("jdk", getPlatformClassLoader());

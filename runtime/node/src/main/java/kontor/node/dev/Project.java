@@ -6,14 +6,14 @@ import java.util.List;
 /**
  * A project as its {@code pom.xml} describes it.
  *
- * @param folder where it is
- * @param poms the files that say so: its {@code pom.xml}, and parents in the file system
- * @param sources the folder of its Java
- * @param resources the folders of its other files
- * @param compileClassPath jars that it is compiled against
- * @param processorPath jars of annotation processors
- * @param options further options of the compiler
- * @param libraries jars that it needs when it runs, beside those that a node has
+ * @param folder the project's root
+ * @param poms its {@code pom.xml}, and the parents that are in the file system
+ * @param sources the folder of Java sources
+ * @param resources the resource folders
+ * @param compileClassPath the jars that it is compiled against
+ * @param processorPath the jars of annotation processors
+ * @param options additional compiler options
+ * @param libraries the jars that it needs at run time, in addition to the node's own
  */
 record Project(
         Path folder,
@@ -25,10 +25,10 @@ record Project(
         List<String> options,
         List<Path> libraries) {
     /**
-     * A folder whose files are copied beside the classes.
+     * A folder whose files are copied next to the classes.
      *
-     * @param folder where they are
-     * @param target where they go, relative to the classes; empty for the root
+     * @param folder the source folder
+     * @param target the destination, relative to the classes; empty for the root
      */
     record Resources(Path folder, String target) {}
 }

@@ -28,11 +28,11 @@ import org.eclipse.aether.util.artifact.JavaScopes;
 import org.eclipse.aether.util.filter.DependencyFilterUtils;
 
 /**
- * Reads a {@code pom.xml} and finds its jars as Maven does, with the user's settings and local repository, but in this
- * process: Maven need not be installed, and a second look takes a fraction of its start.
+ * Reads a {@code pom.xml} and resolves its jars as Maven does, with the user's settings and local repository, but in
+ * this process: Maven need not be installed, and rereading takes a fraction of Maven's start-up time.
  */
 final class ProjectReader {
-    /** What a node brings itself. */
+    /** The group id of the libraries that a node already contains. */
     private static final String KONTOR = "kontor";
 
     private final Context context;
@@ -45,7 +45,7 @@ final class ProjectReader {
         this.folder = folder;
     }
 
-    /** Reads the project of a folder. Refused with KON-1952 when it has none, or one of its jars cannot be had. */
+    /** Reads the project in a folder. Refused with KON-1952 if there is none or one of its jars cannot be resolved. */
     static Project read(Path folder) {
         var pom = pom(folder);
         try (var context = Runtimes.INSTANCE.getRuntime().create(overrides())) {
@@ -57,7 +57,7 @@ final class ProjectReader {
         }
     }
 
-    /** The {@code pom.xml} of a folder. Refused with KON-1952 when it has none. */
+    /** Returns a folder's {@code pom.xml}. Refused with KON-1952 if there is none. */
     static Path pom(Path folder) {
         var pom = folder.resolve("pom.xml");
         if (!Files.isReadable(pom)) {

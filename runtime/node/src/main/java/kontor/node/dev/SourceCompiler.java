@@ -19,8 +19,8 @@ import javax.tools.ToolProvider;
 import kontor.sdk.KontorException;
 
 /**
- * The compiler of this JVM for one project. It stays warm, and keeps the project's jars open; all sources are compiled each
- * time, so that a file that is gone leaves nothing behind.
+ * Compiles one project with this JVM's compiler, which stays warm and keeps the project's jars open. All sources are
+ * compiled each time, so a deleted file leaves nothing behind.
  */
 final class SourceCompiler implements AutoCloseable {
     private final JavaCompiler javac;
@@ -29,10 +29,10 @@ final class SourceCompiler implements AutoCloseable {
     private final ProcessorLoader processors;
 
     /**
-     * What the compiler says about a place.
+     * A compiler diagnostic.
      *
-     * @param error whether nothing can run because of it
-     * @param text the place and the message, as {@code src/main/java/bikes/Repair.java:12: ';' expected}
+     * @param error whether it is an error rather than a warning
+     * @param text the location and the message, such as {@code src/main/java/bikes/Repair.java:12: ';' expected}
      */
     record Remark(boolean error, String text) {}
 
@@ -63,7 +63,7 @@ final class SourceCompiler implements AutoCloseable {
         return javac;
     }
 
-    /** Compiles all sources into a folder, with what annotation processors write. */
+    /** Compiles all sources, including generated ones, into a folder. */
     List<Remark> compile(Path classes) throws IOException {
         var sources = sources();
         if (sources.isEmpty()) {
@@ -113,7 +113,7 @@ final class SourceCompiler implements AutoCloseable {
                         : place(Path.of(source.toUri())) + ":" + said.getLineNumber() + ": " + message);
     }
 
-    /** As somebody would name it who stands in this process's folder. */
+    /** Returns the path relative to the working directory, if the file is inside it. */
     static String place(Path file) {
         var here = Path.of("").toAbsolutePath();
         return (file.startsWith(here) ? here.relativize(file) : file).toString();

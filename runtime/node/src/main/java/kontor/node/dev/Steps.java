@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Tells what happens, a line for each edit, with how long each step took. */
+/** Prints a session's progress: one line per edit, with the duration of each step. */
 final class Steps {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
 
@@ -22,7 +22,7 @@ final class Steps {
         this.out = out;
     }
 
-    /** Begins a line; it is written when it ends. */
+    /** Begins a line, which {@link #end} prints. */
     void begin(String subject) {
         title = subject;
         done.clear();
@@ -30,7 +30,7 @@ final class Steps {
         since = System.nanoTime();
     }
 
-    /** Adds a step that has just been done. */
+    /** Adds a step that has just finished. */
     void done(String step) {
         var now = System.nanoTime();
         done.add(String.format(Locale.ROOT, "%s in %.1f s", step, (now - since) / 1e9));
@@ -43,14 +43,14 @@ final class Steps {
         }
     }
 
-    /** Writes what is wrong at once, without the time in front, so that terminals and editors find the place. */
+    /** Prints a problem immediately and without a timestamp, so that terminals and editors recognize its location. */
     void problem(String text) {
         problems.add(text);
         out.println(text);
         out.flush();
     }
 
-    /** The problems since the line was begun. */
+    /** Returns the problems since {@link #begin}. */
     List<String> problems() {
         return problems;
     }

@@ -12,11 +12,12 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The project that {@code kontor new} writes. Its files are in {@code kontor/template}, as they compile; the names in them are
- * replaced. Kontor's libraries are copied into it, so that it builds on every machine, with every IDE, and without Kontor.
+ * The project that {@code kontor new} writes. Its files are in {@code kontor/template}, in a form that compiles; their
+ * placeholder names are replaced. Kontor's libraries are copied into the project, so that it builds on any machine,
+ * with any IDE, and without a Kontor installation.
  */
 public final class Template {
-    /** What may be in a folder that counts as empty. */
+    /** The entries that a folder may contain and still count as empty. */
     private static final Set<String> HARMLESS = Set.of(".git", ".DS_Store");
 
     private final Installation installation;
@@ -28,10 +29,10 @@ public final class Template {
     }
 
     /**
-     * Writes a project into a folder, which may exist but must be empty; returns the class of its rules, with its package.
+     * Writes a project into a new or empty folder, and returns the qualified name of its business class.
      *
-     * <p>Refused with KON-1950 when the files that come with Kontor are not found, KON-1951 when the folder or the package
-     * cannot be taken.
+     * <p>Refused with KON-1950 if Kontor's installation is not found, or KON-1951 if the folder or the package is
+     * unsuitable.
      */
     public static String write(Path folder, @Nullable String pack) throws IOException {
         var project = folder.toAbsolutePath().normalize();

@@ -21,11 +21,11 @@ import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Files whose contents are compared from time to time. A look at names, sizes and times costs less than a millisecond, sees
- * every way in which an editor saves, and works where the system has no notices of changes (network folders, containers).
+ * Detects changed files by polling. A scan of names, sizes and times takes less than a millisecond, catches every way
+ * in which editors save, and works without change notifications (network folders, containers).
  */
 final class WatchedFiles {
-    /** Two looks this far apart agree when whoever writes has finished. */
+    /** A write is considered finished when two scans this far apart agree. */
     private static final Duration SETTLING = Duration.ofMillis(40);
 
     private static final int MOST_LOOKS = 50;
@@ -36,14 +36,14 @@ final class WatchedFiles {
 
     private record Stamp(long size, FileTime modified) {}
 
-    /** Watches files, and folders with all that is in them; those that are missing may come. */
+    /** Watches files and, recursively, folders. They need not exist yet. */
     WatchedFiles(List<Path> roots) {
         this.roots = List.copyOf(roots);
         this.stamps = look();
         stamps.keySet().forEach(file -> contents.put(file, digest(file)));
     }
 
-    /** The files that have other contents than at the last call, are new or are gone. */
+    /** Returns the files that were changed, added or deleted since the last call. */
     SortedSet<Path> changes() {
         var now = look();
         if (now.equals(stamps)) {
@@ -92,7 +92,7 @@ final class WatchedFiles {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
         } catch (IOException e) {
-            // Gone or locked since the look: the next one sees what has become of it.
+            // Deleted or locked since the scan; the next scan picks it up.
             return "";
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
@@ -113,7 +113,7 @@ final class WatchedFiles {
         return found;
     }
 
-    /** Whether an editor keeps it for itself: swap files, backups, files that take the real one's name in a moment. */
+    /** Returns whether this is an editor's own file: a swap file, a backup, or a file about to be renamed. */
     private static boolean isEditors(String name) {
         return name.startsWith(".")
                 || name.startsWith("#")

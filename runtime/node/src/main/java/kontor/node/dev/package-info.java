@@ -1,6 +1,6 @@
 /**
- * A business of one's own on its author's machine: {@code kontor new} writes its project ({@link kontor.node.dev.Template}),
- * {@code kontor dev} runs it and follows each edit ({@link kontor.node.dev.DevSession}).
+ * Local development: {@code kontor new} writes a project ({@link kontor.node.dev.Template}), and {@code kontor dev}
+ * runs it and reloads it after each edit. Begin with {@link kontor.node.dev.DevSession}.
  */
 @NullMarked
 package kontor.node.dev;

@@ -48,7 +48,7 @@ public final class Candidate {
         return code;
     }
 
-    /** Tells what a deployment would do, from so many runs of each rule. */
+    /** Checks what a deployment would do, replaying at most this many runs of each rule. */
     public ChangeCheck check(Inventory store, long mostRuns, Consumer<String> progress) {
         return new ChangeCheck(id, code, store, mostRuns, Candidate::replay, progress);
     }
@@ -68,7 +68,10 @@ public final class Candidate {
         }
     }
 
-    /** The model that a deployment would have, for commands that work on tables. Refused with KON-1115 or KON-1119 as that would be. */
+    /**
+     * Returns the model that a deployment would have, for commands that work on tables. Refused, like the deployment,
+     * with KON-1115 or KON-1119.
+     */
     public Model modelIn(JournalStore store) {
         var inventory = new StoreInventory(store);
         var model = code.model().in(inventory.catalog().deploymentOf(id, inventory::manifest));

@@ -6,21 +6,21 @@ import kontor.kernel.model.Model;
 import kontor.node.Businesses;
 import kontor.store.journal.JournalStore;
 
-/** The model that a store's rows were written with, for a command that is to look at them as they are. */
+/** Loads the model that a store's rows were written with, for commands that inspect them unchanged. */
 public final class DeployedModel {
     private DeployedModel() {}
 
     /**
-     * That of the store's newest release.
+     * Returns the model of the store's newest release.
      *
-     * @param scratch a folder for its jars
-     * @param otherwise the businesses to take where the store has no jars
+     * @param scratch a folder for the release's jars
+     * @param otherwise the businesses to use if the store has no jars
      */
     public static Model of(JournalStore store, Path scratch, Supplier<Businesses> otherwise) {
         var releases = new ReleaseStore(store.plain());
         var catalog = releases.read().catalog();
         var newest = catalog.newest().filter(release -> !release.jars().isEmpty());
-        // Not KeptReleases.get: that closes the jars once its own model is garbage, and this is another model.
+        // KeptReleases.get would close the jars once its own model is garbage-collected, and this is another model.
         var businesses = newest.map(release -> Businesses.load(new KeptReleases(releases, scratch).jars(release.id())))
                 .orElseGet(otherwise);
         var candidate = new Candidate(businesses);

@@ -49,7 +49,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
 
     private record Running(KeptReleases.Loaded release, Instant since, Renderer templates) {}
 
-    /** Deploys a node's first release; refused as {@link #deploy} is. */
+    /** Deploys a node's first release. Refused like {@link #deploy}. */
     public Deployments(NodeConfig config, JournalStore store, Candidate first) {
         this.config = config;
         this.store = store;
@@ -92,17 +92,17 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
         return live;
     }
 
-    /** The check of the node's first release. */
+    /** Returns the report on the node's first release. */
     public ChangeReport firstReport() {
         return firstReport;
     }
 
-    /** The release as the HTTP side needs it. */
+    /** Returns the current release in the form that the HTTP server needs. */
     public synchronized Deployed deployed() {
         return new Deployed(live.get(), running.release().code::does, inventory);
     }
 
-    /** Tells a listener of each release after the one that it has. */
+    /** Notifies a listener of each release after the one that it knows. */
     public synchronized void listen(Deployed known, Consumer<Deployed> next) {
         listener = next;
         if (known.model() != live.get()) {
@@ -115,7 +115,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
         return lost;
     }
 
-    /** Swaps the release of the running node. Refused with KON-11xx; then the release before goes on. */
+    /** Swaps the release of the running node. Refused with KON-11xx; the previous release then keeps running. */
     public synchronized ChangeReport deploy(Candidate candidate) {
         var paused = new AtomicBoolean();
         try {
@@ -128,7 +128,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
         } catch (RuntimeException e) {
             if (paused.get()) {
                 store.adopt(live.get());
-                // Another object, so that entities which were read meanwhile are read again.
+                // A new instance, so that entities loaded in the meantime are reloaded.
                 live.resume(live.get().in(live.get().deployment()));
             }
             throw e;
@@ -200,7 +200,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
         kept.unloadIdle();
     }
 
-    /** Deletes the releases that no run has needed since the sweep before. */
+    /** Deletes the releases that no run has needed since the previous sweep. */
     void sweep(Instant now) {
         var before = releases.read();
         var model = live.get();

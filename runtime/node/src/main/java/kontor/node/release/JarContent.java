@@ -33,14 +33,14 @@ final class JarContent {
         this.hash = hash(bytes);
     }
 
-    // A class loader takes a damaged jar for an empty one, which would deploy a release without rules.
+    // A class loader treats a damaged jar as empty, which would deploy a release without rules.
     private static byte[] whole(Path jar) throws IOException {
         try (var _ = new ZipFile(jar.toFile())) {
             return Files.readAllBytes(jar);
         }
     }
 
-    // The same files make the same bytes, whenever they were compiled.
+    // The same files yield the same bytes, no matter when they were compiled.
     private static byte[] packed(Path folder) throws IOException {
         var bytes = new ByteArrayOutputStream();
         try (var files = Files.walk(folder);

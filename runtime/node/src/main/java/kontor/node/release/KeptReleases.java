@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Loads releases from the store when they are needed, each in a class loader of its own over this node's sdk, and lets idle ones go. */
+/**
+ * Loads retained releases from the store on demand, each in its own class loader on top of this node's SDK, and unloads
+ * idle ones.
+ */
 final class KeptReleases {
     private static final Logger LOG = LoggerFactory.getLogger(KeptReleases.class);
     private static final Cleaner CLEANER = Cleaner.create();
@@ -46,7 +49,7 @@ final class KeptReleases {
         this.data = data;
     }
 
-    /** Refused with KON-1035 where the release cannot be had, KON-3xxx where that may pass. */
+    /** Refused with KON-1035 if the release cannot be loaded, or KON-3xxx if the failure may be temporary. */
     Loaded get(String id) {
         var release = loaded.get(id);
         release = release == null ? load(id) : release;
@@ -54,7 +57,7 @@ final class KeptReleases {
         return release;
     }
 
-    /** A release's model beside the newest one; refused as {@link #get} is. */
+    /** Returns a release's model for use alongside the newest one. Refused like {@link #get}. */
     Model model(String id, Model newest) {
         var release = get(id);
         var model = release.beside;
@@ -74,8 +77,8 @@ final class KeptReleases {
         try {
             var businesses = Businesses.load(jars);
             var one = new Loaded(businesses, businesses.code());
-            // A run may still be at work in a release that was let go. It holds a model, and all models of a release
-            // share their rules.
+            // A run may still be executing in an unloaded release. It holds a model, and all models of a release share
+            // their rules, so the jars are closed only when a rule becomes unreachable.
             CLEANER.register(one.code.model().rules().iterator().next(), businesses::unload);
             loaded.put(id, one);
             LOG.info("release {} is loaded from the store", id);
@@ -86,7 +89,7 @@ final class KeptReleases {
         }
     }
 
-    /** A release's jars as files. */
+    /** Returns a release's jars as local files. */
     List<Path> jars(String id) {
         return entry(id).jars().stream().map(this::file).toList();
     }
@@ -127,13 +130,13 @@ final class KeptReleases {
         return Files.createDirectories(folder);
     }
 
-    /** Lets go of the releases that nobody has asked for since the last call. */
+    /** Unloads the releases that have not been used since the last call. */
     void unloadIdle() {
         loaded.values().removeIf(release -> !release.used);
         loaded.values().forEach(release -> release.used = false);
     }
 
-    /** Deletes the copies of jars that the store has no more. */
+    /** Deletes the local copies of jars that are no longer in the store. */
     synchronized void deleteCopies(Catalog catalog) {
         var copies = folder == null ? data.resolve("releases") : folder;
         if (!Files.isDirectory(copies)) {

@@ -22,14 +22,15 @@ import kontor.store.journal.PlainJournal.Packed;
 import kontor.store.journal.PlainJournal.Snapshot;
 
 /**
- * Releases in a store's journal, so that both stores and their backups have them without tables of their own. Each state of the
- * catalog is an event, which only one node can add; jars and manifests are snapshots, a piece each. Calls block.
+ * Stores releases in the store's journal, so that both stores and their backups contain them without extra tables. Each
+ * version of the catalog is an event, which only one node can append. Jars and manifests are split into chunks, each
+ * stored as a snapshot. All calls block.
  */
 final class ReleaseStore {
     private static final String CATALOG = "kontor|releases";
     private static final int PIECE = 512 * 1024;
 
-    /** So many states of the catalog stay, so that a slow node finds the place of its own taken. */
+    /** This many versions of the catalog are retained, so that a slow node finds its sequence number taken. */
     private static final int STATES = 16;
 
     private static final Bounds ALL = new Bounds(0, Long.MAX_VALUE, 0, Long.MAX_VALUE);
@@ -38,7 +39,7 @@ final class ReleaseStore {
     private final Map<String, Manifest> manifests = new ConcurrentHashMap<>();
     private volatile State last = new State(0, Catalog.EMPTY);
 
-    /** The catalog, and how often it was written. */
+    /** The catalog and its version number. */
     record State(long sequence, Catalog catalog) {}
 
     ReleaseStore(PlainJournal journal) {
@@ -60,7 +61,7 @@ final class ReleaseStore {
         return state;
     }
 
-    /** Replaces the catalog; false where another node has done so since it was read. */
+    /** Replaces the catalog. Returns false if another node has replaced it since it was read. */
     boolean replace(State before, Catalog next) {
         if (read().sequence != before.sequence) {
             return false;
@@ -86,7 +87,7 @@ final class ReleaseStore {
         return true;
     }
 
-    /** Stores a candidate, but for the jars that the catalog has already. The release is not deployed yet. */
+    /** Stores a candidate, except for the jars that the catalog already has. This does not deploy it. */
     Catalog.Release upload(Candidate candidate, Catalog catalog) {
         long upload = catalog.deployments() + 1;
         var jars = candidate.jars.stream()
@@ -112,7 +113,7 @@ final class ReleaseStore {
         return release;
     }
 
-    /** Deletes the releases and jars that a catalog has lost. */
+    /** Deletes the releases and jars that are no longer in the catalog. */
     void delete(Catalog before, Catalog after) {
         before.releases().stream()
                 .filter(release -> after.release(release.id()).isEmpty())
@@ -123,7 +124,7 @@ final class ReleaseStore {
                 .forEach(jar -> await(journal.deleteSnapshots(key(jar), ALL)));
     }
 
-    /** Refused with KON-1404 where there is no such release. */
+    /** Refused with KON-1404 if there is no such release. */
     Manifest manifest(String id) {
         var known = manifests.get(id);
         if (known == null) {
@@ -138,7 +139,7 @@ final class ReleaseStore {
         return known;
     }
 
-    /** Refused with KON-1035 where the bytes are not those that were stored. */
+    /** Refused with KON-1035 if the bytes do not match the jar's hash. */
     byte[] bytes(Jar jar) {
         var bytes = load(key(jar));
         if (!JarContent.hash(bytes).equals(jar.hash())) {
@@ -158,7 +159,7 @@ final class ReleaseStore {
         return "kontor|release|" + release.id() + "|" + release.upload();
     }
 
-    // The last piece is never full.
+    // The last chunk is never full, which marks the end.
     private void save(String key, byte[] bytes) {
         for (int from = 0; from <= bytes.length; from += PIECE) {
             await(journal.save(new Snapshot(

@@ -14,8 +14,8 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renders a mail with the newest template that it fits. A run in a kept release may name a template that is gone, or give it fields
- * under their earlier names.
+ * Renders a mail with the newest template that fits it. A run in an older release may name a removed template, or pass
+ * fields under their earlier names.
  */
 final class ReleaseTemplates implements Renderer {
     private static final Set<String> MISFITS = Set.of("KON-4101", "KON-4102");

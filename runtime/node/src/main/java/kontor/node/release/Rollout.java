@@ -14,11 +14,14 @@ import kontor.store.journal.JournalStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes a candidate the newest release of a store: checks it, stores it, brings the tables to it, and enters it in the catalog. */
+/**
+ * Makes a candidate the newest release of a store: checks it, uploads it, migrates the tables, and adds it to the
+ * catalog.
+ */
 final class Rollout {
     private static final Logger LOG = LoggerFactory.getLogger(Rollout.class);
 
-    /** So many runs of each rule are replayed: a start does not wait for a million. */
+    /** At most this many runs of each rule are replayed, so that a start does not wait for a million. */
     private static final int MOST_RUNS = 1_000;
 
     private static final Duration TOLD_EVERY = Duration.ofSeconds(5);
@@ -29,7 +32,7 @@ final class Rollout {
     private final Inventory inventory;
     private long told = System.nanoTime();
 
-    /** The model to run, and the check; that is empty where the release was the newest already. */
+    /** The model to run, and the check's report, which is empty if the release was already the newest. */
     record Result(Model model, Catalog catalog, ChangeReport report) {}
 
     Rollout(NodeConfig config, JournalStore store, ReleaseStore releases, Inventory inventory) {
@@ -42,7 +45,7 @@ final class Rollout {
     /**
      * Refused with KON-1112, KON-1115, KON-1118 or KON-1119 before anything is changed.
      *
-     * @param pause is called before the tables change
+     * @param pause called before the tables change
      */
     Result of(Candidate candidate, Runnable pause) {
         while (true) {
@@ -90,7 +93,7 @@ final class Rollout {
         return candidate.code.model().in(catalog.deploymentOf(candidate.id, releases::manifest));
     }
 
-    // Most often somebody has forgotten a jar.
+    // The usual cause is a forgotten jar.
     private void refuseLosses(Model model, ChangeReport report) {
         if (config.allowLostRules()) {
             return;

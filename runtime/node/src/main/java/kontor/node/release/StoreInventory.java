@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
 public final class StoreInventory implements Inventory {
     private static final int PAGE = 32;
 
-    /** The place of a state among {@link OpenRun#STATES}, and the store's cursor within it. */
+    /** The index of a state in {@link OpenRun#STATES}, and the store's cursor within that state. */
     private static final Pattern CURSOR = Pattern.compile("(\\d)\\.(.+)?");
 
     private final JournalStore store;
     private final ReleaseStore releases;
     private final boolean live;
 
-    /** Of a store on which this process runs no node. */
+    /** Creates the inventory of a store on which this process runs no node. */
     public StoreInventory(JournalStore store) {
         this(store, new ReleaseStore(store.plain()), false);
     }
@@ -91,7 +91,7 @@ public final class StoreInventory implements Inventory {
         return await(store.storedRows(noun, cursor));
     }
 
-    /** The kept releases that runs may go on with: open ones, and failed ones that somebody may retry. */
+    /** Returns the retained releases that runs may still need: open runs, and failed ones that could be retried. */
     Set<String> needed(Model model) {
         return Stream.concat(OpenRun.STATES.stream(), Stream.of(RunState.FAILED))
                 .flatMap(state ->

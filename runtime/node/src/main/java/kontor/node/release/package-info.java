@@ -1,4 +1,6 @@
-/** Keeps releases in the store, deploys them and loads them again. Begin with {@link kontor.node.release.Deployments}. */
+/**
+ * Stores releases, deploys them, and loads older ones on demand. Begin with {@link kontor.node.release.Deployments}.
+ */
 @NullMarked
 package kontor.node.release;
 

@@ -6,21 +6,21 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The mark at the beginning of a text that tells its encoding.
+ * The byte-order mark at the start of a text.
  *
- * @param charset the encoding that it stands for
- * @param length its bytes
+ * @param charset the encoding that it indicates
+ * @param length its length in bytes
  */
 record ByteOrderMark(Charset charset, int length) {
-    /** The share of characters below 256 from which on every second byte being zero is no chance. */
+    /** The share of characters below 256 above which alternating zero bytes are no coincidence. */
     private static final double MOSTLY = 0.4;
 
-    /** The mark that a text begins with, or null. */
+    /** Returns the mark that a text begins with, or null. */
     static @Nullable ByteOrderMark of(byte[] start) {
         if (begins(start, 0xef, 0xbb, 0xbf)) {
             return new ByteOrderMark(StandardCharsets.UTF_8, 3);
         }
-        // That of UTF-16 is the first half of this one.
+        // The UTF-16LE mark is a prefix of this one.
         if (begins(start, 0xff, 0xfe, 0, 0)) {
             return new ByteOrderMark(StandardCharsets.UTF_32LE, 4);
         }
@@ -45,7 +45,7 @@ record ByteOrderMark(Charset charset, int length) {
         return true;
     }
 
-    /** UTF-16 without a mark, known by the zero that is half of each Latin character; null for anything else. */
+    /** Detects UTF-16 without a mark by the zero byte in each Latin character. Returns null for anything else. */
     static @Nullable Charset unmarked(byte[] start) {
         int pairs = start.length / 2;
         int[] zeros = new int[2];
@@ -58,9 +58,9 @@ record ByteOrderMark(Charset charset, int length) {
         return zeros[0] > pairs * MOSTLY && zeros[1] == 0 ? StandardCharsets.UTF_16BE : null;
     }
 
-    /** Whether a text in the encoding that somebody named may begin with this mark. */
+    /** Returns whether a text in the given encoding may begin with this mark. */
     boolean isFor(Charset given) {
-        // "UTF-16" and "UTF-32" leave the order of bytes to the mark.
+        // "UTF-16" and "UTF-32" leave the byte order to the mark.
         return charset.name().toUpperCase(Locale.ROOT).startsWith(given.name().toUpperCase(Locale.ROOT));
     }
 }

@@ -8,19 +8,19 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The text of small files that people save for a node or a command: configuration, keys, secrets, templates, JSON. It is
- * UTF-8, or UTF-16 as PowerShell's {@code >} writes it, with or without a byte-order mark. Another encoding is refused
- * (KON-1230) and never guessed: a wrong letter in a path or a password would not be noticed.
+ * Reads the small text files that users write for a node or a command: configuration, keys, secrets, templates, JSON.
+ * They may be UTF-8, or UTF-16 as PowerShell's {@code >} writes it, with or without a byte-order mark. Any other
+ * encoding is refused (KON-1230), never guessed: a wrong letter in a path or a password would go unnoticed.
  */
 public final class SavedText {
     private SavedText() {}
 
-    /** The text of a file. */
+    /** Returns the text of a file. */
     public static String of(Path file) throws IOException {
         return of(Files.readAllBytes(file), file.toString());
     }
 
-    /** The text in these bytes; {@code name} is what the refusal calls it. */
+    /** Decodes these bytes; {@code name} identifies them in a refusal. */
     public static String of(byte[] bytes, String name) throws IOException {
         TextInput text;
         try {

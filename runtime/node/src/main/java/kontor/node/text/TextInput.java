@@ -16,9 +16,9 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Text in the encoding that it was saved in: the one that is given, else that of its byte-order mark, else UTF-8 where all
- * of it is valid, else Windows-1252 where that gives words. What is neither is refused (KON-1902) and never read with
- * replacement characters.
+ * Decodes text in the encoding that it was saved in: the given one, else that of its byte-order mark, else UTF-8 if all
+ * of it is valid, else Windows-1252 if that yields plausible words. Anything else is refused (KON-1902), never decoded
+ * with replacement characters.
  *
  * <pre>{@code
  * var text = TextInput.of(file, null);
@@ -41,19 +41,19 @@ public final class TextInput {
     /** Bytes that can be read from the beginning more than once. */
     @FunctionalInterface
     public interface Bytes {
-        /** The bytes; to be closed. */
+        /** Opens a stream, which the caller must close. */
         InputStream open() throws IOException;
     }
 
     /**
-     * How a text is encoded.
+     * The encoding of a text.
      *
-     * @param charset the encoding
-     * @param mark the length of the byte-order mark, 0 when there is none
-     * @param assumed whether neither the caller nor the text said it, and other encodings are possible
+     * @param charset the character set
+     * @param mark the length of the byte-order mark, or 0 if there is none
+     * @param assumed whether it is a guess: neither the caller nor the text specified it, and others are possible
      */
     public record Encoding(Charset charset, int mark, boolean assumed) {
-        /** Its usual name, as {@code Windows-1252}. */
+        /** Returns the common name, such as {@code Windows-1252}. */
         public String name() {
             var plain =
                     charset.name().startsWith("windows") ? "W" + charset.name().substring(1) : charset.name();
@@ -61,29 +61,32 @@ public final class TextInput {
         }
     }
 
-    /** The text of a file, read as it is asked for. */
+    /** Returns the text of a file, which is read on demand. */
     public static TextInput of(Path file, @Nullable Charset given) throws IOException {
         return new TextInput(() -> Files.newInputStream(file), file.toString(), given);
     }
 
-    /** The text in these bytes; {@code name} is what errors call it. */
+    /** Returns the text in these bytes; {@code name} identifies it in errors. */
     public static TextInput of(byte[] bytes, String name, @Nullable Charset given) throws IOException {
         return new TextInput(() -> new ByteArrayInputStream(bytes), name, given);
     }
 
-    /** The encoding. */
+    /** Returns the given or detected encoding. */
     public Encoding encoding() {
         return encoding;
     }
 
-    /** The text from its beginning, without the byte-order mark; to be closed. Reading fails (KON-1902) at what is no text. */
+    /**
+     * Opens a reader, which the caller must close, at the start of the text and after any byte-order mark. Reading
+     * fails (KON-1902) at bytes that are invalid in the encoding.
+     */
     public Reader open() throws IOException {
         var in = bytes.open();
         in.skipNBytes(encoding.mark);
         return new Strict(reader(in, encoding.charset));
     }
 
-    /** All of the text. */
+    /** Reads the whole text. */
     public String read() throws IOException {
         var text = new StringWriter();
         try (var reader = open()) {
@@ -92,7 +95,7 @@ public final class TextInput {
         return text.toString();
     }
 
-    // --- finding the encoding
+    // --- detecting the encoding
 
     private Encoding encoding(@Nullable Charset given) throws IOException {
         var start = start();
@@ -123,7 +126,7 @@ public final class TextInput {
         }
     }
 
-    /** What looks at decoded characters; answers false to stop. */
+    /** Tests decoded characters; false stops the scan. */
     @FunctionalInterface
     private interface Look {
         boolean at(char character);
@@ -158,7 +161,7 @@ public final class TextInput {
                 "KON-1902", name + ": " + why + "; say which encoding it has, as IBM850 or windows-1250");
     }
 
-    /** Says where bytes are no text of the encoding. */
+    /** Reports the line of any bytes that are invalid in the encoding. */
     private final class Strict extends Reader {
         private final Reader in;
         private long line = 1;

@@ -1,11 +1,11 @@
 package kontor.node.text;
 
 /**
- * Tells whether text that was decoded in Windows-1252 consists of words. Read in a wrong encoding, letters with accents
- * become signs or capitals within words (M„rz, MŠrz), or whole words of accented letters (Ïðèâåò).
+ * Detects text that was wrongly decoded as Windows-1252. In the wrong encoding, accented letters become symbols or
+ * capitals inside words (M„rz, MŠrz), or whole words consist of accented letters (Ïðèâåò).
  */
 final class Words {
-    /** Signs that people type within words: can’t, north–south, co·op. */
+    /** Punctuation that legitimately occurs inside words: can’t, north–south, co·op. */
     private static final String TYPED = "’‘´–—…·\u00ad";
 
     private static final int LONGEST_RUN = 3;
@@ -15,7 +15,7 @@ final class Words {
     private int run;
     private String trouble = "some bytes have no character";
 
-    /** Takes the next character; answers false once the text cannot be right. */
+    /** Consumes the next character. Returns false once the text is implausible. */
     boolean accept(char next) {
         var wrong = isWithinWord(next) || isCapitalAtEnd(next) || isForeign(next);
         if (wrong) {
@@ -26,7 +26,7 @@ final class Words {
         return !wrong;
     }
 
-    // A sign, or a capital, that is not ASCII and stands between letters.
+    // A non-ASCII symbol or capital between letters.
     private boolean isWithinWord(char next) {
         return last >= 128
                 && Character.isLetter(before)
@@ -45,7 +45,7 @@ final class Words {
         return run > LONGEST_RUN;
     }
 
-    /** What was found to be wrong. */
+    /** Describes the problem that was found. */
     String trouble() {
         return trouble;
     }

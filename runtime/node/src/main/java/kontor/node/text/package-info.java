@@ -1,4 +1,7 @@
-/** Text from files that people and programs saved in different encodings. Begin with {@link kontor.node.text.TextInput}. */
+/**
+ * Reads text files in the various encodings that people and programs save them in. Begin with
+ * {@link kontor.node.text.TextInput}.
+ */
 @NullMarked
 package kontor.node.text;
 

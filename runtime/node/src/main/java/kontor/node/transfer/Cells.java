@@ -1,13 +1,13 @@
 package kontor.node.transfer;
 
-/** The text of a cell: the space around it, and text that a spreadsheet would take for a formula. */
+/** Trims the text of cells, and escapes text that a spreadsheet would treat as a formula. */
 final class Cells {
     private static final String FORMULAS = "=+-@\t\r\n";
     private static final char TEXT = '\'';
 
     private Cells() {}
 
-    /** The text without the space around it, of whatever kind. */
+    /** Removes surrounding whitespace of any kind. */
     static String trimmed(String text) {
         int from = 0;
         int to = text.length();
@@ -28,14 +28,14 @@ final class Cells {
     }
 
     /**
-     * The text as it goes into a cell: behind an apostrophe where a spreadsheet would take it for a formula, or an empty one
-     * for nothing. Text that looks like this already gets one more, so that {@link #plain} gives back any text.
+     * Prefixes an apostrophe to text that a spreadsheet would treat as a formula, and to empty text, which would read
+     * as null. Text that already looks escaped gets another apostrophe, so that {@link #plain} can restore any text.
      */
     static String escaped(String text) {
         return isSpecial(text) ? TEXT + text : text;
     }
 
-    /** The text that {@link #escaped} was given. */
+    /** Reverses {@link #escaped}. */
     static String plain(String cell) {
         return !cell.isEmpty() && cell.charAt(0) == TEXT && isSpecial(cell) ? cell.substring(1) : cell;
     }

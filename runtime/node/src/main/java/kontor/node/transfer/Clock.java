@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Times of day, offsets and lengths of time as they are written. */
+/** Parses times of day, offsets and durations as people write them. */
 final class Clock {
     private static final Pattern TIME = Pattern.compile(
             "[T,]? ?(\\d{1,2}):(\\d{2})(?::(\\d{2})(?:[.,](\\d{1,9}))?)?(?: ?([AaPp])\\.?[Mm]\\.?)?(?: ?Uhr)?");
@@ -39,7 +39,9 @@ final class Clock {
 
     private Clock() {}
 
-    /** A time of day as {@code 14:30}, {@code 2:30 PM} or {@code 14:30:05.5}; null when it is none. */
+    /**
+     * Parses a time of day such as {@code 14:30}, {@code 2:30 PM} or {@code 14:30:05.5}; returns null if it is invalid.
+     */
     static @Nullable LocalTime time(String text) {
         var found = TIME.matcher(text);
         if (!found.matches()) {
@@ -64,12 +66,12 @@ final class Clock {
         return fraction == null ? 0 : Integer.parseInt((fraction + "000000000").substring(0, 9));
     }
 
-    /** Whether a time of day names its zone. */
+    /** Returns whether a time of day includes a zone. */
     static boolean hasZone(String text) {
         return text.endsWith("]") || zoneAt(text) < text.length();
     }
 
-    /** Where the offset at the end begins; the length when there is none. */
+    /** Returns the index of the trailing offset, or the text's length if there is none. */
     static int zoneAt(String text) {
         var found = ZONE.matcher(text);
         return found.find() ? found.start() : text.length();
@@ -84,7 +86,10 @@ final class Clock {
         }
     }
 
-    /** A length in ISO 8601, as {@code 1:30:00} or with units; null when it is none. Two parts could be either. */
+    /**
+     * Parses a duration in ISO 8601, as {@code 1:30:00}, or with units. Returns null for anything else, including the
+     * ambiguous {@code 1:30}.
+     */
     static @Nullable Duration duration(String text) {
         if (text.matches("[+-]?[Pp].*")) {
             try {

@@ -12,12 +12,12 @@ import kontor.node.transfer.NounFields.Field;
 import kontor.node.transfer.TimeReading.Kind;
 
 /**
- * A column that holds a field.
+ * A column of an imported file that maps to a field.
  *
- * @param place where its cells are in a row
- * @param name what the file calls it
- * @param field the field
- * @param reading how its cells are read
+ * @param place the column's index in a row
+ * @param name the column's name in the file
+ * @param field the field that it maps to
+ * @param reading the parser for its cells
  */
 record Column(int place, String name, Field field, Reading reading) {
     static Column of(int place, String name, Field field, ImportOptions options) {
@@ -57,7 +57,7 @@ record Column(int place, String name, Field field, Reading reading) {
 
     // --- cells
 
-    /** Looks at a cell before any is read. */
+    /** Inspects a cell in the first pass, before any is parsed. */
     void see(JsonNode cell, boolean escaped) {
         if (isRead(cell)) {
             var text = text(cell, escaped);
@@ -67,7 +67,7 @@ record Column(int place, String name, Field field, Reading reading) {
         }
     }
 
-    /** The value of a cell; throws {@link Unreadable}. */
+    /** Parses a cell, or throws {@link Unreadable}. */
     JsonNode value(JsonNode cell, boolean escaped) {
         if (!isRead(cell)) {
             return cell;
@@ -76,7 +76,7 @@ record Column(int place, String name, Field field, Reading reading) {
         return text.isEmpty() && !isText() ? NullNode.getInstance() : reading.read(text);
     }
 
-    // JSON that is of the field's own kind needs no reading.
+    // A JSON value that already has the field's type needs no parsing.
     private boolean isRead(JsonNode cell) {
         return switch (cell.getNodeType()) {
             case STRING -> true;
@@ -92,7 +92,7 @@ record Column(int place, String name, Field field, Reading reading) {
         return isText() ? plain : Cells.trimmed(plain);
     }
 
-    /** Whether an empty cell stands for a list without elements, because the field must have one. */
+    /** Returns whether an empty cell means an empty list, because the field is required. */
     boolean isListWhereEmpty() {
         return field.required() && field.shape() instanceof Shape.ListOf;
     }

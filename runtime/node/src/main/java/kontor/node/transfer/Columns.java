@@ -8,13 +8,13 @@ import kontor.kernel.model.Nearest;
 import kontor.node.transfer.NounFields.Field;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the field that each column of a file holds, by its name or as somebody said. */
+/** Maps each column of a file to a field, by name or as the options specify. */
 final class Columns {
     private final NounFields fields;
     private final ImportOptions options;
     private final List<Named> names;
 
-    /** A field, and its name as columns are compared with it. */
+    /** A field with its normalized names. */
     private record Named(Field field, String plain, String spelledOut) {
         static Named of(Field field) {
             return new Named(field, Names.plain(field.name()), Names.spelledOut(field.name()));
@@ -28,15 +28,15 @@ final class Columns {
     }
 
     /**
-     * What the columns of a file are.
+     * The mapping of a file's columns.
      *
-     * @param taken those that hold a field
-     * @param left the names of the others
-     * @param id the place of the column that has the ids
+     * @param taken the columns that map to a field
+     * @param left the names of the other columns
+     * @param id the index of the id column
      */
     record Found(List<Column> taken, List<String> left, int id) {}
 
-    /** Whether a column of this name means something. */
+    /** Returns whether a column name matches a field or an option. */
     boolean isKnown(String name) {
         return !name.isEmpty()
                 && (name.equals(RefusedRows.REASON)
@@ -45,13 +45,13 @@ final class Columns {
                         || field(name) != null);
     }
 
-    /** Whether a column of this name holds a record, whose parts may have columns of their own. */
+    /** Returns whether a column name matches a record, whose components may have their own columns. */
     boolean isRecord(String name) {
         var field = field(name);
         return field != null && field.isRecord();
     }
 
-    /** The columns; throws {@link Unclear} for one that matches nothing, or the same as another. */
+    /** Maps the columns. Throws {@link Unclear} if one matches nothing, or two match the same field. */
     Found of(List<String> header) {
         var taken = new ArrayList<Column>();
         var left = new ArrayList<String>();

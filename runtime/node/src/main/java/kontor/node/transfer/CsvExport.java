@@ -12,8 +12,8 @@ import kontor.kernel.model.Shape;
 import kontor.node.transfer.NounFields.Field;
 
 /**
- * Writes rows of a noun as a table that {@link ImportFile} reads back to the same values, and that spreadsheets open without
- * carrying anything out. Fields of records have columns with dotted names; lists and maps are JSON.
+ * Writes the rows of a noun as CSV that {@link ImportFile} reads back to the same values, and that spreadsheets open
+ * without evaluating formulas. The components of records get columns with dotted names; lists and maps are JSON.
  */
 public final class CsvExport implements AutoCloseable {
     private final List<Field> fields;
@@ -28,11 +28,11 @@ public final class CsvExport implements AutoCloseable {
     }
 
     /**
-     * How a table is written.
+     * The format of the output.
      *
      * @param charset the encoding
-     * @param mark whether it begins with a byte-order mark, by which spreadsheets know UTF-8
-     * @param separator what stands between two cells
+     * @param mark whether to begin with a byte-order mark, by which spreadsheets recognize UTF-8
+     * @param separator the cell separator
      * @param decimal the decimal mark
      */
     public record Form(Charset charset, boolean mark, char separator, char decimal) {
@@ -40,13 +40,13 @@ public final class CsvExport implements AutoCloseable {
         public static final Form USUAL = new Form(StandardCharsets.UTF_8, false, ',', '.');
     }
 
-    /** A table as bytes. */
+    /** Starts an export to a byte stream. */
     public static CsvExport to(OutputStream target, NounFields fields, Form form) throws IOException {
         var out = new CsvWriting(target, form.charset, form.mark, form.separator);
         return new CsvExport(fields, out, form.decimal);
     }
 
-    /** A table as characters, which go on in the encoding of the form. */
+    /** Starts an export to a writer, which must use the form's encoding. */
     public static CsvExport to(Writer target, NounFields fields, Form form) throws IOException {
         var out = new CsvWriting(target, form.charset, form.mark, form.separator);
         return new CsvExport(fields, out, form.decimal);
@@ -73,14 +73,14 @@ public final class CsvExport implements AutoCloseable {
         };
     }
 
-    // Text that is JSON as well would come back as what it says.
+    // Text that is also valid JSON must be quoted, or it would be imported as that JSON value.
     private static String any(JsonNode value) {
         return value.isTextual() && PlainReading.parsed(value.textValue()) == null
                 ? Cells.escaped(value.textValue())
                 : Json.text(value);
     }
 
-    /** Hands on what was written. */
+    /** Flushes the output. */
     public void flush() {
         out.flush();
     }

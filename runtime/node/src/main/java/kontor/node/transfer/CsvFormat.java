@@ -16,21 +16,21 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a table is written: what separates and quotes its cells, and where its header is.
+ * The dialect of a CSV file, and the position of its header.
  *
- * @param separator what stands between two cells
- * @param quote what stands around a cell that contains the separator
- * @param above how many records stand above the header
- * @param header the columns' names
+ * @param separator the cell separator
+ * @param quote the character around a cell that contains the separator
+ * @param above the number of records above the header
+ * @param header the column names
  */
 record CsvFormat(char separator, char quote, int above, List<String> header) {
-    /** The lines among which the header is looked for, and by which the separator is told. */
+    /** The number of lines that are sampled to find the header and the separator. */
     private static final int LOOKED_AT = 100;
 
     private static final String SEPARATORS = ";,\t|";
     private static final Pattern NAMED = Pattern.compile("(?i)\"?sep=(.)\"?");
 
-    /** A record: the line it begins in, and its cells without the space around what is not quoted. */
+    /** A CSV record: its first line, and its cells, which are trimmed unless quoted. */
     record Record(long line, List<String> cells) {
         boolean isEmpty() {
             return cells.stream().allMatch(String::isEmpty);
@@ -57,7 +57,7 @@ record CsvFormat(char separator, char quote, int above, List<String> header) {
         }
     }
 
-    /** Reads records; {@code isPart} says that the text may end within a cell. */
+    /** Returns a reader of records; {@code isPart} allows the text to end inside a cell. */
     static CsvReader<Record> reader(Reader text, char separator, char quote, boolean isPart) {
         return CsvReader.builder()
                 .fieldSeparator(separator)
@@ -70,9 +70,9 @@ record CsvFormat(char separator, char quote, int above, List<String> header) {
                 .build(new Handler(), text);
     }
 
-    // --- recognising it
+    // --- detection
 
-    /** One way to read the beginning of a file, and how many of its columns are known then. */
+    /** A possible format, scored by its known columns and by the records that are as wide as its header. */
     private record Candidate(CsvFormat format, int known, int even) {
         boolean isBetterThan(Candidate other) {
             return known != other.known
@@ -86,11 +86,11 @@ record CsvFormat(char separator, char quote, int above, List<String> header) {
     }
 
     /**
-     * Finds out how a table is written: the separator with which most columns are fields of the noun.
+     * Detects the format by choosing the separator that makes the most columns match fields of the noun.
      *
      * @param start the first lines
-     * @param given the separator, where somebody said it
-     * @param known whether a column of this name means something
+     * @param given the separator, if the user specified one
+     * @param known tests whether a column name is recognized
      */
     static CsvFormat of(String start, @Nullable Character given, Predicate<String> known) {
         var first = NAMED.matcher(start.lines().findFirst().orElse(""));
@@ -143,7 +143,7 @@ record CsvFormat(char separator, char quote, int above, List<String> header) {
                 .mapToInt(one -> (int) one.cells().stream().filter(known).count())
                 .toArray();
         int most = IntStream.of(matches).max().orElse(0);
-        // A title may stand above the header; the first line that has most of the names is it.
+        // A title may precede the header, which is the first line with more than half of the best line's matches.
         int at = IntStream.range(0, matches.length)
                 .filter(i -> most == 0 ? !records.get(i).isEmpty() : matches[i] * 2 > most)
                 .findFirst()
@@ -156,7 +156,7 @@ record CsvFormat(char separator, char quote, int above, List<String> header) {
         return new Candidate(new CsvFormat(separator, quote, at, header), matches[at], header.size() > 1 ? even : 0);
     }
 
-    // Columns at the end that have no name are what is left of deleted ones.
+    // Trailing columns without a name are remnants of deleted ones.
     private static List<String> names(List<String> cells) {
         int size = cells.size();
         while (size > 1 && cells.get(size - 1).isEmpty()) {

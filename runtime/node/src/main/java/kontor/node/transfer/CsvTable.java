@@ -17,7 +17,7 @@ import kontor.node.text.TextInput;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** A file of comma-separated values, or with another separator. */
+/** A CSV file with any separator. */
 final class CsvTable implements Table {
     private static final int START = 256 * 1024;
 
@@ -44,7 +44,7 @@ final class CsvTable implements Table {
             }
         }
         var start = new String(buffer, 0, count);
-        // The last line may not be whole.
+        // The last line may be incomplete.
         int end = count < START ? -1 : Math.max(start.lastIndexOf('\n'), start.lastIndexOf('\r'));
         return end < 0 ? start : start.substring(0, end + 1);
     }
@@ -105,7 +105,7 @@ final class CsvTable implements Table {
         var encoding = text.encoding();
         var writer = new CsvWriting(
                 Files.newOutputStream(file), encoding.charset(), encoding.mark() > 0, format.separator());
-        // A file that was written here, and is imported again, has the last column already.
+        // A file of refused rows that is imported again already has the reason column.
         var columns = IntStream.range(0, format.header().size())
                 .filter(i -> !format.header().get(i).equals(RefusedRows.REASON))
                 .toArray();

@@ -16,11 +16,11 @@ import java.nio.charset.CodingErrorAction;
 import java.util.List;
 import kontor.sdk.KontorException;
 
-/** Writes a table so that {@link CsvTable} reads the same cells; characters that an encoding lacks are refused (KON-1904). */
+/** Writes CSV that {@link CsvTable} reads back unchanged. Characters that the encoding lacks are refused (KON-1904). */
 final class CsvWriting implements AutoCloseable {
     private static final char MARK = '\ufeff';
 
-    /** Space around a text belongs to it only between quotes. */
+    /** Surrounding whitespace survives only inside quotes. */
     private static final QuoteStrategy SPACED = new QuoteStrategy() {
         @Override
         public boolean quoteValue(int line, int field, String value) {
@@ -43,7 +43,7 @@ final class CsvWriting implements AutoCloseable {
                 .onUnmappableCharacter(CodingErrorAction.REPORT);
     }
 
-    /** Writes characters to somebody who encodes them like this. */
+    /** Writes to a writer that uses this encoding. */
     CsvWriting(Writer out, Charset charset, boolean mark, char separator) throws IOException {
         this.charset = charset;
         this.out = out;

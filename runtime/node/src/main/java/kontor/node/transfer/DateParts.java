@@ -13,15 +13,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The three parts of a date as they are written, and the text behind them.
+ * The three parts of a date in their written order, and the text after them.
  *
- * @param parts the numbers; a month's name is its number
- * @param known the orders that the way of writing leaves possible
- * @param shortYear whether the year has two digits only
- * @param rest what follows the date: a time of day, or nothing
+ * @param parts the numbers; a month's name is converted to its number
+ * @param known the orders that the notation allows
+ * @param shortYear whether the year has only two digits
+ * @param rest the text after the date: a time of day, or empty
  */
 record DateParts(List<Integer> parts, List<Order> known, boolean shortYear, String rest) {
-    /** In which order day, month and year are written. */
+    /** The order of day, month and year. */
     enum Order {
         YEAR_FIRST(2, 1, 0),
         DAY_FIRST(0, 1, 2),
@@ -37,7 +37,7 @@ record DateParts(List<Integer> parts, List<Order> known, boolean shortYear, Stri
             this.year = year;
         }
 
-        /** The order that a pattern as {@code d/M/yyyy} has, or null when it is none. */
+        /** Returns the order of a pattern such as {@code d/M/yyyy}, or null if the pattern is invalid. */
         static @Nullable Order of(String pattern) {
             return switch (pattern.replaceAll("[^dMy]", "").replaceAll("(.)\\1+", "$1")) {
                 case "yMd" -> YEAR_FIRST;
@@ -47,7 +47,7 @@ record DateParts(List<Integer> parts, List<Order> known, boolean shortYear, Stri
             };
         }
 
-        /** As people say it. */
+        /** Returns the order in words, such as {@code day first}. */
         String told() {
             return name().toLowerCase(Locale.ROOT).replace('_', ' ');
         }
@@ -66,7 +66,7 @@ record DateParts(List<Integer> parts, List<Order> known, boolean shortYear, Stri
 
     private static final Map<String, Integer> MONTHS = months();
 
-    /** Takes a text apart; null when it does not begin with a date. */
+    /** Splits a text into parts; returns null if it does not begin with a date. */
     static @Nullable DateParts of(String text) {
         var first = YEAR_FIRST.matcher(text);
         if (first.matches()) {
@@ -74,7 +74,7 @@ record DateParts(List<Integer> parts, List<Order> known, boolean shortYear, Stri
         }
         var last = YEAR_LAST.matcher(text);
         if (last.matches()) {
-            // Nobody who writes dots puts the month first.
+            // Dates written with dots never have the month first.
             var orders =
                     last.group(2).equals(".") ? List.of(Order.DAY_FIRST) : List.of(Order.DAY_FIRST, Order.MONTH_FIRST);
             return parts(orders, last.group(1), last.group(3), last.group(4), last.group(5));
@@ -114,7 +114,7 @@ record DateParts(List<Integer> parts, List<Order> known, boolean shortYear, Stri
                 Cells.trimmed(rest));
     }
 
-    /** The date in this order, or null when there is no such day. */
+    /** Returns the date for this order, or null if there is no such day. */
     @Nullable
     LocalDate date(Order order, int firstYear) {
         int year = parts.get(order.year);
@@ -135,7 +135,7 @@ record DateParts(List<Integer> parts, List<Order> known, boolean shortYear, Stri
         return number == null ? null : number.toString();
     }
 
-    // A name that means two months, in two languages, means none.
+    // A name that means different months in two languages is dropped.
     private static Map<String, Integer> months() {
         var months = new HashMap<String, Integer>();
         for (var language : List.of("en", "de", "fr", "es", "it", "nl", "pt")) {

@@ -16,8 +16,9 @@ import kontor.node.text.TextInput;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file with rows of a noun. Opening it reads it once, to know what its columns and cells mean; {@link #each} reads it again,
- * and hands over row by row as the node takes it. Memory does not grow with the file.
+ * A file with rows of a noun. Opening it makes a first pass to infer the meaning of its columns and cells;
+ * {@link #each} makes a second pass and yields the rows in the form that the node accepts. Memory use does not grow
+ * with the file.
  */
 public final class ImportFile {
     private static final Pattern TABLES = Pattern.compile(".*\\.(csv|tsv|txt|tab)");
@@ -39,32 +40,32 @@ public final class ImportFile {
     }
 
     /**
-     * A row as the node is to have it.
+     * A parsed row.
      *
      * @param row the row as it is in the file
-     * @param entity its id and fields; null when it cannot be read
-     * @param reason why it cannot be read
+     * @param entity its id and fields, or null if it cannot be parsed
+     * @param reason why it cannot be parsed
      */
     public record Item(
             Table.Row row,
             @Nullable ObjectNode entity,
             @Nullable String reason) {
-        /** The line that it begins in. */
+        /** Returns the number of the row's first line. */
         public long line() {
             return row.line();
         }
     }
 
     /**
-     * A column, for people.
+     * Describes a column to the user.
      *
-     * @param name what the file calls it
-     * @param field the field that it holds
-     * @param read what it is taken for
+     * @param name the column's name in the file
+     * @param field the field that it maps to
+     * @param read how its cells are interpreted
      */
     public record Told(String name, String field, String read) {}
 
-    /** Opens a file. Throws {@link Unclear} for what neither it nor anybody asked can tell. */
+    /** Opens a file. Throws {@link Unclear} if an ambiguity is resolved neither by the options nor by asking. */
     public static ImportFile open(Path file, NounFields fields, ImportOptions options, Questions questions)
             throws IOException {
         if (Files.size(file) == 0) {
@@ -127,7 +128,7 @@ public final class ImportFile {
 
     // --- rows
 
-    /** Hands over every row. */
+    /** Passes every row to the consumer. */
     public void each(Consumer<Item> consumer) throws IOException {
         table.each(row -> consumer.accept(item(row)));
     }
@@ -157,7 +158,9 @@ public final class ImportFile {
         return problems.isEmpty() ? new Item(row, entity, null) : new Item(row, null, String.join("; ", problems));
     }
 
-    /** Why a line of a table is none of its rows, or null: what people write below a table would become an entity. */
+    /**
+     * Returns why a line is not a data row, or null if it is one. Otherwise notes below a table would become entities.
+     */
     private @Nullable String strange(Table.Row row, String id) {
         int columns = table.header().size();
         if (row.cells().stream().skip(columns).anyMatch(cell -> !cell.isNull())) {
@@ -182,19 +185,19 @@ public final class ImportFile {
         parent.set(path.getLast(), value.isNull() && column.isListWhereEmpty() ? Json.list() : value);
     }
 
-    // --- what it is
+    // --- description
 
-    /** How many rows there are. */
+    /** Returns the number of rows. */
     public long rows() {
         return rows;
     }
 
-    /** How the file was read: its encoding, its separator. */
+    /** Describes the detected format: encoding and separator. */
     public String told() {
         return table.told();
     }
 
-    /** What each column was taken for. */
+    /** Describes how each mapped column is interpreted. */
     public List<Told> columns() {
         return columns.taken().stream()
                 .map(column -> new Told(
@@ -202,12 +205,14 @@ public final class ImportFile {
                 .toList();
     }
 
-    /** The names of columns that are left out. */
+    /** Returns the names of the skipped columns. */
     public List<String> left() {
         return columns.left();
     }
 
-    /** The column that holds a field, for a problem that the node found; the field's own name where there is none. */
+    /**
+     * Returns the name of a field's column, or the field's own name if it has none, for reporting the node's errors.
+     */
     public String columnOf(String field) {
         return columns.taken().stream()
                 .filter(column -> column.field().name().equals(field))
@@ -216,7 +221,7 @@ public final class ImportFile {
                 .orElse(field);
     }
 
-    /** Takes the rows that are refused; {@code target} null for a file beside this one. */
+    /** Returns a writer of refused rows; a null {@code target} selects a file next to this one. */
     public RefusedRows refused(@Nullable Path target) {
         if (target != null
                 && target.toAbsolutePath()

@@ -8,19 +8,19 @@ import kontor.node.transfer.DateParts.Order;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody says about a file; null where the file is to tell it.
+ * The user's options for an import. A null value is detected from the file.
  *
  * @param encoding the encoding
- * @param separator what stands between two cells
+ * @param separator the cell separator
  * @param decimal the decimal mark
- * @param dates the order of day, month and year, as {@code d/M/yyyy}
- * @param firstYear the first of the hundred years that two digits mean
- * @param zone where times without a zone are
- * @param lists what stands between the elements of a list in one cell
- * @param fields fields by the names of columns that are called otherwise
- * @param skipped names of columns to leave out
- * @param skipUnknown whether to leave out every column that matches no field
- * @param id the column that has the ids
+ * @param dates the order of day, month and year, such as {@code d/M/yyyy}
+ * @param firstYear the start of the hundred-year range for two-digit years
+ * @param zone the zone of times that have none
+ * @param lists the separator of list elements within a cell
+ * @param fields field names by column name, for columns that are named differently
+ * @param skipped the names of columns to skip
+ * @param skipUnknown whether to skip every column that matches no field
+ * @param id the id column
  */
 public record ImportOptions(
         @Nullable Charset encoding,
@@ -34,7 +34,7 @@ public record ImportOptions(
         Set<String> skipped,
         boolean skipUnknown,
         @Nullable String id) {
-    /** Nothing is said. */
+    /** No options: everything is detected. */
     public static final ImportOptions NONE =
             new ImportOptions(null, null, null, null, null, null, null, Map.of(), Set.of(), false, null);
 
@@ -51,7 +51,7 @@ public record ImportOptions(
         return new TimeReading.Known(dates == null ? null : Order.of(dates), firstYear, zone);
     }
 
-    /** The field that somebody named for a column, or null. */
+    /** Returns the field that the user mapped to a column, or null. */
     @Nullable
     String fieldOf(String column) {
         var exact = fields.get(column);

@@ -22,8 +22,8 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A list of objects in JSON, or one object a line. Members are columns, those of records in them by dotted names. Rows as a
- * node writes them, with their fields in {@code state}, are taken for these fields.
+ * A JSON array of objects, or one object per line. Members are columns, and members of nested records get dotted names.
+ * For a row in the node's own format, the fields are taken from {@code state}.
  */
 final class JsonTable implements Table {
     private static final ObjectReader OBJECTS = Json.mapper().readerFor(JsonNode.class);
@@ -38,9 +38,9 @@ final class JsonTable implements Table {
     }
 
     /**
-     * A table whose columns are all members that any of its objects has.
+     * Returns a table whose columns are the union of all objects' members.
      *
-     * @param isRecord whether the field of this name is a record, whose members have columns of their own
+     * @param isRecord tests whether a field is a record, whose members have their own columns
      */
     static JsonTable of(TextInput text, Predicate<String> isRecord) throws IOException {
         var table = new JsonTable(text, isRecord);
@@ -80,7 +80,7 @@ final class JsonTable implements Table {
             while (found.hasNextValue()) {
                 var value = found.nextValue();
                 long line = found.getCurrentLocation().getLineNr();
-                // A page of a list, as the node answers it.
+                // A page of a list, as the node returns it.
                 if (value.path("items").isArray() && value.has("cursor")) {
                     value.get("items").forEach(item -> consumer.accept(line, object(item, line)));
                 } else {
@@ -134,7 +134,7 @@ final class JsonTable implements Table {
         return false;
     }
 
-    /** One object a line, whatever the input was: so that it can be written while rows come. */
+    /** Writes one object per line whatever the input was, so that rows can be appended as they arrive. */
     @Override
     public RefusedRows.Sink sink(Path file) throws IOException {
         var out = Files.newBufferedWriter(file);

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import kontor.kernel.model.Json;
 import org.jspecify.annotations.Nullable;
 
-/** Several values in one cell: a list in JSON, or with the one separator that the cells of the column have. */
+/** Parses a list in one cell: a JSON array, or elements with one separator for the whole column. */
 final class ListReading implements Reading {
     private static final String SEPARATORS = ";|\n,";
 
@@ -64,7 +64,7 @@ final class ListReading implements Reading {
         return separator == '\n' ? "a new line" : "'" + separator + "'";
     }
 
-    /** The parts between any of these characters, without empty ones. */
+    /** Splits at any of these characters and drops empty parts. */
     private static List<String> parts(String cell, String separators) {
         var parts = new ArrayList<String>();
         for (var part : cell.split("[" + Pattern.quote(separators) + "]", -1)) {

@@ -14,7 +14,7 @@ import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of a noun, as the description of a node's API tells them; those of records in it by dotted names. */
+/** The fields of a noun according to a node's OpenAPI description. Fields of nested records have dotted names. */
 public final class NounFields {
     private final String noun;
     private final Shape.Struct shape;
@@ -30,7 +30,7 @@ public final class NounFields {
      * A field that a column can hold.
      *
      * @param path the names from the noun to the field
-     * @param shape what it holds
+     * @param shape its type
      * @param required whether it must have a value
      */
     record Field(List<String> path, Shape shape, boolean required) {
@@ -38,13 +38,13 @@ public final class NounFields {
             return String.join(".", path);
         }
 
-        /** Whether its parts have columns of their own. */
+        /** Returns whether the field's components have their own columns. */
         boolean isRecord() {
             return shape instanceof Shape.Struct;
         }
     }
 
-    /** The fields of a noun; null when the description has no such noun. */
+    /** Returns the fields of a noun, or null if the description has no such noun. */
     public static @Nullable NounFields of(String noun, JsonNode openApi) {
         var schema = openApi.path("components").path("schemas").path(noun);
         return schema.path("properties").has("id") ? new NounFields(noun, struct(schema)) : null;
@@ -69,12 +69,12 @@ public final class NounFields {
         return shape;
     }
 
-    /** Every field, records before their parts. */
+    /** Returns every field, each record before its components. */
     List<Field> all() {
         return all;
     }
 
-    /** The fields without those that have columns for their parts. */
+    /** Returns the fields, except records whose components have their own columns. */
     List<Field> leaves() {
         return all.stream()
                 .filter(field -> !(field.shape() instanceof Shape.Struct struct)
@@ -82,7 +82,7 @@ public final class NounFields {
                 .toList();
     }
 
-    /** The field of exactly this name, or null. */
+    /** Returns the field with exactly this name, or null. */
     @Nullable
     Field named(String name) {
         return all.stream()
@@ -131,7 +131,7 @@ public final class NounFields {
             case "date-time" -> new Shape.Time(Instant.class);
             case "date" -> new Shape.Time(LocalDate.class);
             case "duration" -> new Shape.Time(Duration.class);
-            // The others have no format, but an example.
+            // The other time types have an example instead of a format.
             default ->
                 schema.has("examples")
                         ? new Shape.Time(type(schema.get("examples").get(0).asText()))

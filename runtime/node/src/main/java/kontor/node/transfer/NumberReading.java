@@ -8,14 +8,16 @@ import kontor.kernel.model.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers as people and spreadsheets write them: with a decimal point or comma, groups of three digits, a currency's sign.
- * Where all cells of a column could be meant either way, as {@code 1.234}, somebody has to say.
+ * Parses numbers as people and spreadsheets write them: with a decimal point or comma, thousands separators and a
+ * currency symbol. If all cells of a column are ambiguous, like {@code 1.234}, the user must decide.
  */
 final class NumberReading implements Reading {
     private static final String OPTION = "say --decimal , or --decimal .";
     private static final String GROUPS = "'’ \u00a0\u202f_";
     private static final Pattern NUMBER = Pattern.compile("-?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d{1,3})?");
-    /** Three decimals and zeros after them: one of these was added so that they are not taken for thousands. */
+    /**
+     * Three decimals followed by zeros, one of which was added so that the mark is not read as a thousands separator.
+     */
     private static final Pattern MARKED = Pattern.compile("-?[1-9]\\d{0,2}\\.\\d{3}0+");
 
     private static final Pattern AMBIGUOUS = Pattern.compile("-?[1-9]\\d{0,2}\\.\\d{3}0*");
@@ -31,7 +33,7 @@ final class NumberReading implements Reading {
         this.mark = mark;
     }
 
-    /** A number as it is written into a cell, so that it can be read in one way only. */
+    /** Formats a number for a cell, so that it is unambiguous. */
     static String written(BigDecimal number, char mark) {
         var text = number.toPlainString();
         var safe = AMBIGUOUS.matcher(text).matches() ? text + "0" : text;
@@ -55,7 +57,7 @@ final class NumberReading implements Reading {
         }
     }
 
-    // Digits alone mean the same everywhere.
+    // Plain digits mean the same with either decimal mark.
     private static boolean isPlain(String cell) {
         for (int i = 0; i < cell.length(); i++) {
             if (cell.charAt(i) < '0' || cell.charAt(i) > '9') {
@@ -109,7 +111,7 @@ final class NumberReading implements Reading {
 
     // --- one number
 
-    /** The number that the cell is with this decimal mark, or null. */
+    /** Parses a cell with this decimal mark, or returns null. */
     static @Nullable BigDecimal parsed(String cell, char mark) {
         var text = bare(cell);
         var digits = new StringBuilder(text.length());
@@ -130,7 +132,7 @@ final class NumberReading implements Reading {
         return number(digits.toString());
     }
 
-    // Where the decimals or the exponent begin.
+    // Returns the index at which the decimals or the exponent begin.
     private static int end(String text, int from, char mark) {
         for (int i = from; i < text.length(); i++) {
             if (text.charAt(i) == mark || text.charAt(i) == 'e' || text.charAt(i) == 'E') {
@@ -148,7 +150,7 @@ final class NumberReading implements Reading {
         return number.scale() < 0 ? number.setScale(0) : number;
     }
 
-    /** Appends the digits before the decimals; answers false when they are not grouped as a number's are. */
+    /** Appends the digits of the integer part. Returns false if their grouping is invalid. */
     private static boolean whole(String text, char mark, StringBuilder digits) {
         char group = 0;
         int since = 0;
@@ -170,7 +172,7 @@ final class NumberReading implements Reading {
         return group == 0 || since == 3;
     }
 
-    // Without a currency's sign before or behind it.
+    // Removes a leading or trailing currency symbol.
     private static String bare(String cell) {
         var text = Cells.trimmed(cell);
         if (text.isEmpty()) {

@@ -12,10 +12,10 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cells that mean the same wherever they stand: each is read on its own.
+ * Parses each cell independently of the rest of its column.
  *
- * @param told what the column is taken for
- * @param value the value of a cell, null when it has none of this kind
+ * @param told describes the expected values
+ * @param value parses a cell, or returns null if it is invalid
  */
 record PlainReading(String told, Function<String, @Nullable JsonNode> value) implements Reading {
     private static final Set<String> TRUE =
@@ -23,12 +23,12 @@ record PlainReading(String told, Function<String, @Nullable JsonNode> value) imp
     private static final Set<String> FALSE =
             Set.of("false", "no", "n", "0", "off", "falsch", "nein", "faux", "non", "falso");
 
-    /** Text as it is. */
+    /** Accepts text unchanged. */
     static Reading text() {
         return new PlainReading("text", Json::of);
     }
 
-    /** True or false, in the words that spreadsheets and people use for it. */
+    /** Parses the words that spreadsheets and people use for true and false. */
     static Reading truth() {
         return new PlainReading("true or false", cell -> {
             var word = Names.plain(cell);
@@ -36,7 +36,7 @@ record PlainReading(String told, Function<String, @Nullable JsonNode> value) imp
         });
     }
 
-    /** One of several names, whose case, spaces and hyphens do not count. */
+    /** Parses one of several names, ignoring case, spaces and hyphens. */
     static Reading choice(List<String> names) {
         Map<String, String> known = new HashMap<>();
         names.forEach(name -> known.put(Names.plain(name), name));
@@ -46,12 +46,12 @@ record PlainReading(String told, Function<String, @Nullable JsonNode> value) imp
         });
     }
 
-    /** What has parts that no column can have, as JSON. */
+    /** Parses JSON, for structures that cannot be split into columns. */
     static Reading json() {
         return new PlainReading("JSON", PlainReading::parsed);
     }
 
-    /** Any value: JSON where it is some, else text. */
+    /** Parses JSON if possible, and otherwise accepts the text. */
     static Reading any() {
         return new PlainReading("JSON or text", cell -> {
             var json = parsed(cell);
@@ -59,7 +59,7 @@ record PlainReading(String told, Function<String, @Nullable JsonNode> value) imp
         });
     }
 
-    /** The JSON that a cell is, or null. */
+    /** Parses a cell as JSON, or returns null. */
     static @Nullable JsonNode parsed(String cell) {
         try {
             var json = Json.parse(cell);
@@ -78,7 +78,7 @@ record PlainReading(String told, Function<String, @Nullable JsonNode> value) imp
         return found;
     }
 
-    /** The elements, for a message. */
+    /** Quotes and joins names for a message. */
     static String listed(List<String> names) {
         return names.stream().map(name -> "'" + name + "'").collect(Collectors.joining(", "));
     }

@@ -2,22 +2,22 @@ package kontor.node.transfer;
 
 import java.util.List;
 
-/** Whoever can say what a file leaves open. */
+/** Resolves the ambiguities of a file by asking the user. */
 @FunctionalInterface
 public interface Questions {
-    /** Nobody is there to be asked. */
+    /** For non-interactive use: every question throws {@link Unclear}. */
     Questions NOBODY = (question, _, option) -> {
         throw new Unclear(question + "; " + option);
     };
 
     /**
-     * Asks.
+     * Asks the user to choose an answer.
      *
-     * @param question what is not clear
+     * @param question describes the ambiguity
      * @param answers the possible answers
-     * @param option which option answers it beforehand
-     * @return the place of the answer in the list
-     * @throws Unclear when there is no answer
+     * @param option advice on the option that avoids the question
+     * @return the index of the chosen answer
+     * @throws Unclear if there is no answer
      */
     int choose(String question, List<String> answers, String option);
 }

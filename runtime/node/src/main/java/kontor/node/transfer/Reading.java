@@ -2,17 +2,17 @@ package kontor.node.transfer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** How the cells of one column are read. Every cell is seen before the first is read. */
+/** Parses the cells of one column. All cells are inspected before the first is parsed. */
 interface Reading {
-    /** Looks at a cell for what it tells about the others. */
+    /** Inspects a cell for evidence of the column's format. */
     default void see(String cell) {}
 
-    /** Settles what the cells leave open. Throws {@link Unclear} when nobody can say. */
+    /** Resolves the remaining ambiguities. Throws {@link Unclear} if a question is not answered. */
     default void settle(Questions questions) {}
 
-    /** The value of a cell; throws {@link Unreadable} when it has none of this kind. */
+    /** Parses a cell, or throws {@link Unreadable}. */
     JsonNode read(String cell);
 
-    /** What the column is taken for, as {@code date, day first}. */
+    /** Describes how the column is interpreted, such as {@code date, day first}. */
     String told();
 }

@@ -8,11 +8,11 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows that were refused, in a file like the one that they came from: with its columns and one more that says why. There
- * is none as long as no row is refused.
+ * Writes refused rows to a file in the input's format, with an extra column for the reason. The file is created with
+ * the first refused row.
  */
 public final class RefusedRows implements AutoCloseable {
-    /** The column that says why; an import leaves it out. */
+    /** The name of the reason column, which an import skips. */
     static final String REASON = "refused because";
 
     private final Table table;
@@ -24,14 +24,14 @@ public final class RefusedRows implements AutoCloseable {
         this.file = file;
     }
 
-    /** Takes refused rows. */
+    /** Writes refused rows in one format. */
     interface Sink {
         void add(Table.Row row, String reason) throws IOException;
 
         void close() throws IOException;
     }
 
-    /** A name beside the input that no file has yet, as {@code patients.refused.csv}. */
+    /** Returns an unused path next to the input, such as {@code patients.refused.csv}. */
     public static Path beside(Path input) {
         var name = String.valueOf(input.getFileName());
         int dot = name.lastIndexOf('.') > 0 ? name.lastIndexOf('.') : name.length();
@@ -59,7 +59,7 @@ public final class RefusedRows implements AutoCloseable {
         return new KontorException("KON-1901", "the file " + file + " cannot be written: " + e, e);
     }
 
-    /** The file; null while no row was refused. */
+    /** Returns the file, or null if no row has been refused. */
     public @Nullable Path file() {
         return sink == null ? null : file;
     }

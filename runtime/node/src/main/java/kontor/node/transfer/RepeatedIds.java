@@ -9,8 +9,8 @@ import kontor.kernel.message.Ids;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds ids that a file has more than once, in memory that does not grow with it: the first pass notes the hashes of ids that
- * may have come before, the second keeps only the ids with one of these.
+ * Finds duplicate ids in memory that does not grow with the file: the first pass records the hashes that occur more
+ * than once, and the second remembers only the ids with one of those hashes.
  */
 final class RepeatedIds {
     private static final int BITS = 1 << 26;
@@ -32,7 +32,7 @@ final class RepeatedIds {
         return Ids.shard(id, BITS);
     }
 
-    /** The second pass: the line in which the id was before, null where this is the first. */
+    /** The second pass. Returns the line on which the id first occurred, or null if this is its first occurrence. */
     @Nullable
     Long before(String id, long line) {
         return suspects.contains(hash(id)) ? lines.putIfAbsent(id, line) : null;

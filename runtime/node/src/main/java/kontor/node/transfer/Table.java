@@ -8,32 +8,32 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of a file, whatever its format; read as often as they are asked for, and never all at once. */
+/** The rows of a file in any format. They are streamed again on each pass, never held in memory. */
 interface Table {
-    /** The columns' names, in the order of the cells. */
+    /** Returns the column names, in the order of the cells. */
     List<String> header();
 
-    /** Hands over row by row. */
+    /** Passes each row to the consumer. */
     void each(Consumer<Row> consumer) throws IOException;
 
-    /** How the file was read, for people: encoding, separator, what is above the header. */
+    /** Describes the detected format: encoding, separator, lines above the header. */
     String told();
 
-    /** Whether cells are text alone, in which an apostrophe keeps what follows from being a formula. */
+    /** Returns whether all cells are text, in which a leading apostrophe escapes a formula. */
     boolean isText();
 
-    /** Something that takes rows in the form of this file, with one more column. */
+    /** Returns a writer of rows in this file's format, with an extra column for the reason. */
     RefusedRows.Sink sink(Path file) throws IOException;
 
     /**
-     * A row.
+     * A row of the file.
      *
-     * @param line the line that it begins in; for JSON its place in the list
-     * @param cells a value for each column, JSON null where there is none
-     * @param source the object that it is, where the file has objects
+     * @param line the line on which it begins; for JSON, its position in the list
+     * @param cells a value for each column, JSON null if there is none
+     * @param source the original object, if the file is JSON
      */
     record Row(long line, List<JsonNode> cells, @Nullable JsonNode source) {
-        /** The cell of a column; JSON null where the row is too short. */
+        /** Returns the cell in a column, or JSON null if the row is too short. */
         JsonNode cell(int column) {
             return column < cells.size() ? cells.get(column) : NullNode.getInstance();
         }

@@ -19,27 +19,27 @@ import kontor.node.transfer.DateParts.Order;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Dates, with or without a time of day, as people and spreadsheets write them. One {@code 31/12/2023} in a column settles
- * that the day comes first in all of it; where nothing does, somebody has to say.
+ * Parses dates, with or without a time of day, as people and spreadsheets write them. A single {@code 31/12/2023}
+ * proves that the day comes first in the whole column; without such proof, the user must decide.
  */
 final class TimeReading implements Reading {
     private static final int ANY = 2000;
 
-    /** What the field holds. */
+    /** The type of the field. */
     enum Kind {
         DATE,
         /** A date and time of day without a zone. */
         LOCAL,
-        /** A moment. */
+        /** An instant. */
         MOMENT
     }
 
     /**
-     * What is known beforehand.
+     * The options that the user has given.
      *
      * @param order the order of day, month and year
-     * @param firstYear the first of the hundred years that two digits mean
-     * @param zone where times without a zone are
+     * @param firstYear the start of the hundred-year range for two-digit years
+     * @param zone the zone of times that have none
      */
     record Known(
             @Nullable Order order,
@@ -93,7 +93,7 @@ final class TimeReading implements Reading {
         return parts.parts().get(0).equals(parts.parts().get(1));
     }
 
-    // --- what is left open
+    // --- ambiguities
 
     @Override
     public void settle(Questions questions) {
@@ -139,7 +139,7 @@ final class TimeReading implements Reading {
                 "say where that is, as --zone " + zones.get(0).getId() + " or --zone UTC"));
     }
 
-    // --- reading
+    // --- parsing
 
     @Override
     public JsonNode read(String cell) {
@@ -159,7 +159,7 @@ final class TimeReading implements Reading {
         };
     }
 
-    // As the node writes it: left as it is, years of five digits and the names of zones included.
+    // The node's own format passes through unchanged, including five-digit years and zone names.
     private boolean isStandard(String text) {
         if (kind != Kind.MOMENT && Character.isDigit(text.isEmpty() ? ' ' : text.charAt(0))) {
             return false;
@@ -235,7 +235,7 @@ final class TimeReading implements Reading {
 
     // --- without a date
 
-    /** A time of day. */
+    /** Parses a time of day. */
     record OfDay() implements Reading {
         @Override
         public JsonNode read(String cell) {
@@ -252,7 +252,7 @@ final class TimeReading implements Reading {
         }
     }
 
-    /** A length of time. */
+    /** Parses a duration. */
     record Length() implements Reading {
         @Override
         public JsonNode read(String cell) {

@@ -1,6 +1,6 @@
 package kontor.node.transfer;
 
-/** A file can be read in several ways, or not at all, until somebody says how; the message names the option. */
+/** A file is ambiguous, or unreadable without further options. The message names the option to give. */
 public final class Unclear extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

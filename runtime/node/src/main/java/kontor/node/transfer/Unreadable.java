@@ -1,11 +1,11 @@
 package kontor.node.transfer;
 
-/** A cell cannot be read as what its field holds; the message says what was expected. */
+/** A cell cannot be parsed as its field's type. The message says what was expected. */
 final class Unreadable extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     Unreadable(String message) {
-        // Many rows may be refused; where it was thrown tells nothing.
+        // No stack trace: many rows may be refused, and it would add nothing.
         super(message, null, false, false);
     }
 

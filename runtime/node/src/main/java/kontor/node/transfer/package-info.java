@@ -1,6 +1,7 @@
 /**
- * Rows of a noun as tables and lists of JSON in files: what a file's columns mean, and how values are written so that they
- * can be read again. Begin with {@link kontor.node.transfer.ImportFile} and {@link kontor.node.transfer.CsvExport}.
+ * Imports and exports the rows of a noun as CSV and JSON: infers the meaning of a file's columns, and writes values so
+ * that they can be read back. Begin with {@link kontor.node.transfer.ImportFile} and
+ * {@link kontor.node.transfer.CsvExport}.
  */
 @NullMarked
 package kontor.node.transfer;

@@ -13,7 +13,7 @@ import kontor.kernel.webhook.Outgoing.Scan;
 
 /** Finds the events of a replay in the message log. */
 final class LogScan {
-    /** Times grow with positions only roughly: a sent message keeps its sender's time, and clocks differ. */
+    /** Times increase with log positions only roughly: a sent message keeps its sender's time, and clocks differ. */
     private static final Duration DISORDER = Duration.ofHours(1);
 
     private static final int MOST_EVENTS = 100;
@@ -22,7 +22,7 @@ final class LogScan {
 
     private LogScan() {}
 
-    /** The next page. It may be empty although the replay goes on. */
+    /** Returns the next page, which may be empty even though the replay is not finished. */
     static Page page(Queries store, Model model, Scan scan) {
         var types = EventPatterns.types(model, scan.events());
         long end = Objects.requireNonNullElseGet(scan.end(), () -> Journals.await(store.lastPosition()));
@@ -50,7 +50,7 @@ final class LogScan {
         return new Page(events, after, end);
     }
 
-    /** The position before the first message since a time, by bisection. */
+    /** Finds the position before the first message since a time, by binary search. */
     private static long start(Queries store, Instant time, long end) {
         long low = 0;
         long high = end;

@@ -27,7 +27,7 @@ public final class NodeWebhooks implements AutoCloseable {
     private final SubscriptionIndex index;
     private final SubscriptionConnector connector;
 
-    /** Reads the subscriptions. No shard may have started yet, or its events would pass them by. */
+    /** Reads the subscriptions. Must be called before any shard starts, or that shard's events would miss them. */
     public NodeWebhooks(WebhookSettings settings, JournalStore store, LiveModel models, boolean clustered) {
         settings.incoming().forEach((name, one) -> incoming.put(name, new Receiver(one)));
         var sender = new Sender(settings.outgoing());
@@ -35,18 +35,18 @@ public final class NodeWebhooks implements AutoCloseable {
         this.connector = new SubscriptionConnector(store, models, index, sender, PekkoNode.CLOCK);
     }
 
-    /** The connector of the rules of subscriptions. */
+    /** Returns the connector that the built-in subscription rules call. */
     public Connector connector() {
         return connector;
     }
 
-    /** A release with the node's webhooks. Warns where its rules and the configuration do not fit together. */
+    /** Adds the node's webhooks to a release, and warns if its rules do not match the configuration. */
     public Deployed addTo(Deployed deployed) {
         warn(deployed.model());
         return deployed.with(new Webhooks(incoming, WebhookWords.sends(deployed.model()) ? connector : null));
     }
 
-    /** A listener to releases that adds the node's webhooks to each. */
+    /** Wraps a release listener so that each release gets the node's webhooks first. */
     public Consumer<Deployed> before(Consumer<Deployed> listener) {
         return next -> listener.accept(addTo(next));
     }

@@ -10,8 +10,8 @@ import kontor.store.journal.PlainJournal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secrets of subscriptions, in the store's journal: every node and every backup has them, and no row, history, run or message
- * does. Only the run that has its subscription's turn changes them.
+ * Stores the secrets of subscriptions in the store's journal, so that every node and backup has them, but no row,
+ * history, run or message does. Only the run that holds its subscription's turn changes them.
  */
 final class Secrets {
     private final PlainJournal journal;
@@ -19,10 +19,10 @@ final class Secrets {
     /**
      * The secrets of one subscription.
      *
-     * @param step the idempotency key of the step that made the current one
+     * @param step the idempotency key of the step that generated the current secret
      */
     record Keys(String current, @Nullable String previous, Instant previousUntil, String step) {
-        /** Those that sign at this time, the current one first. */
+        /** Returns the secrets to sign with at this time, the current one first. */
         List<String> valid(Instant now) {
             return previous != null && now.isBefore(previousUntil) ? List.of(current, previous) : List.of(current);
         }
@@ -49,7 +49,7 @@ final class Secrets {
                 : Optional.of(Wire.read(entries.getLast().payload().bytes(), Keys.class));
     }
 
-    /** Makes the first or the next secret, once for each step. */
+    /** Generates the first or the next secret, at most once per step. */
     void renew(String subscription, Duration overlap, String step, Instant now) {
         var name = name(subscription);
         long highest = Journals.await(journal.highest(name));

@@ -28,7 +28,7 @@ import kontor.store.journal.JournalStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries out the operations of {@link Outgoing}. */
+/** Executes the operations of {@link Outgoing}. */
 final class SubscriptionConnector implements Connector, Subscribers {
     private static final Logger LOG = LoggerFactory.getLogger(SubscriptionConnector.class);
     private static final Set<String> READS = Set.of(Outgoing.TARGETS, Outgoing.SCAN, Outgoing.WARN);
@@ -85,7 +85,7 @@ final class SubscriptionConnector implements Connector, Subscribers {
             }
             return Json.of(null);
         } catch (KontorException e) {
-            // Trouble of the store passes: it must not be recorded as a refusal.
+            // A store failure is temporary, so it must not be recorded as a refusal.
             if (e.code().startsWith("KON-3")) {
                 throw new IOException(e.toString(), e);
             }

@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The node's copy of which subscription wants which events. It is read before the shards start, and after each change. The nodes of
- * a cluster learn of a change by a counter in the store, which they read every second.
+ * The node's in-memory index of subscriptions by event type. It is loaded before the shards start and after each
+ * change. The nodes of a cluster learn of changes through a counter in the store, which they poll every second.
  */
 final class SubscriptionIndex implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SubscriptionIndex.class);
@@ -71,7 +71,7 @@ final class SubscriptionIndex implements AutoCloseable {
         }
     }
 
-    /** The subscriptions of a type of any release. */
+    /** Returns the subscriptions to an event type, which may be named as in any release. */
     List<Target> targets(String type) {
         var known = index;
         if (known.model() != models.get()) {
@@ -86,7 +86,7 @@ final class SubscriptionIndex implements AutoCloseable {
         return index;
     }
 
-    /** Reads the subscriptions again, and gives the other nodes the time to do so. */
+    /** Reloads the subscriptions, and gives the other nodes time to do the same. */
     void announce() throws InterruptedException {
         load();
         if (poller == null) {
@@ -96,7 +96,7 @@ final class SubscriptionIndex implements AutoCloseable {
         try {
             Journals.append(store.plain(), CHANGES, next, new byte[1]);
         } catch (KontorException e) {
-            // Another node has raised the counter since it was read here, which tells of this change too.
+            // Another node has incremented the counter since it was read here, which announces this change too.
             if (!e.code().equals("KON-3009")) {
                 throw e;
             }

@@ -1,4 +1,7 @@
-/** The webhooks of a running node: its subscriptions, their secrets, and the events that they get. */
+/**
+ * The webhooks of a running node: its subscriptions, their secrets, and the delivery of their events. Begin with
+ * {@link kontor.node.webhook.NodeWebhooks}.
+ */
 @NullMarked
 package kontor.node.webhook;
 
