@@ -14,7 +14,7 @@
   <description>Main, wiring, configuration and CLI of a node; the tests of the architecture.</description>
 
   <dependencies>
-    <!-- What the console's pages are drawn with. -->
+    <!-- The JavaScript libraries of the console. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>preact</artifactId>
@@ -193,7 +193,7 @@
 
   <profiles>
     <profile>
-      <!-- What only tests need: a browser's driver, models of Kubernetes, the examples. -->
+      <!-- Needed only by tests: a browser's driver, models of Kubernetes, the examples. -->
       <id>tests</id>
       <activation>
         <property>

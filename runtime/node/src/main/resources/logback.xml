@@ -3,7 +3,7 @@
   <appender name="err" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>
-      <!-- At the end, where a run is at work: its rule, its id and its trace. -->
+      <!-- A line that is logged inside a run ends with the run's rule, id and trace. -->
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX,UTC} %-5level %logger{20} - %msg%replace( [%X{rule} %X{run} %X{trace_id}]){' \[ +\]$', ''}%n</pattern>
     </encoder>
   </appender>
@@ -14,6 +14,6 @@
   <logger name="io.helidon" level="WARN"/>
   <!-- It looks for a graphics card that nothing here needs. -->
   <logger name="ai.djl" level="ERROR"/>
-  <!-- A client that goes away in the middle is not news. -->
+  <!-- A client that disconnects mid-request is not worth a warning. -->
   <logger name="io.helidon.common.socket" level="ERROR"/>
 </configuration>

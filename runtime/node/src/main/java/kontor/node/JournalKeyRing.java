@@ -91,7 +91,7 @@ public final class JournalKeyRing implements KeyRingStore {
         try {
             await(journal.delete(NAME, number));
         } catch (KontorException e) {
-            LOG.info("old versions of the keys are deleted with the next change: {}", e.toString());
+            LOG.info("old versions of the keys will be deleted with the next change: {}", e.toString());
         }
     }
 

@@ -194,7 +194,7 @@ public final class KontorNode implements AutoCloseable {
     private static void prune(NodeConfig config, Store store) {
         store.prune(Clock.systemUTC().instant().minus(config.retention())).whenComplete((pruned, failure) -> {
             if (failure != null) {
-                LOG.warn("old messages could not be deleted; tried again in an hour", failure);
+                LOG.warn("old messages could not be deleted; retrying in an hour", failure);
             } else if (pruned > 0) {
                 LOG.info("deleted {} messages older than {} with their runs", pruned, config.retention());
             }
@@ -234,13 +234,13 @@ public final class KontorNode implements AutoCloseable {
             return;
         }
         closed = true;
-        LOG.info("stopping: no more messages are taken");
+        LOG.info("stopping: no more messages are accepted");
         ingress.close();
         keys.close();
         try {
             // A node that has lost its cluster cannot finish anything.
             if (!lost().toCompletableFuture().isDone() && !pekko.awaitQuiet(config.shutdown())) {
-                LOG.info("some rules are still at work; they go on after the next start");
+                LOG.info("some runs are still executing; they continue after the next start");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -15,15 +15,15 @@ import picocli.CommandLine.HelpCommand;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",
-            "1:refused, or not as it should be",
+            "1:refused, or a check failed",
             "2:wrong usage",
             "3:no node answers",
-            "4:the cluster has gone on without this node: start it again",
+            "4:the cluster has continued without this node: start it again",
         },
         footerHeading = "%nBegin with:%n",
         footer = {
             "  ./kontor run                       start a node, and leave it running",
-            "  ./kontor list                      in another terminal: what it keeps",
+            "  ./kontor list                      in another terminal: list the stored nouns",
             "  ./kontor events --follow           what happens, as it happens",
             "  ./kontor send --help               every command's help has examples",
             "  source <(./kontor completion bash) complete commands with the tab key",

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "run",
         mixinStandardHelpOptions = true,
-        description = "Start a node and stay until it is stopped.",
+        description = "Start a node and run until it is stopped.",
         footer = {"", "Example: ./kontor run --business my-business/target/my-business.jar"})
 final class RunCommand implements Callable<Integer> {
     private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
@@ -27,8 +27,8 @@ final class RunCommand implements Callable<Integer> {
             """;
     private static final String LOOK_AROUND = """
               curl -s URL/rules          # what the businesses listen to
-              curl -s URL/openapi.json   # every message that they take, with its fields
-              curl -s URL/db             # what they keep; for people: URL/
+              curl -s URL/openapi.json   # every message that they accept, with its fields
+              curl -s URL/db             # what they store; the console is at URL/
             """;
 
     /** The exit code when the cluster has continued without this node. */
@@ -45,7 +45,7 @@ final class RunCommand implements Callable<Integer> {
 
     @Option(
             names = "--allow-lost-rules",
-            description = "Start although runs are not ended whose rules are gone; they stay blocked.")
+            description = "Start even if open runs belong to removed rules; those runs stay blocked.")
     private boolean allowLostRules;
 
     @Override
@@ -79,8 +79,8 @@ final class RunCommand implements Callable<Integer> {
         if (lost.get() == null) {
             return 0;
         }
-        System.err.println("KON-1208 the cluster has gone on without this node: " + lost.get()
-                + ". What it had not finished goes on elsewhere; start it again");
+        System.err.println("KON-1208 the cluster has continued without this node: " + lost.get()
+                + ". Its unfinished work continues on other nodes; start it again");
         return LOST;
     }
 

@@ -98,7 +98,7 @@ final class Vendors implements AutoCloseable {
             throw new KontorException(
                     "KON-1001",
                     "fetch.rewrite sends " + from + " to " + to
-                            + ", but in production there is no sandbox; take it out," + " or name a real address");
+                            + ", but in production there is no sandbox; remove it, or name a real address");
         }
         LOG.info("the sandbox answers for {}", from);
         return sandbox.url() + to.substring(IN_SANDBOX.length());

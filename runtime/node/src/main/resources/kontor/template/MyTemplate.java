@@ -7,7 +7,7 @@ import kontor.sdk.Business;
 import kontor.sdk.Rule;
 import kontor.sdk.builtin.Email.Mail;
 
-/** From an order to the question how it was. */
+/** Follows an order from its placement to the request for feedback. */
 public final class MyTemplate implements Business {
     final Rule order = on($.Order.placed, placed -> {
         var order = db.create($.Order, new Order(placed.id(), placed.customer(), placed.item(), PLACED));

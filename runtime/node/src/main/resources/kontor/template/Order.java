@@ -4,7 +4,7 @@ import kontor.sdk.Indexed;
 import kontor.sdk.Noun;
 import kontor.sdk.Verb;
 
-/** What a customer has ordered. */
+/** A customer's order. */
 @Noun
 public record Order(
         String id,
@@ -21,7 +21,7 @@ public record Order(
     @Verb("placed")
     public record Place(String id, String customer, String item) {}
 
-    /** It is on its way: {@code $.Order.shipped}. */
+    /** The order is on its way: {@code $.Order.shipped}. */
     @Verb("shipped")
     public record Ship(String id) {}
 }

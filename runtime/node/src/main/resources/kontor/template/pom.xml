@@ -12,8 +12,8 @@
   <artifactId>my-template</artifactId>
   <version>1.0</version>
 
-  <!-- Kontor's libraries travel with the project. Where a company has them in a repository of its own: its address here,
-       <relativePath/> above, and .mvn/repository can go. -->
+  <!-- Kontor's libraries travel with the project. If your company has them in a repository of its own, put its
+       address here, write <relativePath/> above, and delete .mvn/repository. -->
   <repositories>
     <repository>
       <id>kontor</id>

@@ -14,9 +14,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "backup",
         description = {
-            "Copy the store into a new file, as it is at one moment, while the node works or not.",
+            "Write a consistent snapshot of the store to a new file, whether or not the node is running.",
             "",
-            "Run it on the machine that has the data folder. The copy is checked, and is there whole or not at all. To"
+            "Run it on the machine that has the data folder. The copy is verified, and appears complete or not at all. To"
                     + " restore, put it into an empty folder as kontor.db and start a node there."
         },
         footer = {"", "Example: ./kontor backup /backups/kontor-$(date +%%F).db"})
@@ -26,10 +26,10 @@ final class BackupCommand extends BaseCommand {
     @Mixin
     private final FolderOptions folder = new FolderOptions();
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "The file to make; it must not exist.")
+    @Parameters(index = "0", paramLabel = "FILE", description = "The file to create; it must not exist.")
     private Path file = Path.of("");
 
-    @Option(names = "--json", description = "One JSON with file and bytes, for programs.")
+    @Option(names = "--json", description = "Print a JSON object with file and bytes.")
     private boolean json;
 
     @Override

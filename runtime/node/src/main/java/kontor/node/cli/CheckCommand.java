@@ -26,9 +26,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "check",
         description = {
-            "Tell what new business jars would do to the open runs and the data; nothing is changed.",
+            "Report what new business jars would do to the open runs and the data; nothing is changed.",
             "",
-            "It asks a running node, or with --data or --conf reads the store. Exits with 1 where a run would be blocked, a wait could never match, or data would be lost."
+            "Queries a running node, or reads the store with --data or --conf. Exits with 1 if a run would be blocked, a wait could never match, or data would be lost."
         },
         footer = {
             "",
@@ -45,7 +45,7 @@ final class CheckCommand extends NodeCommand {
             names = "--dropping",
             paramLabel = "NOUN[.FIELD]",
             split = ",",
-            description = "A field or noun that is meant to go with its values.")
+            description = "A field or noun that is removed on purpose, together with its values.")
     private List<String> dropping = new ArrayList<>();
 
     // Makes --business target/*.jar work when the shell expands it to several jars.

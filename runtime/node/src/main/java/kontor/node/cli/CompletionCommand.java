@@ -9,15 +9,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "completion",
         description = {
-            "Print the script by which a shell completes commands, options and their values.",
+            "Print a shell script that completes commands, options and their values.",
             "",
-            "It completes kontor, ./kontor, and every other path that ends so."
+            "It completes kontor, ./kontor, and any other path that ends in /kontor."
         },
         footer = {
             "",
             "Examples:",
             "  ./kontor completion bash > ~/.local/share/bash-completion/completions/kontor",
-            "  source <(./kontor completion bash)   (in this shell alone)",
+            "  source <(./kontor completion bash)   (in this shell only)",
             "  echo 'source <(/path/to/kontor completion zsh)' >> ~/.zshrc"
         })
 final class CompletionCommand extends BaseCommand {
@@ -32,7 +32,7 @@ final class CompletionCommand extends BaseCommand {
         }
     }
 
-    @Parameters(index = "0", paramLabel = "bash|zsh", description = "The shell that is to complete.")
+    @Parameters(index = "0", paramLabel = "bash|zsh", description = "The shell to print the script for.")
     private Shell shell = Shell.BASH;
 
     @Override

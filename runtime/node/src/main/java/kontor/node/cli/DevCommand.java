@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "dev",
         description = {
-            "Run the project of a folder, and run it again after each edit.",
+            "Run the project in a folder, and reload it after each edit.",
             "Its pom.xml says what it needs; Maven itself need not be installed."
         },
         footer = {"", "Example: ./kontor dev my-business --port 8081"})
@@ -26,7 +26,7 @@ final class DevCommand extends BaseCommand {
             arity = "0..1",
             paramLabel = "FOLDER",
             defaultValue = ".",
-            description = "Where its pom.xml is; this folder when it is not given.")
+            description = "The folder with the pom.xml; the current one by default.")
     private Path folder = Path.of(".");
 
     @Mixin
@@ -41,7 +41,7 @@ final class DevCommand extends BaseCommand {
     @Option(
             names = "--debug",
             paramLabel = "PORT",
-            description = "Let a debugger of this machine attach at this port, as 5005.")
+            description = "Let a local debugger attach to this port, such as 5005.")
     private @Nullable Integer debug;
 
     @Override

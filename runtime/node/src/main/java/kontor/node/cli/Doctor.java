@@ -114,7 +114,7 @@ final class Doctor {
             }
             return Check.ok("access", keys == 0 ? "this machine only, without keys" : Text.count(keys, "key"));
         } catch (IOException e) {
-            return Check.failed("access", "the address " + host + " is not known here", "set http.host to one that is");
+            return Check.failed("access", "the address " + host + " cannot be resolved", "set http.host to a valid address");
         }
     }
 
@@ -129,7 +129,7 @@ final class Doctor {
                 : Check.note(
                         "connectors",
                         "not configured: " + String.join(", ", held),
-                        "what goes out there is held as a Delivery; conf/kontor.conf tells how to send it");
+                        "each message is held as a Delivery; conf/kontor.conf explains how to send them");
     }
 
     private static Check models(NodeConfig config) {
@@ -176,7 +176,7 @@ final class Doctor {
                 return Check.note(
                         "data folder",
                         found + ", open to other accounts of this machine",
-                        "it holds what customers said and bought; keep it to the node's account: chmod 700 " + path);
+                        "it holds customer data; restrict it to the node's account: chmod 700 " + path);
             }
             return free >= GIB
                     ? Check.ok("data folder", found)

@@ -10,17 +10,17 @@ import picocli.CommandLine.Option;
 @Command(
         name = "doctor",
         description = {
-            "Look at everything that a node needs: Java, configuration, businesses, data folder, store, port.",
+            "Check everything that a node needs: Java, configuration, businesses, data folder, store, port.",
             "",
-            "The store is read as a whole, every hash chain, so it takes a while when it is large, and the node must be"
-                    + " stopped for it; over Cassandra nodes may go on. Exits with 1 when something failed."
+            "Every hash chain is verified, which takes a while in a large store. The node must be"
+                    + " stopped for that; on Cassandra, nodes may keep running. Exits with 1 if a check failed."
         },
         footer = {"", "Example: ./kontor doctor --conf conf/kontor.conf"})
 final class DoctorCommand extends BaseCommand {
     @Mixin
     private final FolderOptions folder = new FolderOptions();
 
-    @Option(names = "--json", description = "One JSON a check, for programs.")
+    @Option(names = "--json", description = "Print one JSON object per check.")
     private boolean json;
 
     @Override

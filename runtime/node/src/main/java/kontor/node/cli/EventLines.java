@@ -70,7 +70,7 @@ final class EventLines implements AutoCloseable {
         try {
             return Json.parse(data);
         } catch (KontorException e) {
-            throw new IOException("the stream holds what is no message: " + e.getMessage(), e);
+            throw new IOException("the stream contains an invalid message: " + e.getMessage(), e);
         }
     }
 

@@ -13,9 +13,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "events",
         description = {
-            "List the messages, newest first; with an id, show that message; with --follow, show them as they come.",
+            "List the messages, newest first; with an id, show that message; with --follow, show them as they arrive.",
             "",
-            "Following goes on after the last message when the connection breaks, without a gap or a double, until it is"
+            "If the connection breaks, --follow resumes after the last message, without gaps or duplicates, until it is"
                     + " stopped with Ctrl-C or --limit is reached."
         },
         footer = {
@@ -36,12 +36,12 @@ final class EventsCommand extends ListingCommand {
             names = "--since",
             paramLabel = "TIME",
             converter = Times.Converter.class,
-            description = "Only later ones: 2026-11-01T00:00:00Z, 2026-11-01, or an age as 15m, 2h, 7d.")
+            description = "Only later ones: 2026-11-01T00:00:00Z, 2026-11-01, or an age such as 15m, 2h, 7d.")
     private @Nullable Instant since;
 
     @Option(
             names = {"-f", "--follow"},
-            description = "Show messages as they come; with --since, those first.")
+            description = "Show messages as they arrive; with --since, begin at that time.")
     private boolean follow;
 
     @Override

@@ -25,10 +25,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "export",
         description = {
-            "Write all rows of these nouns, or of every noun, as one JSON a line.",
+            "Write all rows of these nouns, or of every noun, as one JSON object per line.",
             "",
-            "A row has its noun beside its id, version, times and state. The node goes on working meanwhile; a backup"
-                    + " is what is the same moment everywhere.",
+            "Each row has its noun, id, version, times and state. The node keeps working during the export; for a"
+                    + " consistent snapshot, make a backup.",
             "",
             "With --csv the rows of one noun become a table for spreadsheets, which ./kontor import reads again."
         },
@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
             "  ./kontor export Account --csv --separator ; --decimal , --encoding utf-8-bom --out accounts.csv"
         })
 final class ExportCommand extends NodeCommand {
-    @Parameters(arity = "0..*", paramLabel = "NOUN", description = "The nouns; all unless named.")
+    @Parameters(arity = "0..*", paramLabel = "NOUN", description = "The nouns; all by default.")
     private List<String> nouns = new ArrayList<>();
 
     @Option(names = "--events", description = "The messages instead of rows.")
@@ -57,31 +57,31 @@ final class ExportCommand extends NodeCommand {
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description = "Into this new file instead of stdout; it is there whole or not at all.")
+            description = "Write to this new file instead of stdout; it appears complete or not at all.")
     private @Nullable Path file;
 
-    @Option(names = "--csv", description = "A table with a header, a column a field; one noun.")
+    @Option(names = "--csv", description = "A table with a header, one column per field; one noun.")
     private boolean csv;
 
     @Option(
             names = "--separator",
             paramLabel = "SIGN",
             converter = FileOptions.Sign.class,
-            description = "With --csv: what separates cells, as ; or tab; a comma unless told.")
+            description = "With --csv: the cell separator, such as ; or tab; a comma by default.")
     private @Nullable Character separator;
 
     @Option(
             names = "--decimal",
             paramLabel = "SIGN",
             converter = FileOptions.Sign.class,
-            description = "With --csv: the decimal mark, a point unless told.")
+            description = "With --csv: the decimal mark, a point by default.")
     private @Nullable Character decimal;
 
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
             converter = FileOptions.EncodingName.class,
-            description = "With --csv: UTF-8 unless told; utf-8-bom has the mark by which spreadsheets know it.")
+            description = "With --csv: UTF-8 by default; utf-8-bom adds the mark by which spreadsheets recognize it.")
     private FileOptions.@Nullable Encoding encoding;
 
     @Override
@@ -111,12 +111,12 @@ final class ExportCommand extends NodeCommand {
     private @Nullable ExportTable table(NodeClient client) {
         if (!csv) {
             if (separator != null || decimal != null || encoding != null) {
-                throw usage("--separator, --decimal and --encoding are about tables; add --csv");
+                throw usage("--separator, --decimal and --encoding apply only to tables; add --csv");
             }
             return null;
         }
         if (events || nouns.size() != 1) {
-            throw usage("--csv writes the rows of one noun; name one, as: export Account --csv");
+            throw usage("--csv writes the rows of one noun; name one, as in: export Account --csv");
         }
         char mark = decimal == null ? '.' : decimal;
         if (mark != '.' && mark != ',') {

@@ -61,7 +61,7 @@ final class ExportTable {
                 items.forEach(item -> table.write(item.path("state")));
                 table.flush();
                 if (gone.now()) {
-                    throw new UncheckedIOException(new IOException("nobody reads any more"));
+                    throw new UncheckedIOException(new IOException("the output was closed"));
                 }
                 written[0] += items.size();
                 progress.at(Text.count(written[0], "row") + " of " + noun);

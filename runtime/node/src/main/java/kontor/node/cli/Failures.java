@@ -39,7 +39,7 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
         var err = line.getErr();
         err.println("kontor: " + Text.plain(String.valueOf(failure.getMessage())));
         UnmatchedArgumentException.printSuggestions(failure, err);
-        err.println("'" + line.getCommandSpec().qualifiedName(" ") + " --help' tells more");
+        err.println("'" + line.getCommandSpec().qualifiedName(" ") + " --help' shows the usage");
         return Exit.USAGE;
     }
 
@@ -58,7 +58,7 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
         if (refused.status() == 401) {
             err.println("  give the key with KONTOR_KEY or --key");
         } else if (refused.passes()) {
-            err.println("  this may pass: try it again a little later");
+            err.println("  this may be temporary: retry a little later");
         }
     }
 

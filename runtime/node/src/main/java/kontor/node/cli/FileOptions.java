@@ -22,7 +22,7 @@ final class FileOptions {
                 default -> {
                     if (value.length() != 1) {
                         throw new TypeConversionException(
-                                "'" + value + "' is not one character; expected one as ; or tab");
+                                "'" + value + "' is not one character; expected one such as ; or tab");
                     }
                     yield value.charAt(0);
                 }
@@ -45,7 +45,7 @@ final class FileOptions {
             var charset = charset(plain);
             if (charset == null) {
                 throw new TypeConversionException(
-                        "'" + value + "' is no known encoding; expected one as UTF-8, windows-1252 or UTF-16LE");
+                        "'" + value + "' is not a known encoding; expected one such as UTF-8, windows-1252 or UTF-16LE");
             }
             return new Encoding(charset, !plain.equals(value));
         }

@@ -54,7 +54,7 @@ final class Follower {
                 return;
             }
             pause = shown > before ? FIRST_PAUSE : doubled(pause);
-            err.println("the connection broke; trying again in " + pause.toMillis() + " ms");
+            err.println("the connection broke; retrying in " + pause.toMillis() + " ms");
             pause(pause);
         }
     }

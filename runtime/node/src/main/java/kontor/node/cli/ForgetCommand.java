@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "forget",
         description = {
-            "Forget a person for good: destroy the key of their @Personal data.",
+            "Forget a person permanently: destroy the key of their @Personal data.",
             "",
             "Rows, histories, messages, runs, deliveries and backups stay, without those values. It cannot be undone; doing it twice does no harm."
         },
@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 final class ForgetCommand extends NodeCommand {
     private static final Duration WAIT = Duration.ofSeconds(60);
 
-    @Parameters(index = "0", paramLabel = "NOUN", description = "The person's noun, as Patient.")
+    @Parameters(index = "0", paramLabel = "NOUN", description = "The person's noun, such as Patient.")
     private String noun = "";
 
     @Parameters(index = "1", paramLabel = "ID", description = "Their id.")

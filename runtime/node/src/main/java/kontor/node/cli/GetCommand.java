@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
             "  ./kontor get Account ada@example.com --at 2026-11-01T00:00:00Z"
         })
 final class GetCommand extends NodeCommand {
-    @Parameters(index = "0", paramLabel = "NOUN", description = "Of what kind it is, as Account.")
+    @Parameters(index = "0", paramLabel = "NOUN", description = "The noun, such as Account.")
     private String noun = "";
 
     @Parameters(index = "1", paramLabel = "ID", description = "Its id.")
@@ -32,7 +32,7 @@ final class GetCommand extends NodeCommand {
             names = "--at",
             paramLabel = "TIME",
             converter = Times.Converter.class,
-            description = "As it was then: 2026-11-01T00:00:00Z, 2026-11-01, or an age as 2h.")
+            description = "As it was then: 2026-11-01T00:00:00Z, 2026-11-01, or an age such as 2h.")
     private @Nullable Instant at;
 
     @Override

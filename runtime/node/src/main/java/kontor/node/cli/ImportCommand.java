@@ -28,11 +28,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Create and change the rows of a noun as a file has them: CSV, or JSON as a list or one object a line.",
+            "Create and update the rows of a noun from a file: CSV, a JSON array, or one JSON object per line.",
             "",
-            "Columns are the fields of the same name. Encoding, separator, decimal mark and dates are recognised;"
-                    + " what can be read in two ways is asked for. Fields without a column stay as they are, an empty"
-                    + " cell clears. The same file again changes nothing."
+            "Columns map to the fields of the same name. Encoding, separator, decimal mark and dates are detected;"
+                    + " you are asked about anything ambiguous. Fields without a column are unchanged, and an empty"
+                    + " cell clears its field. Importing the same file again changes nothing."
         },
         footer = {
             "",
@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
 final class ImportCommand extends NodeCommand {
     private static final int SHOWN = 3;
 
-    @Parameters(index = "0", paramLabel = "NOUN", description = "The noun, as Patient.")
+    @Parameters(index = "0", paramLabel = "NOUN", description = "The noun, such as Patient.")
     private String noun = "";
 
     @Parameters(index = "1", paramLabel = "FILE", description = "The file: .csv, .json or .ndjson.")
@@ -56,13 +56,13 @@ final class ImportCommand extends NodeCommand {
     @Option(
             names = "--refused",
             paramLabel = "FILE",
-            description = "Where refused rows go, with the reason; beside the input unless told.")
+            description = "The file for refused rows and their reasons; next to the input by default.")
     private @Nullable Path refused;
 
     @Option(names = "--id", paramLabel = "COLUMN", description = "The column whose values are the ids.")
     private @Nullable String id;
 
-    @Option(names = "--map", paramLabel = "COLUMN=FIELD", description = "A column that is called otherwise.")
+    @Option(names = "--map", paramLabel = "COLUMN=FIELD", description = "Map a column to a field with another name.")
     private List<String> map = new ArrayList<>();
 
     @Option(names = "--skip", paramLabel = "COLUMN", description = "A column to leave out.")
@@ -75,14 +75,14 @@ final class ImportCommand extends NodeCommand {
             names = "--separator",
             paramLabel = "SIGN",
             converter = FileOptions.Sign.class,
-            description = "What separates cells: , ; | or tab.")
+            description = "The cell separator: , ; | or tab.")
     private @Nullable Character separator;
 
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
             converter = FileOptions.EncodingName.class,
-            description = "The file's encoding, as windows-1252.")
+            description = "The file's encoding, such as windows-1252.")
     private FileOptions.@Nullable Encoding encoding;
 
     @Option(
@@ -98,17 +98,17 @@ final class ImportCommand extends NodeCommand {
     @Option(
             names = "--years-from",
             paramLabel = "YEAR",
-            description = "The first of the hundred years that two digits mean, as 1930.")
+            description = "The start of the hundred-year range for two-digit years, such as 1930.")
     private @Nullable Integer yearsFrom;
 
-    @Option(names = "--zone", paramLabel = "ZONE", description = "Where times without a zone are: Europe/Berlin.")
+    @Option(names = "--zone", paramLabel = "ZONE", description = "The zone of times that have none, such as Europe/Berlin.")
     private @Nullable ZoneId zone;
 
     @Option(
             names = "--lists",
             paramLabel = "SIGN",
             converter = FileOptions.Sign.class,
-            description = "What separates the elements of a list in one cell.")
+            description = "The separator of list elements within a cell.")
     private @Nullable Character lists;
 
     @Override
@@ -141,7 +141,7 @@ final class ImportCommand extends NodeCommand {
         for (var one : map) {
             int equals = one.lastIndexOf('=');
             if (equals < 1) {
-                throw usage("--map is '" + one + "'; expected a column and its field, as \"Geburtstag=born\"");
+                throw usage("--map is '" + one + "'; expected a column and its field, such as \"Geburtstag=born\"");
             }
             if (equals == one.length() - 1) {
                 skipped.add(one.substring(0, equals));
@@ -175,7 +175,7 @@ final class ImportCommand extends NodeCommand {
             } catch (Unreachable e) {
                 throw new Unreachable(
                         "after " + Text.count(tally.rows(), "row") + ": " + e.getMessage()
-                                + ". Import the same file again: what is there already is left as it is",
+                                + ". Import the same file again: rows that are already imported stay unchanged",
                         e);
             }
             tell(input, first, tally);

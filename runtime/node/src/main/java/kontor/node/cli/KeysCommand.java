@@ -31,7 +31,7 @@ import picocli.CommandLine.TypeConversionException;
         description = {
             "Add, list, rotate and revoke keys; no restart is needed. A secret is printed once.",
             "",
-            "It asks a running node, or with --data or --conf works on the store: for the first key, or after the last"
+            "Calls a running node, or works on the store with --data or --conf: for the first key, or after the last"
                     + " administrator's key is lost. The first key with the role admin closes an open node."
         },
         footer = {
@@ -68,7 +68,7 @@ final class KeysCommand extends NodeCommand {
             var form = FORM.matcher(text);
             if (!form.matches() || text.endsWith("ms")) {
                 throw new TypeConversionException(
-                        "expected a length of time as 30s, 15m, 12h or 90d; got '" + value + "'");
+                        "expected a duration such as 30s, 15m, 12h or 90d; got '" + value + "'");
             }
             return Duration.of(Long.parseLong(form.group(1)), UNITS.getOrDefault(form.group(2), ChronoUnit.SECONDS));
         }
@@ -81,7 +81,7 @@ final class KeysCommand extends NodeCommand {
             index = "0",
             arity = "0..1",
             paramLabel = "ACTION",
-            description = "add, list, rotate or revoke; list unless told.")
+            description = "add, list, rotate or revoke; list by default.")
     private Action action = Action.LIST;
 
     @Parameters(
@@ -96,7 +96,7 @@ final class KeysCommand extends NodeCommand {
             arity = "1..*",
             split = ",",
             paramLabel = "ROLE",
-            description = "With add: admin, operator, writer, reader, monitor, a role of http.roles, or a permission as"
+            description = "With add: admin, operator, writer, reader, monitor, a role of http.roles, or a permission such as"
                     + " read:Account.")
     private List<String> roles = new ArrayList<>();
 
@@ -104,14 +104,14 @@ final class KeysCommand extends NodeCommand {
             names = "--expires",
             paramLabel = "TIME",
             converter = Length.class,
-            description = "With add: the key ends after this time, as 90d.")
+            description = "With add: the key expires after this time, such as 90d.")
     private @Nullable Duration expires;
 
     @Option(
             names = "--grace",
             paramLabel = "TIME",
             converter = Length.class,
-            description = "With rotate: the old secret works for this time, as 1h; else it ends at once.")
+            description = "With rotate: the old secret works for this long, such as 1h; by default it expires at once.")
     private @Nullable Duration grace;
 
     @Override
@@ -137,10 +137,10 @@ final class KeysCommand extends NodeCommand {
         }
         if (name.isEmpty() != (action == Action.LIST)) {
             throw usage(
-                    name.isEmpty() ? "which key? Give its name, as: keys " + action + " NAME" : "list takes no name");
+                    name.isEmpty() ? "which key? Give its name, as in: keys " + action + " NAME" : "list takes no name");
         }
         if (action == Action.ADD && roles.isEmpty()) {
-            throw usage("which roles? Give at least one, as --role reader");
+            throw usage("which roles? Give at least one, such as --role reader");
         }
         if (action != Action.ADD && (!roles.isEmpty() || expires != null)) {
             throw usage("--role and --expires go with add; to change them, revoke the key and add it again");

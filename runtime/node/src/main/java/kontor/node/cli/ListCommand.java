@@ -33,26 +33,26 @@ import picocli.CommandLine.Parameters;
 final class ListCommand extends ListingCommand {
     private static final int USUAL_CELL = 28;
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "NOUN", description = "The noun, as Account.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "NOUN", description = "The noun, such as Account.")
     private @Nullable String noun;
 
     @Option(
             names = "--where",
             paramLabel = "JSON",
             description =
-                    "Only these, as {\"status\":\"trial\"}; $eq $ne $gt $gte $lt $lte $in $nin $exists $startsWith"
+                    "Only matching rows, such as {\"status\":\"trial\"}; $eq $ne $gt $gte $lt $lte $in $nin $exists $startsWith"
                             + " $contains $and $or $not.")
     private @Nullable String where;
 
-    @Option(names = "--sort", paramLabel = "FIELDS", description = "In the order of these, as -views,name.")
+    @Option(names = "--sort", paramLabel = "FIELDS", description = "Sort by these fields, such as -views,name.")
     private @Nullable String sort;
 
-    @Option(names = "--fields", paramLabel = "FIELDS", split = ",", description = "The columns, as name,status.")
+    @Option(names = "--fields", paramLabel = "FIELDS", split = ",", description = "The columns, such as name,status.")
     private List<String> fields = new ArrayList<>();
 
     private Supplier<Collection<String>> known = List::of;
 
-    @Option(names = "--count", description = "Only how many there are.")
+    @Option(names = "--count", description = "Print only the number of rows.")
     private boolean count;
 
     @Override

@@ -15,13 +15,13 @@ import picocli.CommandLine.Parameters;
         description = "Write the project of a new business: an order, its rules, a test.",
         footer = {"", "Example: ./kontor new my-business && ./kontor dev my-business"})
 final class NewCommand extends BaseCommand {
-    @Parameters(paramLabel = "FOLDER", description = "A new or an empty folder; its name becomes the project's.")
+    @Parameters(paramLabel = "FOLDER", description = "A new or empty folder; its name becomes the project's.")
     private Path folder = Path.of("");
 
     @Option(
             names = "--package",
             paramLabel = "PACKAGE",
-            description = "The Java package, as com.example.orders; else made from the folder's name.")
+            description = "The Java package, such as com.example.orders; by default derived from the folder's name.")
     private @Nullable String pack;
 
     @Override

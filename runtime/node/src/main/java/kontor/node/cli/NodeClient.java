@@ -122,7 +122,7 @@ final class NodeClient implements AutoCloseable {
     }
 
     private static String doubt(HttpRequest request) {
-        return request.method().equals("GET") ? "" : "; whether it was done is not known: look before you do it again";
+        return request.method().equals("GET") ? "" : "; the outcome is unknown: check before you retry";
     }
 
     private RuntimeException failure(HttpResponse<?> response, byte[] body) {
@@ -144,7 +144,7 @@ final class NodeClient implements AutoCloseable {
     private Unreachable stranger(HttpResponse<?> response) {
         var type = response.headers().firstValue("Content-Type").orElse("nothing");
         return new Unreachable(
-                "what answers at " + url + " is no Kontor node: " + response.statusCode() + " with " + Text.plain(type),
+                "the server at " + url + " is not a Kontor node: " + response.statusCode() + " with " + Text.plain(type),
                 null);
     }
 

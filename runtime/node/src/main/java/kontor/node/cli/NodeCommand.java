@@ -16,21 +16,21 @@ abstract class NodeCommand extends BaseCommand {
             names = "--url",
             order = 90,
             paramLabel = "URL",
-            description = "Where the node is; " + URL + " unless KONTOR_URL says otherwise.")
+            description = "The node's URL; by default KONTOR_URL, or else " + URL + ".")
     private @Nullable String url;
 
     @Option(
             names = "--key",
             order = 91,
             paramLabel = "KEY",
-            description = "The key for a node that asks for one. Better KONTOR_KEY: others on this machine can see"
+            description = "The key, if the node requires one. Prefer KONTOR_KEY: others on this machine can see"
                     + " arguments.")
     private @Nullable String key;
 
     @Option(
             names = "--json",
             order = 92,
-            description = "Print the node's JSON for programs; lists as one line an item.")
+            description = "Print the node's JSON instead of a table; lists have one item per line.")
     private boolean json;
 
     final boolean hasUrl() {
@@ -69,7 +69,7 @@ abstract class NodeCommand extends BaseCommand {
         } catch (URISyntaxException e) {
             // Reported below.
         }
-        throw usage("the URL of the node is '" + Text.plain(given) + "'; expected one as " + URL);
+        throw usage("the URL of the node is '" + Text.plain(given) + "'; expected one such as " + URL);
     }
 
     // The error message must not contain the key.
@@ -80,7 +80,7 @@ abstract class NodeCommand extends BaseCommand {
         }
         var stripped = given.strip();
         if (!stripped.chars().allMatch(character -> character > ' ' && character < 127)) {
-            throw usage("the key holds characters that no key has; is it quoted as a whole?");
+            throw usage("the key contains invalid characters; is it quoted as a whole?");
         }
         return stripped;
     }

@@ -13,13 +13,13 @@ final class Paging {
     /** The largest page that the node returns. */
     private static final int PAGE = 1_000;
 
-    @Option(names = "--limit", paramLabel = "N", description = "At most so many; 100 unless told.")
+    @Option(names = "--limit", paramLabel = "N", description = "The maximum number of items; 100 by default.")
     private @Nullable Integer limit;
 
     @Option(names = "--all", description = "Everything, page after page.")
     private boolean all;
 
-    @Option(names = "--cursor", paramLabel = "CURSOR", description = "Go on where a list before ended.")
+    @Option(names = "--cursor", paramLabel = "CURSOR", description = "Continue where an earlier list ended.")
     private @Nullable String cursor;
 
     /** Returns the limit, or null if none was given. */

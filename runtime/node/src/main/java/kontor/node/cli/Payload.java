@@ -32,7 +32,7 @@ final class Payload {
             throw new IllegalArgumentException("cannot read " + argument + ": " + e, e);
         } catch (KontorException e) {
             throw new IllegalArgumentException(
-                    e.getMessage() + "; expected JSON as '{\"id\":\"c-1\"}', @file, or - for stdin", e);
+                    e.getMessage() + "; expected JSON such as '{\"id\":\"c-1\"}', @file, or - for stdin", e);
         }
     }
 

@@ -29,12 +29,12 @@ final class PortCheck {
     }
 
     private static Check taken(IngressSettings http, String address, Exception failure) {
-        var other = "set KONTOR_HTTP_PORT to another port, or stop what has this one";
+        var other = "set KONTOR_HTTP_PORT to another port, or stop the program that uses this one";
         try (var client = new NodeClient("http://" + host(http.host()) + ":" + http.port(), null, PATIENCE)) {
             client.get(Address.of("health", "alive"));
             return Check.note(NAME, "a Kontor node answers at " + address, "to start a second one, " + other);
         } catch (Refused | Unreachable | IllegalArgumentException e) {
-            return Check.failed(NAME, address + " cannot be had: " + failure.getMessage(), other);
+            return Check.failed(NAME, address + " is not available: " + failure.getMessage(), other);
         }
     }
 

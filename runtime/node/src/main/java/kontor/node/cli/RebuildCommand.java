@@ -19,19 +19,19 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "rebuild",
         description = {
-            "Make the rows of a noun anew from its entities' events, through today's code.",
+            "Rebuild the rows of a noun from its entities' events, using the current code.",
             "",
-            "It also embeds what search by meaning does not find yet. The node must be stopped; over Cassandra nodes may go on. Events are not changed; doing it twice does no harm."
+            "Also computes the embeddings that semantic search lacks. The node must be stopped; on Cassandra, nodes may keep running. Events are not changed; doing it twice does no harm."
         },
         footer = {"", "Example: ./kontor rebuild Account"})
 final class RebuildCommand extends BaseCommand {
     @Mixin
     private final FolderOptions folder = new FolderOptions();
 
-    @Parameters(index = "0", paramLabel = "NOUN", description = "The noun, as Account.")
+    @Parameters(index = "0", paramLabel = "NOUN", description = "The noun, such as Account.")
     private String noun = "";
 
-    @Option(names = "--json", description = "One JSON with noun, rows and embedded, for programs.")
+    @Option(names = "--json", description = "Print a JSON object with noun, rows and embedded.")
     private boolean json;
 
     @Override
@@ -58,7 +58,7 @@ final class RebuildCommand extends BaseCommand {
     }
 
     private String told(long rows, long texts) {
-        return Text.count(rows, "row") + " of " + Text.plain(noun) + " made anew"
+        return Text.count(rows, "row") + " of " + Text.plain(noun) + " rebuilt"
                 + (texts == 0 ? "" : ", " + Text.count(texts, "text") + " embedded");
     }
 

@@ -10,11 +10,11 @@ import picocli.CommandLine.Parameters;
         description = {
             "Fold an entity's history through today's code and compare it with what is stored and live.",
             "",
-            "Nothing is changed. Exits with 1 where something differs."
+            "Nothing is changed. Exits with 1 if something differs."
         },
         footer = {"", "Example: ./kontor replay Account ada@example.com"})
 final class ReplayCommand extends NodeCommand {
-    @Parameters(index = "0", paramLabel = "NOUN", description = "Of what kind it is, as Account.")
+    @Parameters(index = "0", paramLabel = "NOUN", description = "The noun, such as Account.")
     private String noun = "";
 
     @Parameters(index = "1", paramLabel = "ID", description = "Its id.")
@@ -43,7 +43,7 @@ final class ReplayCommand extends NodeCommand {
                             table.row(Text.of(entry, "field"), Text.of(entry, "stored"), Text.of(entry, "replayed")));
             print(table);
             out().flush();
-            err().println("./kontor rebuild " + Text.plain(noun) + " makes the rows anew, while the node is stopped");
+            err().println("./kontor rebuild " + Text.plain(noun) + " rebuilds the rows; stop the node first");
         }
     }
 }

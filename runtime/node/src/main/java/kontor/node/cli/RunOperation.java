@@ -34,13 +34,13 @@ abstract class RunOperation extends NodeCommand {
     /** Retries a failed run. */
     @Command(
             name = "retry",
-            description = "Try a failed run again from the step that failed; what was done stays done.",
+            description = "Retry a failed run from the step that failed; completed steps are not repeated.",
             footer = {"", "Example: ./kontor runs --state failed, then ./kontor retry RUN"})
     static final class Retry extends RunOperation {
         @Option(
                 names = "--newest",
                 description =
-                        "Move the run to the newest code although its steps so far had other values; a sleeping run sleeps on.")
+                        "Move the run to the newest code even if its recorded steps had other values; a sleeping run keeps sleeping.")
         private boolean newest;
 
         Retry() {
@@ -56,7 +56,7 @@ abstract class RunOperation extends NodeCommand {
     /** Cancels a run. */
     @Command(
             name = "cancel",
-            description = "Cancel a run at its next step, or dismiss a failed one; what was done stays done.",
+            description = "Cancel a run at its next step, or dismiss a failed one; completed steps stay in effect.",
             footer = {"", "Example: ./kontor runs --state sleeping, then ./kontor cancel RUN"})
     static final class Cancel extends RunOperation {
         Cancel() {

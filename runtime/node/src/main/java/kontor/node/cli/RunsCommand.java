@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "  ./kontor runs --state failed",
             "  ./kontor runs --rule SaaS.signup --limit 10",
             "  ./kontor runs rdtqx1e9sjec37fbqpv8r            (that run, with every step)",
-            "  ./kontor runs rdtqx1e9sjec37fbqpv8r --follow   (until it has ended, with how far its each is)"
+            "  ./kontor runs rdtqx1e9sjec37fbqpv8r --follow   (wait for its end, showing the progress of its each)"
         })
 final class RunsCommand extends ListingCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "RUN", description = "A run's id.")
@@ -54,7 +54,7 @@ final class RunsCommand extends ListingCommand {
 
     @Option(
             names = {"-f", "--follow"},
-            description = "Wait until this run has ended; tells how far an each is meanwhile.")
+            description = "Wait until this run has ended; shows the progress of an each.")
     private boolean follow;
 
     @Override

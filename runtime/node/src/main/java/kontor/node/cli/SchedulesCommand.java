@@ -12,10 +12,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "schedules",
         description = {
-            "List the rules that run by the clock: when next, and what came of the last time.",
+            "List the scheduled rules, each with its next tick and the outcome of its last.",
             "",
-            "With next, its next five times are listed. With run, a rule runs now, beside its times. With pause its times"
-                    + " pass until it is resumed."
+            "next lists a rule's next five ticks. run runs it now, in addition to its schedule. pause skips its ticks"
+                    + " until it is resumed."
         },
         footer = {
             "",
@@ -85,7 +85,7 @@ final class SchedulesCommand extends NodeCommand {
         if (json()) {
             items.forEach(this::line);
         } else if (items.isEmpty()) {
-            err().println("no rule runs by the clock");
+            err().println("no rule has a schedule");
         } else {
             print(table(items, Instant.now()));
         }

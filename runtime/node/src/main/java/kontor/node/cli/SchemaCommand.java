@@ -14,9 +14,9 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "schema",
         description = {
-            "Make the keyspace and the tables of a cluster's store, or bring them to this version.",
+            "Create the keyspace and the tables of a cluster's store, or upgrade them to this version.",
             "",
-            "Where Cassandra is, the configuration says, or KONTOR_CASSANDRA_CONTACT_POINTS. Once before the first node starts, and before nodes with new nouns or fields start. What is there stays; rows of a noun whose field has another type or index than before are made anew. Doing it twice does no harm."
+            "Cassandra's address comes from the configuration or KONTOR_CASSANDRA_CONTACT_POINTS. Run it once before the first node starts, and before nodes with new nouns or fields start. Existing data stays; a noun's rows are rebuilt if the type or index of a field has changed. Doing it twice does no harm."
         },
         footer = {"", "Example: ./kontor schema --business my-business/target/my-business.jar"})
 final class SchemaCommand extends BaseCommand {

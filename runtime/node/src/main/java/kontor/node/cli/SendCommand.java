@@ -17,20 +17,20 @@ import picocli.CommandLine.Parameters;
         description = {
             "Send a message, an event or a command.",
             "",
-            "It is on disk before this returns. With --wait it stays until the runs that it started have ended, and"
-                    + " exits with 1 when one of them failed."
+            "It is on disk before this returns. With --wait it blocks until the runs that it started have ended, and"
+                    + " exits with 1 if one of them failed."
         },
         footer = {
             "",
             "Examples:",
             "  ./kontor send Customer.signup '{\"id\":\"c-1\",\"email\":\"ada@example.com\"}' --wait 5",
-            "  ./kontor send Customer.signup @ada.json --id signup-1   (again: taken once)",
+            "  ./kontor send Customer.signup @ada.json --id signup-1   (safe to repeat)",
             "  jq .signup all.json | ./kontor send Customer.signup -"
         })
 final class SendCommand extends NodeCommand {
     private static final int LONGEST = 60;
 
-    @Parameters(index = "0", paramLabel = "TYPE", description = "The type, as Customer.signup.")
+    @Parameters(index = "0", paramLabel = "TYPE", description = "The type, such as Customer.signup.")
     private String type = "";
 
     @Parameters(
@@ -44,7 +44,7 @@ final class SendCommand extends NodeCommand {
     @Option(names = "--id", paramLabel = "ID", description = "Its id. The same id again is the same message.")
     private @Nullable String id;
 
-    @Option(names = "--subject", paramLabel = "SUBJECT", description = "What it is about.")
+    @Option(names = "--subject", paramLabel = "SUBJECT", description = "The id that the message is about.")
     private @Nullable String subject;
 
     @Option(names = "--wait", paramLabel = "SECONDS", description = "Wait for its runs, 0 to 60 seconds.")
@@ -92,7 +92,7 @@ final class SendCommand extends NodeCommand {
         error(body, "the command was refused: ");
         body.path("runs").forEach(run -> error(run, "run " + Text.of(run, "id") + " failed: "));
         if (wait != null && wait > 0 && answer.status() == 202) {
-            err().println("not done within " + wait + " s; ./kontor runs RUN shows how far it is");
+            err().println("not done within " + wait + " s; ./kontor runs RUN shows its progress");
         }
     }
 

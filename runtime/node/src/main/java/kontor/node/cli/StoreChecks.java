@@ -68,8 +68,8 @@ final class StoreChecks {
                             "store",
                             e.toString(),
                             e.code().startsWith("KON-11")
-                                    ? "./kontor check tells more"
-                                    : "start from a backup if it cannot be mended"));
+                                    ? "./kontor check gives details"
+                                    : "restore a backup if it cannot be fixed"));
         }
     }
 
@@ -103,14 +103,14 @@ final class StoreChecks {
             progress.at("checking: " + entity(entities));
         }));
         if (problems.isEmpty()) {
-            return Check.ok("store", entity(seen[0]) + " and their histories are whole");
+            return Check.ok("store", entity(seen[0]) + " and their histories are intact");
         }
         var shown = problems.stream().limit(SHOWN).collect(Collectors.joining("; "));
         return Check.failed(
                 "store",
                 problems.size() + " problems: " + shown,
-                "where only rows are wrong, ./kontor rebuild NOUN makes them anew; where a history is broken, go back to a"
-                        + " backup and keep the folder for whoever looks into it");
+                "if only rows are wrong, ./kontor rebuild NOUN rebuilds them; if a history is broken, restore a"
+                        + " backup and keep the folder for investigation");
     }
 
     private static String entity(long number) {
@@ -141,7 +141,7 @@ final class StoreChecks {
                 ? Check.ok("open runs", "every open run has its rule")
                 : Check.failed(
                         "open runs",
-                        "rules are gone, or do not fit, that have open runs: " + lost,
+                        "rules with open runs are gone or do not fit: " + lost,
                         "load the business that has them with --business, or start once with --allow-lost-rules and cancel"
                                 + " the runs");
     }

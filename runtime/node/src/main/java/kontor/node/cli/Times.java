@@ -115,7 +115,7 @@ final class Times {
                 return TimeText.instant(value);
             } catch (DateTimeException e) {
                 throw new TypeConversionException(
-                        e.getMessage() + ", a day as 2026-11-01, or an age as 15m, 2h or 7d; got '" + value + "'");
+                        e.getMessage() + ", a day such as 2026-11-01, or an age such as 15m, 2h or 7d; got '" + value + "'");
             }
         }
 

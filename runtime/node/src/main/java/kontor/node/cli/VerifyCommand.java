@@ -34,14 +34,14 @@ import picocli.CommandLine.Parameters;
         description = {
             "Check that the histories are as they were written, and that the rows follow from them.",
             "",
-            "It asks a running node, or with --data or --conf reads the store, also while a node works. Nothing is changed, and no key of a person is needed. Exits with 1 and names the first altered place of each entity."
+            "Queries a running node, or reads the store with --data or --conf, even while a node is running. Nothing is changed, and no key of a person is needed. Exits with 1 and names the first altered place of each entity."
         },
         footer = {"", "Examples:", "  ./kontor verify", "  ./kontor verify Patient --data /var/lib/kontor"})
 final class VerifyCommand extends NodeCommand {
     @Mixin
     private final FolderOptions folder = new FolderOptions();
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "NOUN", description = "The noun; all unless named.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "NOUN", description = "The noun; all by default.")
     private @Nullable String noun;
 
     @Override

@@ -57,7 +57,7 @@ final class AccessPart {
 
     private static Role role(String name, ConfigValue value) {
         if (!(value instanceof ConfigObject role)) {
-            throw invalid("expected keys, as " + name + " { read = [Account] }");
+            throw invalid("expected keys, as in " + name + " { read = [Account] }");
         }
         for (var key : role.keySet()) {
             if (!KEYS.contains(key)) {
@@ -70,7 +70,7 @@ final class AccessPart {
                 .flatMap(word -> texts(role, word).stream().map(target -> Permission.parse(word + ":" + target)))
                 .toList();
         if (permissions.isEmpty()) {
-            throw invalid("the role allows nothing; give it read, write, operate or administer, as read = [Account]");
+            throw invalid("the role allows nothing; give it read, write, operate or administer, as in read = [Account]");
         }
         return new Role(name, permissions, texts(role, "groups"), texts(role, "people"));
     }
@@ -79,7 +79,7 @@ final class AccessPart {
         var value = role.get(key);
         List<ConfigValue> all = value == null ? List.of() : value instanceof ConfigList list ? list : List.of(value);
         if (all.stream().anyMatch(one -> one.valueType() != ConfigValueType.STRING)) {
-            throw invalid(key + " is no list of texts; expected one as [\"*\"], with quotes around each");
+            throw invalid(key + " is not a list of strings; expected one such as [\"*\"], with quotes around each");
         }
         return all.stream().map(one -> String.valueOf(one.unwrapped()).strip()).toList();
     }
@@ -125,7 +125,7 @@ final class AccessPart {
             // Reported below.
         }
         throw invalid("http.oidc." + key + " is '" + text
-                + "'; expected an address as https://example.com/, without ? and #");
+                + "'; expected an address such as https://example.com/, without ? and #");
     }
 
     private static KontorException invalid(String detail) {

@@ -68,7 +68,7 @@ final class AiPart {
         var tokens = config.hasPath("reasoning-tokens") ? config.getInt("reasoning-tokens") : 0;
         if (tokens < 0) {
             throw new KontorException(
-                    "KON-1001", "reasoning-tokens of " + where + " is " + tokens + "; expected 0 or more, as 8192");
+                    "KON-1001", "reasoning-tokens of " + where + " is " + tokens + "; expected 0 or more, such as 8192");
         }
         return tokens;
     }
@@ -77,7 +77,7 @@ final class AiPart {
         if (url != null && !url.strip().matches("https?://\\S+")) {
             throw new KontorException(
                     "KON-1001",
-                    "the url of ai.providers." + name + " is '" + url + "'; expected one as http://localhost:11434/v1");
+                    "the url of ai.providers." + name + " is '" + url + "'; expected one such as http://localhost:11434/v1");
         }
         return url;
     }
@@ -111,7 +111,7 @@ final class AiPart {
             return NumberText.decimal(config.getString(key));
         } catch (NumberFormatException e) {
             throw new KontorException(
-                    "KON-1001", key + " is '" + config.getString(key) + "'; expected a number, as 1.25", e);
+                    "KON-1001", key + " is '" + config.getString(key) + "'; expected a number, such as 1.25", e);
         }
     }
 }

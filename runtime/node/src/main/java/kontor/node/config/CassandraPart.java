@@ -65,8 +65,8 @@ final class CassandraPart {
                 || settings.contactPoints().stream().allMatch(CassandraPart::isThisMachine)) {
             return null;
         }
-        return "Cassandra is spoken to without TLS: whoever reaches that network can read and change everything; set"
-                + " KONTOR_CASSANDRA_TLS=on, or cluster.insecure-network = true where nobody else reaches it";
+        return "Cassandra is accessed without TLS: anyone on that network can read and change everything; set"
+                + " KONTOR_CASSANDRA_TLS=on, or cluster.insecure-network = true if the network is private";
     }
 
     private static boolean isThisMachine(InetSocketAddress point) {
@@ -112,7 +112,7 @@ final class CassandraPart {
             throw new KontorException(
                     "KON-1001",
                     "KONTOR_CASSANDRA_CONTACT_POINTS or store.cassandra.contact-points has '" + text
-                            + "'; expected host:port, as cassandra-1:9042",
+                            + "'; expected host:port, such as cassandra-1:9042",
                     e);
         }
     }

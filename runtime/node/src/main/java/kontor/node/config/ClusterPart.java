@@ -67,7 +67,7 @@ final class ClusterPart {
         if (pod == null) {
             throw refused(
                     "cluster.service is given, but neither KONTOR_CLUSTER_HOST nor HOSTNAME says which of its nodes this"
-                            + " is; expected a name that ends with a number, as kontor-0");
+                            + " is; expected a name that ends with a number, such as kontor-0");
         }
         return pod + "." + service;
     }
@@ -81,7 +81,7 @@ final class ClusterPart {
         for (var seed : seeds) {
             if (!seed.matches("[^:]+:\\d{1,5}")) {
                 throw refused(
-                        "'" + seed + "' among KONTOR_CLUSTER_SEEDS or cluster.seeds is no node; expected host:port, as"
+                        "'" + seed + "' among KONTOR_CLUSTER_SEEDS or cluster.seeds is not a node's address; expected host:port, such as"
                                 + " kontor-1:25520");
             }
         }
@@ -104,13 +104,13 @@ final class ClusterPart {
         if (size < 1) {
             throw refused(
                     "cluster.service is given without KONTOR_CLUSTER_SIZE or cluster.size; expected how many nodes there"
-                            + " are, as 3");
+                            + " are, such as 3");
         }
         var pod = host.contains(".") ? host.substring(0, host.indexOf('.')) : host;
         if (!pod.matches(".+-\\d+")) {
             throw refused("this node is called '" + pod
-                    + "'; with cluster.service a name is expected that ends with the node's"
-                    + " number, as kontor-0 (KONTOR_CLUSTER_HOST, or else HOSTNAME)");
+                    + "'; with cluster.service the name must end with the node's"
+                    + " number, as in kontor-0 (KONTOR_CLUSTER_HOST, or else HOSTNAME)");
         }
         var name = pod.substring(0, pod.lastIndexOf('-') + 1);
         return IntStream.range(0, Math.min(size, SEEDS))
@@ -155,8 +155,8 @@ final class ClusterPart {
         }
         if (!isLoopback(bind)) {
             throw refused(
-                    "nodes would talk through " + bind + " without TLS: whoever reaches it could read and change"
-                            + " everything. Configure cluster.tls (KONTOR_CLUSTER_TLS_KEYSTORE, _TRUSTSTORE); or, where nobody else can"
+                    "nodes would talk through " + bind + " without TLS: anyone who reaches it could read and change"
+                            + " everything. Configure cluster.tls (KONTOR_CLUSTER_TLS_KEYSTORE, _TRUSTSTORE); or, if nobody else can"
                             + " reach that network, allow it with cluster.insecure-network = true (KONTOR_CLUSTER_INSECURE_NETWORK)");
         }
     }
@@ -168,7 +168,7 @@ final class ClusterPart {
             throw new KontorException(
                     "KON-1204",
                     "the address '" + bind
-                            + "' to listen on for other nodes is not known here; set KONTOR_CLUSTER_HOST, or"
+                            + "' to listen on for other nodes cannot be resolved; set KONTOR_CLUSTER_HOST, or"
                             + " KONTOR_CLUSTER_BIND to an address of this machine",
                     e);
         }

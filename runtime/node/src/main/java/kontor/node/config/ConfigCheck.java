@@ -73,7 +73,7 @@ final class ConfigCheck {
         if (name.equalsIgnoreCase(ROOT)) {
             problem(name, value, "is not read; write kontor");
         } else if (defaults.containsKey(name)) {
-            problem(name, value, "stands outside of kontor; write kontor." + name);
+            problem(name, value, "is outside of kontor; write kontor." + name);
         }
     }
 
@@ -93,7 +93,7 @@ final class ConfigCheck {
 
     private void inner(String at, ConfigValue value, ConfigObject known) {
         if (!(value instanceof ConfigObject object)) {
-            problem("kontor." + at, value, "has a value; expected keys, as kontor." + at + " { … }");
+            problem("kontor." + at, value, "has a value; expected keys, as in kontor." + at + " { … }");
         } else if (at.equals(AccessPart.ROLES)) {
             problems.addAll(AccessPart.problems(object));
         } else if (at.equals(CREDENTIALS)) {
@@ -155,7 +155,7 @@ final class ConfigCheck {
         var number = decimal(plain(value));
         var whole = number != null && number.stripTrailingZeros().scale() <= 0;
         if (number == null || !whole && !fraction) {
-            problem("kontor." + at, value, "is '" + plain(value) + "'; expected a number without a unit, as 8080");
+            problem("kontor." + at, value, "is '" + plain(value) + "'; expected a number without a unit, such as 8080");
         } else if (number.signum() < 0) {
             problem("kontor." + at, value, "is " + plain(value) + "; expected 0 or more");
         } else if (at.endsWith("port") && number.compareTo(BigDecimal.valueOf(HIGHEST_PORT)) > 0) {
@@ -181,7 +181,7 @@ final class ConfigCheck {
                 problem("kontor." + at, value, "is negative");
             }
         } catch (ConfigException e) {
-            problem("kontor." + at, value, "is '" + plain(value) + "'; expected one as 30 " + unit);
+            problem("kontor." + at, value, "is '" + plain(value) + "'; expected one such as 30 " + unit);
         }
     }
 
@@ -189,13 +189,13 @@ final class ConfigCheck {
         if (value.valueType() == ConfigValueType.LIST) {
             ((ConfigList) value).forEach(one -> text(at, one));
         } else if (value.valueType() != ConfigValueType.OBJECT) {
-            problem("kontor." + at, value, "is no list; expected one as [\"" + plain(value) + "\"]");
+            problem("kontor." + at, value, "is not a list; expected one such as [\"" + plain(value) + "\"]");
         }
     }
 
     private void text(String at, ConfigValue value) {
         if (value.valueType() == ConfigValueType.OBJECT || value.valueType() == ConfigValueType.LIST) {
-            problem("kontor." + at, value, "is no text; expected one as \"…\"");
+            problem("kontor." + at, value, "is not a string; expected one such as \"…\"");
             return;
         }
         var wrong = Quotes.trouble(plain(value));

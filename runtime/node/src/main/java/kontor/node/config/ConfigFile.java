@@ -76,7 +76,7 @@ final class ConfigFile {
 
     private void missing(Path file) {
         remarks.add("the configuration includes " + file.toAbsolutePath().normalize()
-                + ", which is not there or empty; include required(...) refuses that");
+                + ", which is missing or empty; include required(...) refuses that");
     }
 
     private Config parsed(Path file) {

@@ -44,7 +44,7 @@ final class FetchPart {
             throw new KontorException(
                     "KON-1001",
                     "fetch.credentials for '" + host
-                            + "' has no value; name a variable of the environment that is set, or a" + " file");
+                            + "' has no value; name an environment variable that is set, or a file");
         }
         return new Credential(text(config, "header", "Authorization"), text(config, "prefix", "") + value);
     }

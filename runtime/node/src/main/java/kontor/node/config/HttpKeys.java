@@ -65,7 +65,7 @@ final class HttpKeys {
             throw new KontorException(
                     "KON-1001",
                     where + ": "
-                            + (name.isEmpty() ? "a key has no name" : "'" + name + "' is no name")
+                            + (name.isEmpty() ? "a key has no name" : "'" + name + "' is not a valid name")
                             + "; expected name=key, and # before a comment");
         }
         var key = pair.substring(at + 1).strip();
@@ -73,7 +73,7 @@ final class HttpKeys {
             throw new KontorException(
                     "KON-1001",
                     where + ": the key of '" + name
-                            + "' has quotes or a letter beyond ASCII; expected one as from: openssl rand -hex 32");
+                            + "' has quotes or a non-ASCII character; generate one with: openssl rand -hex 32");
         }
         keys.put(name, key);
     }

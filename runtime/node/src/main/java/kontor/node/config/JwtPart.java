@@ -63,7 +63,7 @@ final class JwtPart {
         try {
             return new URI(text.strip());
         } catch (URISyntaxException e) {
-            throw new KontorException("KON-1203", "http.jwt.url is no URL: " + e.getMessage(), e);
+            throw new KontorException("KON-1203", "http.jwt.url is not a URL: " + e.getMessage(), e);
         }
     }
 }

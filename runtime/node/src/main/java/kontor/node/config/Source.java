@@ -56,7 +56,7 @@ record Source(Config config, Map<String, String> environment, Map<String, Settin
         } catch (NumberFormatException e) {
             // Reported below.
         }
-        throw new KontorException("KON-1001", variable + " is '" + value + "'; expected a number, as 8080");
+        throw new KontorException("KON-1001", variable + " is '" + value + "'; expected a number, such as 8080");
     }
 
     boolean flag(String variable, String key) {
@@ -84,7 +84,7 @@ record Source(Config config, Map<String, String> environment, Map<String, Settin
         } catch (ConfigException e) {
             // Reported below.
         }
-        throw new KontorException("KON-1001", variable + " is '" + value + "'; expected a time with its unit, as 60 s");
+        throw new KontorException("KON-1001", variable + " is '" + value + "'; expected a time with its unit, such as 60 s");
     }
 
     /** Returns an enum constant, ignoring case. */
@@ -132,7 +132,7 @@ record Source(Config config, Map<String, String> environment, Map<String, Settin
         if (OF_SHELLS.matcher(text).lookingAt()) {
             throw new KontorException(
                     "KON-1001",
-                    name + " is '" + text + "', which only a shell replaces; write the whole path, as "
+                    name + " is '" + text + "', which only a shell expands; write the full path, such as "
                             + System.getProperty("user.home") + "/kontor");
         }
         try {
@@ -140,8 +140,8 @@ record Source(Config config, Map<String, String> environment, Map<String, Settin
         } catch (InvalidPathException e) {
             throw new KontorException(
                     "KON-1001",
-                    name + " is '" + text + "', which is no path here: " + e.getReason()
-                            + "; for letters beyond ASCII start with LANG=C.UTF-8",
+                    name + " is '" + text + "', which is not a valid path: " + e.getReason()
+                            + "; for non-ASCII characters start with LANG=C.UTF-8",
                     e);
         }
     }

@@ -69,7 +69,7 @@ final class Variables {
                                 + Nearest.hint(
                                         name,
                                         known,
-                                        "other settings than those of docs/configuration.md are keys of the configuration file"));
+                                        "settings that docs/configuration.md lists no variable for are keys of the configuration file"));
             }
         }
         return remarks;

@@ -43,7 +43,7 @@ final class VendorParts {
                     "KON-1232",
                     "the key for Shippo is a live one, but payments are made up ("
                             + (stripe == null ? "there is no key for Stripe" : "the key for Stripe is a test key")
-                            + "): parcels would leave that nobody has paid; give KONTOR_STRIPE_KEY a live key, or"
+                            + "): unpaid parcels would be shipped; give KONTOR_STRIPE_KEY a live key, or"
                             + " KONTOR_SHIPPO_KEY a test key");
         }
     }

@@ -74,7 +74,7 @@ final class WebhookPart {
         }
         var outgoing = source.config().getConfig("subscriptions");
         if (outgoing.getDuration("timeout").toMillis() == 0) {
-            throw new KontorException("KON-1001", "kontor.subscriptions.timeout is 0; expected one as 20 seconds");
+            throw new KontorException("KON-1001", "kontor.subscriptions.timeout is 0; expected one such as 20 seconds");
         }
         return new WebhookSettings(
                 Map.copyOf(incoming),
@@ -102,7 +102,7 @@ final class WebhookPart {
     private HmacFormat preset(Scheme scheme) {
         for (var key : OF_HMAC) {
             if (entry.hasPath(key)) {
-                throw refused("." + key, "belongs to scheme = hmac; take it out");
+                throw refused("." + key, "belongs to scheme = hmac; remove it");
             }
         }
         return HmacFormat.of(scheme);
@@ -111,7 +111,7 @@ final class WebhookPart {
     private HmacFormat hmac() {
         var header = header("header");
         if (header.isEmpty()) {
-            throw refused(".header", "is missing; name the header that has the signature, as X-Signature");
+            throw refused(".header", "is missing; name the header that has the signature, such as X-Signature");
         }
         var timestamp = header("timestamp-header");
         var id = place("id");
@@ -144,7 +144,7 @@ final class WebhookPart {
     private String header(String key) {
         var name = text(key, "");
         if (!HEADER.matcher(name).matches()) {
-            throw refused("." + key, "is '" + name + "'; expected the name of a header, as X-Signature");
+            throw refused("." + key, "is '" + name + "'; expected the name of a header, such as X-Signature");
         }
         return name;
     }
@@ -154,11 +154,11 @@ final class WebhookPart {
             return TOLERANCE;
         }
         if (!format.hasTimestamp()) {
-            throw refused(".tolerance", "has no effect, because no time is signed; take it out");
+            throw refused(".tolerance", "has no effect, because no time is signed; remove it");
         }
         var given = text("tolerance", "");
         if (given.matches("[\\d.]+") || !entry.getDuration("tolerance").isPositive()) {
-            throw refused(".tolerance", "is " + given + "; expected a time above 0 with its unit, as 5 minutes");
+            throw refused(".tolerance", "is " + given + "; expected a time above 0 with its unit, such as 5 minutes");
         }
         return entry.getDuration("tolerance");
     }

@@ -51,7 +51,7 @@ record Names(String artifact, String pack, String type) {
     private static String checked(String pack) {
         if (!SourceVersion.isName(pack) || isReserved(pack)) {
             throw new KontorException(
-                    "KON-1951", "'" + pack + "' can be no package of yours; give one as com.example.orders");
+                    "KON-1951", "'" + pack + "' cannot be used as a package; give one such as com.example.orders");
         }
         return pack;
     }

@@ -77,7 +77,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
                     } catch (RuntimeException e) {
                         if (!worker.isShutdown()) {
                             LOG.warn(
-                                    "the releases of the store: {}; tried again in {} s",
+                                    "a background task on the store's releases failed: {}; retrying in {} s",
                                     e.toString(),
                                     period.toSeconds());
                         }

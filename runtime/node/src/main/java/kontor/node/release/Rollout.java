@@ -106,7 +106,7 @@ final class Rollout {
         if (!rules.isEmpty()) {
             throw new KontorException(
                     "KON-1112",
-                    "runs are not ended whose rules are gone: " + String.join(", ", rules)
+                    "open runs belong to rules that are gone: " + String.join(", ", rules)
                             + ". Either load the business that has them (a renamed rule needs @Was), or start once with --allow-lost-rules, which leaves the runs blocked, and cancel them: ./kontor cancel RUN");
         }
         var nouns = report.data().stream()

@@ -36,7 +36,7 @@ public final class SavedText {
             // Some programs write a second mark before a text that has one.
             return text.read().replaceFirst("^\uFEFF+", "");
         } catch (KontorException | MalformedInputException e) {
-            throw refused(name, "begins as " + encoding.name() + " and goes on as something else", e);
+            throw refused(name, "begins as " + encoding.name() + " but continues in another encoding", e);
         }
     }
 

@@ -117,7 +117,7 @@ public final class TextInput {
         if (isAll(WINDOWS, words::accept)) {
             return new Encoding(WINDOWS, 0, true);
         }
-        throw refused("the encoding cannot be told: it is not UTF-8, and in Windows-1252 " + words.trouble());
+        throw refused("the encoding cannot be detected: it is not UTF-8, and in Windows-1252 " + words.trouble());
     }
 
     private byte[] start() throws IOException {
@@ -158,7 +158,7 @@ public final class TextInput {
 
     private KontorException refused(String why) {
         return new KontorException(
-                "KON-1902", name + ": " + why + "; say which encoding it has, as IBM850 or windows-1250");
+                "KON-1902", name + ": " + why + "; say which encoding it has, such as IBM850 or windows-1250");
     }
 
     /** Reports the line of any bytes that are invalid in the encoding. */
@@ -179,7 +179,7 @@ public final class TextInput {
                 }
                 return count;
             } catch (CharacterCodingException e) {
-                throw refused("after line " + line + " come bytes that are no text in " + encoding.name());
+                throw refused("after line " + line + " there are bytes that are not valid in " + encoding.name());
             }
         }
 

@@ -82,7 +82,7 @@ final class Clock {
         try {
             return Character.isLetter(text.charAt(0)) ? ZoneOffset.UTC : ZoneOffset.of(text);
         } catch (DateTimeException e) {
-            throw Unreadable.expected("an offset as +01:00", cell);
+            throw Unreadable.expected("an offset such as +01:00", cell);
         }
     }
 

@@ -97,7 +97,7 @@ final class Columns {
                 .toList();
         if (found.size() > 1) {
             throw new Unclear("column '" + column + "' may be " + found.get(0).name() + " or "
-                    + found.get(1).name() + "; say which, as --map '" + column + "="
+                    + found.get(1).name() + "; say which, as in --map '" + column + "="
                     + found.get(0).name() + "'");
         }
         return found.isEmpty() ? null : found.getFirst();
@@ -115,7 +115,7 @@ final class Columns {
                             : "column '" + name + "' matches no field of " + fields.noun() + "; " + hint(name));
         }
         var first = unknown.getFirst();
-        throw new Unclear(String.join("\n  ", told) + "\n  say which field it is, as --map '" + first
+        throw new Unclear(String.join("\n  ", told) + "\n  say which field it is, as in --map '" + first
                 + "=FIELD', or leave it out: --skip '" + first + "'"
                 + (unknown.size() > 1 ? ", or all of them: --skip-unknown" : ""));
     }
@@ -137,7 +137,7 @@ final class Columns {
             var other = columns.put(column.field().name(), column.name());
             if (other != null) {
                 throw new Unclear("columns '" + other + "' and '" + column.name() + "' are both the field "
-                        + column.field().name() + "; leave one out, as --skip '" + column.name() + "'");
+                        + column.field().name() + "; leave one out, as in --skip '" + column.name() + "'");
             }
         }
     }
@@ -162,7 +162,7 @@ final class Columns {
                 .filter(column -> column.field().name().equals("id"))
                 .findFirst()
                 .orElseThrow(() -> new Unclear("no column is the id of the " + fields.noun()
-                        + ", by which a row is known when it is imported again; say which has a value of its own in each row: --id '"
+                        + ", which identifies a row when it is imported again; name a column with unique values: --id '"
                         + header.getFirst() + "'. The columns are " + PlainReading.listed(header)))
                 .place();
     }

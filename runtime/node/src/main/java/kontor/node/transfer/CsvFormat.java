@@ -116,7 +116,7 @@ record CsvFormat(char separator, char quote, int above, List<String> header) {
             throw new Unclear("the file has no rows that can be read as a table; is a quote missing?");
         }
         if (second != null) {
-            throw new Unclear("what separates the cells cannot be told: '" + best.format.separator + "' or '"
+            throw new Unclear("the separator is ambiguous: '" + best.format.separator + "' or '"
                     + second.format.separator + "'; say --separator '" + best.format.separator + "'");
         }
         return best.format;

@@ -68,7 +68,7 @@ final class CsvTable implements Table {
         } catch (CsvParseException e) {
             throw new KontorException(
                     "KON-1903",
-                    "the table cannot be read on: " + reason(e)
+                    "the rest of the table cannot be read: " + reason(e)
                             + "; a quote is missing, or one too many, there or before",
                     e);
         }

@@ -53,7 +53,7 @@ final class ListReading implements Reading {
                     "column '" + column + "' holds lists, and " + String.join(" or ", answers)
                             + " may separate their elements",
                     answers,
-                    "say which, as --lists '" + (choices.contains(';') ? ';' : choices.getFirst()) + "'"));
+                    "say which, as in --lists '" + (choices.contains(';') ? ';' : choices.getFirst()) + "'"));
         } else if (separator == null && !found.isEmpty()) {
             separator = found.first();
         }

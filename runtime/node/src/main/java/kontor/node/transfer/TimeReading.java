@@ -128,7 +128,7 @@ final class TimeReading implements Reading {
         return years.get(questions.choose(
                 "column '" + column + "': the year of '" + cell + "' has two digits",
                 List.of("between 1930 and 2029", "between 2000 and 2099"),
-                "say from which year on, as --years-from 1930"));
+                "say from which year on, as in --years-from 1930"));
     }
 
     private ZoneId chosenZone(Questions questions, String cell) {
@@ -136,7 +136,7 @@ final class TimeReading implements Reading {
         return zones.get(questions.choose(
                 "column '" + column + "': '" + cell + "' has no time zone",
                 List.of(zones.get(0).getId(), "UTC"),
-                "say where that is, as --zone " + zones.get(0).getId() + " or --zone UTC"));
+                "say which zone it is in, as in --zone " + zones.get(0).getId() + " or --zone UTC"));
     }
 
     // --- parsing
@@ -218,7 +218,7 @@ final class TimeReading implements Reading {
         var offsets = there.getRules().getValidOffsets(local);
         if (offsets.size() != 1) {
             throw Unreadable.expected(
-                    "a time that " + there + " has once on that day (clocks change; add an offset as +01:00)", cell);
+                    "a time that " + there + " has once on that day (clocks change; add an offset such as +01:00)", cell);
         }
         return local.atOffset(offsets.getFirst());
     }
@@ -241,7 +241,7 @@ final class TimeReading implements Reading {
         public JsonNode read(String cell) {
             var time = Clock.time(Cells.trimmed(cell));
             if (time == null) {
-                throw Unreadable.expected("a time of day as 14:30", cell);
+                throw Unreadable.expected("a time of day such as 14:30", cell);
             }
             return Json.of(time);
         }
@@ -258,7 +258,7 @@ final class TimeReading implements Reading {
         public JsonNode read(String cell) {
             Duration length = Clock.duration(Cells.trimmed(cell));
             if (length == null) {
-                throw Unreadable.expected("a duration as 1:30:00, 90 min or PT1H30M", cell);
+                throw Unreadable.expected("a duration such as 1:30:00, 90 min or PT1H30M", cell);
             }
             return Json.of(length);
         }

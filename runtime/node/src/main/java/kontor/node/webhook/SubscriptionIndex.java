@@ -119,7 +119,7 @@ final class SubscriptionIndex implements AutoCloseable {
                 seen = changes;
             }
         } catch (RuntimeException e) {
-            LOG.debug("the subscriptions could not be read; tried again in a second", e);
+            LOG.debug("the subscriptions could not be read; retrying in a second", e);
         }
     }
 

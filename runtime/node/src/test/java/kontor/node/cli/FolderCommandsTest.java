@@ -47,7 +47,7 @@ class FolderCommandsTest {
                 .singleElement()
                 .satisfies(check -> {
                     assertThat(check.path("state").asText()).isEqualTo("ok");
-                    assertThat(check.path("found").asText()).endsWith("and their histories are whole");
+                    assertThat(check.path("found").asText()).endsWith("and their histories are intact");
                 });
     }
 
@@ -97,7 +97,7 @@ class FolderCommandsTest {
         lived();
         var rebuilt = Line.run("rebuild", "Account", "--data", folder.toString());
         assertThat(rebuilt.exit()).isZero();
-        assertThat(rebuilt.err()).endsWith("1 row of Account made anew\n");
+        assertThat(rebuilt.err()).endsWith("1 row of Account rebuilt\n");
         assertThat(Line.run("rebuild", "Nobody", "--data", folder.toString()).err())
                 .startsWith("KON-3404 ");
     }
@@ -116,11 +116,11 @@ class FolderCommandsTest {
         sql("INSERT INTO k_vector(noun, entity, version, vector) SELECT noun, 1, 1, x'0000803f' FROM k_noun"
                 + " WHERE name = 'Content'");
         var rebuilt = Line.run("rebuild", "Content", "--data", folder.toString());
-        assertThat(rebuilt.err()).endsWith("3 rows of Content made anew, 2 texts embedded\n");
+        assertThat(rebuilt.err()).endsWith("3 rows of Content rebuilt, 2 texts embedded\n");
         assertThat(sql("SELECT count(*) FROM k_vector WHERE length(vector) = 384 * 4"))
                 .isEqualTo(2);
         assertThat(Line.run("rebuild", "Content", "--data", folder.toString()).err())
-                .endsWith("3 rows of Content made anew\n");
+                .endsWith("3 rows of Content rebuilt\n");
     }
 
     private static int posted(String url, String body) throws IOException, InterruptedException {

@@ -58,7 +58,7 @@ class FollowerTest {
                 return seen.size() < MESSAGES;
             });
             assertThat(seen).containsExactly("m0", "☃1", "m2", "☃3", "m4", "☃5");
-            assertThat(err.toString()).contains("the connection broke; trying again in 200 ms");
+            assertThat(err.toString()).contains("the connection broke; retrying in 200 ms");
         }
     }
 

@@ -84,7 +84,7 @@ class FormatsTest {
                 .isBetween(Instant.now().minusSeconds(7210), Instant.now().minusSeconds(7190));
         assertThatThrownBy(() -> converter.convert("yesterday"))
                 .isInstanceOf(TypeConversionException.class)
-                .hasMessageContaining("an age as 15m");
+                .hasMessageContaining("an age such as 15m");
     }
 
     @Test

@@ -92,7 +92,7 @@ class NodeCommandsTest {
     void dataThatIsNoJsonIsWrongUsage() {
         var sent = line.call("send", "Customer.signup", "{\"id\":");
         assertThat(sent.exit()).isEqualTo(Exit.USAGE);
-        assertThat(sent.err()).contains("not JSON at line 1").contains("'kontor send --help' tells more");
+        assertThat(sent.err()).contains("not JSON at line 1").contains("'kontor send --help' shows the usage");
     }
 
     @Test

@@ -68,7 +68,7 @@ class UsageTest {
             });
             var outcome = new Line("http://127.0.0.1:" + server.getLocalPort()).call("list");
             assertThat(outcome.exit()).isEqualTo(Exit.UNREACHABLE);
-            assertThat(outcome.err()).contains("is no Kontor node: 404 with text/html");
+            assertThat(outcome.err()).contains("is not a Kontor node: 404 with text/html");
         }
     }
 

@@ -93,7 +93,7 @@ class AiPartTest {
         assertThatThrownBy(() -> from("kontor.ai.providers.x { kind = gemini }", Map.of()))
                 .hasMessageContaining("kind of ai.providers.x is 'gemini'; expected one of openai, anthropic, ollama");
         assertThatThrownBy(() -> from("", Map.of("KONTOR_OLLAMA_URL", "gpu:11434")))
-                .hasMessageContaining("'gpu:11434'; expected one as http://");
+                .hasMessageContaining("'gpu:11434'; expected one such as http://");
         assertThatThrownBy(() -> from("kontor.ai.models.x { provider = openai, input-price = cheap }", Map.of()))
                 .hasMessageContaining("input-price is 'cheap'; expected a number");
     }

@@ -100,7 +100,7 @@ class DevSessionIT {
     void mistakesLeaveTheCodeBeforeAtWork() throws Exception {
         replace(rules, "days(3)", "days(3");
         see("Bikes.java:17: ')' or ',' expected");
-        see("the code before goes on");
+        see("the previous code keeps running");
         assertThat(get("/rules")).contains("Bikes.order");
 
         assertThat(get("/releases")).contains("Bikes.java:17");
@@ -113,7 +113,7 @@ class DevSessionIT {
         Files.writeString(
                 copy, "package bikes;\n@kontor.sdk.Noun(name = \"Purchase\") public record Copy(String id) {}\n");
         see("KON-1");
-        see("the code before goes on");
+        see("the previous code keeps running");
         assertThat(get("/rules")).contains("Bikes.order");
 
         forget();

@@ -51,7 +51,7 @@ class TextInputTest {
     void otherEncodingsAreNotGuessed(String encoding) throws IOException {
         var typed = encoding.equals("windows-1251") || encoding.equals("KOI8-R") ? "Привет, мир" : "März für Łódź";
         var bytes = typed.getBytes(encoding);
-        assertThatThrownBy(() -> of(bytes, null)).hasMessageContaining("names.csv: the encoding cannot be told");
+        assertThatThrownBy(() -> of(bytes, null)).hasMessageContaining("names.csv: the encoding cannot be detected");
         assertThat(of(bytes, encoding).read()).isEqualTo(new String(bytes, encoding));
     }
 
@@ -65,7 +65,7 @@ class TextInputTest {
     @Test
     void bytesThatAreNoTextInTheGivenEncodingAreRefusedWithTheirPlace() throws IOException {
         var text = of(TEXT.getBytes("windows-1252"), "UTF-8");
-        assertThatThrownBy(text::read).hasMessageContaining("no text in UTF-8");
+        assertThatThrownBy(text::read).hasMessageContaining("not valid in UTF-8");
     }
 
     @Test
