@@ -31,10 +31,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** The arrows and the purity that ARCHITECTURE.md promises. */
+/** Checks the module dependencies and the pure core that ARCHITECTURE.md promises. */
 class ArchitectureTest {
 
-    /** Each module and the modules that it may know. Tests of a module may know more. */
+    /** Each module and the modules that it may depend on. Its tests may depend on more. */
     private static final Map<String, List<String>> ARROWS = Map.ofEntries(
             Map.entry("kontor.vocabulary", List.of()),
             Map.entry("kontor.sdk", List.of()),
@@ -47,7 +47,7 @@ class ArchitectureTest {
             Map.entry("kontor.examples", List.of("kontor.sdk")),
             Map.entry("kontor.node", List.of("kontor")));
 
-    /** Of java.io and java.net: values, failures and what works in memory. */
+    /** The harmless parts of java.io and java.net: values, exceptions and in-memory classes. */
     private static final Set<String> HARMLESS = Set.of(
             "java.io.Serializable",
             "java.io.Closeable",

@@ -21,7 +21,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** What traces are sent to: takes OTLP over HTTP on loopback, and beside it any other request, as somebody outside would. */
+/**
+ * A trace collector on loopback. It accepts OTLP over HTTP, and also any other request, acting as an external service.
+ */
 public final class Collector implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -32,7 +34,7 @@ public final class Collector implements AutoCloseable {
     private final List<String> tracestates = new CopyOnWriteArrayList<>();
     private final List<String> services = new CopyOnWriteArrayList<>();
 
-    /** A span that has come. */
+    /** A received span. */
     public record Received(
             String trace,
             String id,
@@ -47,7 +49,7 @@ public final class Collector implements AutoCloseable {
         this.server = server;
     }
 
-    /** A collector on a free port. */
+    /** Starts a collector on a free port. */
     public static Collector start() throws IOException {
         var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         var collector = new Collector(server);
@@ -58,7 +60,6 @@ public final class Collector implements AutoCloseable {
         return collector;
     }
 
-    /** Where it listens. */
     public String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
@@ -111,17 +112,17 @@ public final class Collector implements AutoCloseable {
         exchange.close();
     }
 
-    /** The spans that have come, in order. */
+    /** The received spans, in order. */
     public List<Received> spans() {
         return List.copyOf(spans);
     }
 
-    /** The headers with which spans have come. */
+    /** The headers of the requests that carried spans. */
     public List<Map<String, String>> headers() {
         return List.copyOf(headers);
     }
 
-    /** What the senders of spans are called. */
+    /** The service names of the senders. */
     public List<String> services() {
         return List.copyOf(services);
     }
@@ -131,12 +132,12 @@ public final class Collector implements AutoCloseable {
         return List.copyOf(traceparents);
     }
 
-    /** The same of {@code tracestate}. */
+    /** The {@code tracestate} of every other request. */
     public List<String> tracestates() {
         return List.copyOf(tracestates);
     }
 
-    /** Waits for a span like this. */
+    /** Waits for a matching span. */
     public Received await(String what, Predicate<Received> wanted) {
         var until = System.nanoTime() + PATIENCE.toNanos();
         while (true) {

@@ -30,7 +30,7 @@ class ErrorsTest {
 
     private static boolean isSource(Path file) {
         var path = file.toString().replace('\\', '/');
-        // What the test kit makes up for its contracts is no code of ours.
+        // The codes that the test kit invents for its contracts are not Kontor's.
         return path.contains("/src/main/java/") && path.endsWith(".java") && !path.contains("/testkit/");
     }
 

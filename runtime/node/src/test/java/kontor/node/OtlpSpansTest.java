@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Spans reach a collector as they were told, where one is configured. */
+/** Spans reach a configured collector unchanged. */
 class OtlpSpansTest {
     private static final Instant FROM = Instant.parse("2026-11-01T10:00:00Z");
     private static final TraceContext PLACE =

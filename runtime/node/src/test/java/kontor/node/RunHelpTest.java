@@ -6,7 +6,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
 
-/** What the command line says when it is asked for help is what the command takes. */
+/** The help of {@code run} lists the options that it accepts. */
 class RunHelpTest {
     @Test
     void runTellsItsOptions() {

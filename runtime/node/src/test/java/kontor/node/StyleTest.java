@@ -67,7 +67,7 @@ class StyleTest {
             return path.contains("/src/test/") || path.startsWith("runtime/testkit/");
         }
 
-        /** The command line and the benchmarks speak to a person at a terminal. */
+        /** The command line and the benchmarks print for a user at a terminal. */
         boolean mayPrint() {
             return !isTest() && path.matches("runtime/(node|bench|harness)/.*");
         }
@@ -205,7 +205,7 @@ class StyleTest {
         return i + 1;
     }
 
-    /** Collects what a walk over one source finds. */
+    /** Collects the findings of a scan of one source. */
     private static class Scan extends TreeScanner<Void, Void> {
         private final Source source;
         private final List<String> found = new ArrayList<>();

@@ -13,7 +13,7 @@ import kontor.sdk.Business;
 import kontor.store.embedded.EmbeddedStore;
 import org.jspecify.annotations.Nullable;
 
-/** A whole node in this process, on a free port and a folder of its own; what a test sees of it is its URL. */
+/** A whole node in this process, with a free port and its own folder. Tests use it through its URL. */
 public final class TestNode implements AutoCloseable {
     private final Path folder;
     private final boolean ownFolder;
@@ -37,12 +37,12 @@ public final class TestNode implements AutoCloseable {
         }
     }
 
-    /** A node with the SaaS business, in a folder that goes with it. */
+    /** Starts a node with the SaaS business, in a folder that is deleted on close. */
     public static TestNode start() {
         return start(null, Map.of(), AcmeAnalytics.class);
     }
 
-    /** A node with these businesses; a folder of its own where none is given. */
+    /** Starts a node with these businesses, in a temporary folder unless one is given. */
     @SafeVarargs
     public static TestNode start(
             @Nullable Path folder, Map<String, String> environment, Class<? extends Business>... businesses) {
@@ -57,17 +57,14 @@ public final class TestNode implements AutoCloseable {
         }
     }
 
-    /** Where it listens. */
     public String url() {
         return node.url();
     }
 
-    /** Its data folder. */
     public Path folder() {
         return folder;
     }
 
-    /** Its store. */
     public EmbeddedStore store() {
         return node.store();
     }

@@ -21,7 +21,7 @@ import kontor.kernel.model.Json;
 import kontor.node.cli.Commands;
 import picocli.CommandLine;
 
-/** The holder of a key, or of none where it is empty. JSON is written with single quotes. */
+/** A caller with a key, or without one if it is empty. JSON is written with single quotes. */
 public record Caller(String url, String key) {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -56,13 +56,13 @@ public record Caller(String url, String key) {
         return send("POST", path, body, headers);
     }
 
-    /** Headers are names and values in turn. */
+    /** Headers are alternating names and values. */
     public Answer send(String method, String path, String body, String... headers) {
         var response = exchange(method, path, body, BodyHandlers.ofString(), headers);
         return new Answer(response.statusCode(), response.body());
     }
 
-    /** The lines of a stream, as they come. */
+    /** The lines of a stream, as they arrive. */
     public Stream<String> lines(String path) {
         return exchange("GET", path, "", BodyHandlers.ofLines()).body();
     }
@@ -99,7 +99,7 @@ public record Caller(String url, String key) {
                 .toArray(String[]::new));
     }
 
-    /** Runs a command; the text is its output, or its errors where it fails. */
+    /** Runs a command; the text is its output, or its errors if it fails. */
     public static Answer run(String... arguments) {
         var out = new StringWriter();
         var err = new StringWriter();

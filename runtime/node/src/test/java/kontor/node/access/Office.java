@@ -35,7 +35,7 @@ public final class Office implements AutoCloseable {
     /** A cell of the table in docs/security.md. */
     public record Cell(String call, String needs, String role, boolean allowed) {}
 
-    /** Gives the office to the constructors of tests. */
+    /** Injects the office into test constructors. */
     public static final class Shared implements ParameterResolver {
         @Override
         public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {

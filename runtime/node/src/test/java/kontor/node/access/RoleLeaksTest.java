@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The ways around a role, each closed. */
+/** Every way of bypassing a role is closed. */
 @ExtendWith(Office.Shared.class)
 @Tag("slow")
 class RoleLeaksTest {

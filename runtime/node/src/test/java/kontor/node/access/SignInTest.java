@@ -51,7 +51,7 @@ class SignInTest {
     private String byOfSignup(Caller caller) {
         var name = fresh("c");
         caller.post("/events", Office.signup(name), "Prefer", "wait=30");
-        // Two messages further on.
+        // Two messages later in the chain.
         var history = "/db/Database/" + name + "@example.com/history";
         Caller.await(() -> office.root().get(history).status() == 200);
         return office.root().get(history).at("/items/0/by");

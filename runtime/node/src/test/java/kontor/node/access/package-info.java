@@ -1,4 +1,4 @@
-/** Roles, stored keys and sign-in, tried on a node as its callers use it. */
+/** Roles, stored keys and sign-in, tested on a node as its callers use it. */
 @NullMarked
 package kontor.node.access;
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Unpacks the archive into an empty folder whose name has a space, and runs it from elsewhere. */
 class ArchiveIT {
-    /** The folder that the archive was made of; the archive is beside it. */
+    /** The folder that the archive was made from; the archive is next to it. */
     private static final Path FOLDER = Path.of(System.getProperty("kontor.archive"));
 
     private static final long MINUTES = 3;
@@ -87,7 +87,7 @@ class ArchiveIT {
             command.addAll(List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"));
         }
         command.addAll(List.of(home.resolve("bin/kontor").toString(), "run", "--data", data.toString()));
-        // No home, and no temporary folder that takes SQLite's library.
+        // No home folder, and no temporary folder that can hold SQLite's library.
         var node = start(
                 command,
                 Map.of(
@@ -108,7 +108,7 @@ class ArchiveIT {
         assertThat(stop(node)).contains("Kontor runs at").doesNotContain("WARNING");
     }
 
-    /** What plays an example's story against a running node. */
+    /** The scripts that play each example's story against a running node. */
     private List<Path> stories() throws IOException {
         try (var files = Files.walk(home.resolve("business-examples"), 2)) {
             var stories = files.filter(file -> file.endsWith("try.sh")).toList();
@@ -133,11 +133,11 @@ class ArchiveIT {
     }
 
     private static String arguments(Process node) throws IOException {
-        // Not ProcessHandle.Info: it does not tell of other users' processes.
+        // ProcessHandle.Info does not report on other users' processes.
         return Files.readString(Path.of("/proc/" + node.pid() + "/cmdline")).replace('\0', ' ');
     }
 
-    /** Stops the node, and answers what it has said. */
+    /** Stops the node and returns its output. */
     private String stop(Process node) throws Exception {
         node.destroy();
         assertThat(node.waitFor(MINUTES, TimeUnit.MINUTES)).isTrue();

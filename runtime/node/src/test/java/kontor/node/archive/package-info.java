@@ -1,4 +1,4 @@
-/** The archive that people install, used as they use it. Run by {@code runtime/dist}, which makes it. */
+/** Tests the distribution archive as users use it. Run by {@code runtime/dist}, which builds it. */
 @NullMarked
 package kontor.node.archive;
 

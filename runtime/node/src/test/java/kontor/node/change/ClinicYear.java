@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import kontor.node.change.Clinic.Edit;
 
 /**
- * The clinic's year. Under each release two patients come, each with a reminder, a dunning and a no-show run. Those of the one wake
- * after the next edit, those of the other after the last. All callers keep the names of the first day.
+ * A year in the clinic. Under each release two patients arrive, each with a reminder, a dunning and a no-show run. One
+ * patient's runs wake after the next edit, the other's after the last. All callers keep using the original names.
  */
 public final class ClinicYear {
     private final Path folder;
@@ -35,10 +35,10 @@ public final class ClinicYear {
         /** Deploys a jar, and returns when the nodes run it. */
         void deploy(Path jar) throws IOException;
 
-        /** Somebody at a node; one that stays up during the next deployment, where there is such a node. */
+        /** An operator of a node, preferably one that stays up during the next deployment. */
         Operator operator();
 
-        /** Whether there is. */
+        /** Whether the operator's node stays up during the next deployment. */
         boolean staysUp();
     }
 
@@ -113,7 +113,7 @@ public final class ClinicYear {
         return patient;
     }
 
-    /** The check must say what {@link #wake} then finds; returns the id of the release. */
+    /** The check must predict what {@link #wake} then finds. Returns the id of the release. */
     private String check(Operator operator, Path jar, Edit last, Edit edit) {
         boolean dropsFax = edit.has(Edit.FIELD_DROPPED) && !last.has(Edit.FIELD_DROPPED);
         var printed = operator.check(jar);

@@ -24,7 +24,7 @@ import kontor.node.cli.Commands;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Somebody with curl and the command line. JSON is written with single quotes. */
+/** An operator with curl and the command line. JSON is written with single quotes. */
 public record Operator(String url) {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -40,7 +40,7 @@ public record Operator(String url) {
         return Json.parse(text.replace('\'', '"'));
     }
 
-    /** The answer, or the problem. A node that cannot take the request now is asked again, under the same key. */
+    /** Returns the response or the problem. If the node is temporarily unavailable, retries under the same key. */
     public JsonNode call(String method, String path, String body) {
         var request = HttpRequest.newBuilder(URI.create(url + path))
                 .header("content-type", "application/json")
@@ -64,7 +64,7 @@ public record Operator(String url) {
         return call("GET", path, "");
     }
 
-    /** A write that must be taken. */
+    /** A write that must succeed. */
     public JsonNode write(String method, String path, String body) {
         var answer = call(method, path, body);
         assertThat(answer.has("code"))
@@ -101,7 +101,7 @@ public record Operator(String url) {
         return answer.get("count").asLong();
     }
 
-    /** Waits until an address has got exactly the mails with these subjects. */
+    /** Waits until an address has received exactly the mails with these subjects. */
     public void awaitMails(String to, List<String> subjects) {
         var wanted = subjects.stream().sorted().toList();
         var mails = await(

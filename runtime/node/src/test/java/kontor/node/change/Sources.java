@@ -41,7 +41,7 @@ public record Sources(Map<String, String> files) {
                 pack + "." + business));
     }
 
-    /** With a type, as {@code clinic.Chart}. */
+    /** Adds a type, such as {@code clinic.Chart}. */
     public Sources type(String name, String source) {
         return file(
                 name.replace('.', '/') + ".java",
@@ -54,7 +54,7 @@ public record Sources(Map<String, String> files) {
         return new Sources(all);
     }
 
-    /** With a text replaced in all files and their names. */
+    /** Replaces a text in all files and their names. */
     public Sources edit(String old, String by) {
         var all = new TreeMap<String, String>();
         files.forEach((name, text) -> all.put(name.replace(old, by), text.replace(old, by)));

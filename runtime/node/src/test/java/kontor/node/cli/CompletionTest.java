@@ -14,9 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The script of {@code kontor completion}, in a bash that is asked what it would offer after the tab key. */
+/** Tests the script of {@code kontor completion} by asking bash what it would offer after the tab key. */
 class CompletionTest {
-    // What bash does when the tab key is pressed: it finds the function of the command and gives it the words.
+    // Does what bash does on the tab key: finds the command's completion function and passes it the words.
     private static final String TAB = """
             set -eu
             source "$1"
@@ -42,7 +42,7 @@ class CompletionTest {
 
     private List<String> offered(String... words) throws IOException, InterruptedException {
         var command = Stream.concat(Stream.of("bash", "--norc", "-c", TAB, "tab", script.toString()), Stream.of(words));
-        // Outside of a real completion, bash complains about compopt and goes on.
+        // Outside a real completion, bash complains about compopt and continues.
         var bash = new ProcessBuilder(command.toList())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();

@@ -111,7 +111,7 @@ class FolderCommandsTest {
                 assertThat(posted(node.url() + "/db/Content", data)).isEqualTo(201);
             }
         }
-        // As when the field has just become searchable, or another model has made a vector.
+        // As if the field had just become searchable, or another model had computed a vector.
         sql("DELETE FROM k_vector");
         sql("INSERT INTO k_vector(noun, entity, version, vector) SELECT noun, 1, 1, x'0000803f' FROM k_noun"
                 + " WHERE name = 'Content'");

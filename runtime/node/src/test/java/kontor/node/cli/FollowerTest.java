@@ -50,7 +50,7 @@ class FollowerTest {
             var seen = new ArrayList<String>();
             follower(client).follow(Instant.now().minus(Duration.ofHours(1)), message -> {
                 seen.add(message.path("id").asText());
-                // The next one comes while there is no connection.
+                // The next message arrives while there is no connection.
                 if (seen.size() < MESSAGES) {
                     relay.cut();
                     send(node, seen.size());

@@ -11,7 +11,7 @@ import kontor.kernel.model.Json;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.TypeConversionException;
 
-/** Tables, times, values and addresses as they are written. */
+/** The formatting of tables, times, values and paths. */
 class FormatsTest {
     private static final Instant NOW = Instant.parse("2026-11-01T12:00:00Z");
 

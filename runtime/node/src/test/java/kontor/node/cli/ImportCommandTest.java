@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files go into a node and come out of it. */
+/** Imports files into a node and exports them again. */
 @Tag("slow")
 class ImportCommandTest {
     private static TestNode node;
@@ -132,7 +132,7 @@ class ImportCommandTest {
         assertThat(outcome.err()).contains("line 3: lastName: missing").contains("line 4: born: expected date");
         var kept = Files.readString(refused);
         assertThat(kept.lines()).hasSize(4).first().isEqualTo("id,lastName,born,email,refused because");
-        // Either of the two that have the same address may be the one that has it.
+        // Either of the two rows with the same address may win it.
         assertThat(kept).containsPattern("(r-1,Ada|r-4,Di),2000-01-01,a@r.c,email: .*taken");
         Files.writeString(
                 refused,

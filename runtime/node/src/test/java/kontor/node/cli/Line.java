@@ -9,11 +9,11 @@ import kontor.kernel.model.Json;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** Runs commands and keeps what they print. */
+/** Runs commands and captures their output. */
 final class Line {
     private final String url;
 
-    /** A line whose commands call this node. */
+    /** Creates a runner whose commands call this node. */
     Line(String url) {
         this.url = url;
     }
@@ -21,7 +21,7 @@ final class Line {
     @Command(name = "kontor")
     private static final class Root {}
 
-    /** What came of a command. */
+    /** The exit code and output of a command. */
     record Outcome(int exit, String out, String err) {
         /** Every line of the output, as JSON. */
         List<JsonNode> items() {
@@ -38,7 +38,7 @@ final class Line {
         return run(Stream.concat(Stream.of(arguments), Stream.of("--url", url)).toArray(String[]::new));
     }
 
-    /** Runs a command as it is. */
+    /** Runs a command with exactly these arguments. */
     static Outcome run(String... arguments) {
         var out = new StringWriter();
         var err = new StringWriter();

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 
-/** A wire between a client and a node that can be cut. */
+/** A TCP proxy between a client and a node, whose connections can be cut. */
 final class Relay implements AutoCloseable {
     private final ServerSocket server;
     private final URI node;
@@ -61,7 +61,7 @@ final class Relay implements AutoCloseable {
         });
     }
 
-    /** Notices when an event stream is answered. */
+    /** Detects the response to an event stream request. */
     private final class Watched extends FilterInputStream {
         Watched(InputStream in) {
             super(in);

@@ -11,7 +11,7 @@ import kontor.node.language.World;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** How far an {@code each} is, while it is under way. */
+/** The progress of a running {@code each}. */
 @Tag("slow")
 class RunFollowerTest {
     private static final int JARS = 150;

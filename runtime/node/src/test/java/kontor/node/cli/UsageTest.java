@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** Help, wrong usage, and nodes that are not there. */
+/** Help, wrong usage, and unreachable nodes. */
 class UsageTest {
     private static final String NOBODY = "http://127.0.0.1:1";
 
@@ -88,7 +88,7 @@ class UsageTest {
 
     @Test
     void noOptionOfOneCommandHasTwoMeanings() {
-        // Picocli refuses such a command line when it is made.
+        // Picocli refuses such a command line when it is constructed.
         assertThat(Commands.addTo(new CommandLine(CommandLine.Model.CommandSpec.create()))
                         .getSubcommands())
                 .containsKeys("send", "doctor");

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Debian's chromium without a screen, driven by Playwright. */
+/** Debian's chromium in headless mode, driven by Playwright. */
 final class Browser implements AutoCloseable {
     private static final List<String> NAMES = List.of("chromium", "chromium-browser", "google-chrome");
     private static final int PATIENCE_MILLIS = 30_000;
@@ -32,7 +32,7 @@ final class Browser implements AutoCloseable {
         browser = playwright.chromium().launch(options);
     }
 
-    /** The program, or a failure that names the line which installs it. */
+    /** Returns the program, or fails with the command that installs it. */
     static Path find(String path) {
         return Stream.of(path.split(File.pathSeparator, -1))
                 .filter(folder -> !folder.isEmpty())
@@ -44,14 +44,14 @@ final class Browser implements AutoCloseable {
                                 "the console's tests need chromium, which is not on the PATH. Install it: apt-get install -y chromium"));
     }
 
-    // Chromium refuses its sandbox to root, which is what builds in containers run as.
+    // Chromium's sandbox does not work for root, and builds in containers run as root.
     private static List<String> arguments() {
         return Optional.of(System.getProperty("user.name")).filter("root"::equals).stream()
                 .map(_ -> "--no-sandbox")
                 .toList();
     }
 
-    /** A window of its own. */
+    /** Opens a separate window. */
     Window open(String url, com.microsoft.playwright.Browser.NewContextOptions options) {
         return new Window(browser.newContext(options.setBaseURL(url)));
     }
@@ -62,9 +62,9 @@ final class Browser implements AutoCloseable {
         playwright.close();
     }
 
-    /** A window; closing it fails when its page has complained. */
+    /** A window; closing it fails if its page has logged an error. */
     static final class Window implements AutoCloseable {
-        // The browser itself notes each answer that is no success; the page shows what it means.
+        // The browser itself logs every unsuccessful response; the page shows what it means.
         private static final Pattern ANSWER = Pattern.compile("Failed to load resource: the server responded with.*");
 
         private final BrowserContext context;
@@ -88,14 +88,14 @@ final class Browser implements AutoCloseable {
             return page;
         }
 
-        /** Opens a place of the console and waits until it is drawn. */
+        /** Opens a page of the console and waits until it is drawn. */
         Page go(String place) {
             page.navigate("/#/" + place);
             page.waitForSelector("main h1");
             return page;
         }
 
-        /** Opens a place and waits until it has something to show; what that is, is for the tests of the pages. */
+        /** Opens a page and waits until it has any content; the tests of the pages check which. */
         Page goFilled(String place) {
             go(place);
             page.waitForSelector("main :is(tbody a, tbody button, tbody code, article, dl.facts, canvas)");

@@ -41,7 +41,7 @@ final class Console implements AutoCloseable {
         }
     }
 
-    /** Gives the console to the constructors of tests. */
+    /** Injects the console into test constructors. */
     static final class Shared implements ParameterResolver {
         @Override
         public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
@@ -69,12 +69,14 @@ final class Console implements AutoCloseable {
         return browser.open(node.url(), options);
     }
 
-    /** A text that no test has used before, and that is no part of another. */
+    /** Returns a unique text that is not a substring of any other. */
     static String fresh(String prefix) {
         return "%s-%04d".formatted(prefix, COUNTER.incrementAndGet());
     }
 
-    /** A customer signs up for what a company of this name asks for; gives the answer, once all runs it started have ended. */
+    /**
+     * Signs a customer up with the company name that selects a rule. Returns the response once all its runs have ended.
+     */
     JsonNode signup(String id, String name, String company) {
         return happens(
                 "Customer.signup",
@@ -85,13 +87,13 @@ final class Console implements AutoCloseable {
                         .put("company", company));
     }
 
-    /** Something happens; gives the answer once its runs have ended, or after a while. */
+    /** Sends an event. Returns the response once its runs have ended or the wait times out. */
     JsonNode happens(String type, ObjectNode data) {
         var event = Json.object().put("type", type).set("data", data);
         return call("POST", "/events", Json.text(event), "Prefer", "wait=2");
     }
 
-    /** The account of a customer, a trial and then a paying one. */
+    /** Returns the account of a customer who converted from a trial to a paid plan. */
     String converted() {
         var id = fresh("c");
         signup(id, "Ada", "Analytical Engines");
@@ -106,7 +108,7 @@ final class Console implements AutoCloseable {
         return call("GET", path, "");
     }
 
-    /** A call; fails when it is refused. */
+    /** Calls the node, and fails if the call is refused. */
     JsonNode call(String method, String path, String body, String... headers) {
         var request = HttpRequest.newBuilder(URI.create(node.url() + path))
                 .header("Content-Type", "application/json")
@@ -127,7 +129,7 @@ final class Console implements AutoCloseable {
         }
     }
 
-    /** Waits until what is at a JSON pointer of an answer is this text. */
+    /** Waits until the response has this text at a JSON pointer. */
     JsonNode await(String path, String pointer, String wanted) {
         long end = System.nanoTime() + PATIENCE.toNanos();
         var answer = get(path);

@@ -10,14 +10,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures the console of a running node in a browser. Not a test; run its main with the node's URL, and a second argument
- * to watch its pages for so many seconds instead, for example under load.
+ * Measures the console of a running node in a browser. Not a test: run its main with the node's URL. A second argument
+ * watches its pages for that many seconds instead, for example under load.
  */
 public final class ConsoleBench {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleBench.class);
     private static final int ROUNDS = 10;
 
-    /** Notes from the start how long frames take, and what holds up the page for more than 50 ms. */
+    /** Records frame times from the start, and every task that blocks the page for more than 50 ms. */
     private static final String WATCH = """
             window.watched = { frames: 0, longest: 0, tasks: 0, busy: 0, begun: performance.now() };
             let last = performance.now();
@@ -44,7 +44,6 @@ public final class ConsoleBench {
         this.browser = browser;
     }
 
-    /** Runs. */
     public static void main(String[] arguments) {
         try (var browser = new Browser()) {
             var bench = new ConsoleBench(arguments[0], browser);
@@ -100,7 +99,7 @@ public final class ConsoleBench {
                 times.add((System.nanoTime() - begun) / 1e6);
             }
         }
-        // The first is with nothing in the browser's cache.
+        // The first load has a cold browser cache.
         report(what, times.subList(1, times.size()));
     }
 
@@ -132,7 +131,7 @@ public final class ConsoleBench {
                 Math.round(sorted.getLast()));
     }
 
-    // --- while much happens
+    // --- under load
 
     private void watch(int seconds) {
         WATCHED.forEach((name, place) -> {

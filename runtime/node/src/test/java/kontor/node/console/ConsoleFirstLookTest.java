@@ -14,7 +14,7 @@ import kontor.node.TestNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What somebody sees who has just started a node and opens its console. */
+/** The console of a node that has just been started. */
 @Tag("slow")
 class ConsoleFirstLookTest {
     /** A quarter of an hour without the node, between samples that are five seconds apart. */

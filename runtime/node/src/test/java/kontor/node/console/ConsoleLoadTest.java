@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** How the console asks a node: when answers are slow, when it is told to show something else, when nobody looks. */
+/** The console's requests when responses are slow, when the user navigates away, and when the page is hidden. */
 @ExtendWith(Console.Shared.class)
 @Tag("slow")
 class ConsoleLoadTest {
-    /** Some questions are sent late; notes how each has ended, and how many were under way at once. */
+    /** Delays some requests, and records how each ended and how many were in flight at once. */
     private static final String LATE = """
             (() => {
               const swift = window.fetch;
@@ -62,7 +62,7 @@ class ConsoleLoadTest {
     void answersSlowerThanTheReloadsFillThePageAllTheSame() {
         var run = run(console.signup(fresh("slow"), "Ada", "print"), "Desk.print");
         try (var window = console.open()) {
-            // A run is asked for every 1.5 s.
+            // A run is polled every 1.5 s.
             window.page().addInitScript(LATE.formatted("/runs/" + run, 2500));
             var page = window.goFilled("runs/" + run);
             assertThat(page.locator("dl.facts")).containsText(run);
@@ -80,7 +80,7 @@ class ConsoleLoadTest {
         var path = "/db/Account/id/" + email.replace("@", "%40");
         var credits = new AtomicInteger();
         try (var window = console.open()) {
-            // An entity is asked for every 3 s, and has changed each time.
+            // An entity is polled every 3 s, and has changed each time.
             window.page().addInitScript(LATE.formatted(path + "/history", 4000));
             window.page().onRequest(request -> {
                 if (request.url().endsWith(path)) {
@@ -136,7 +136,7 @@ class ConsoleLoadTest {
         return ((List<?>) page.evaluate("ended")).stream().map(String::valueOf).toList();
     }
 
-    /** What a page has asked for and has not had answered. */
+    /** The page's unanswered requests. */
     private static Set<Request> open(Page page) {
         var open = new LinkedHashSet<Request>();
         page.onRequest(open::add);

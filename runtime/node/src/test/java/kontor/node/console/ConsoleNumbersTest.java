@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What is typed into the console is what the node gets, and what the node has is what the console shows. */
+/** Numbers pass between the console and the node unchanged, in both directions. */
 @ExtendWith(Console.Shared.class)
 @Tag("slow")
 class ConsoleNumbersTest {

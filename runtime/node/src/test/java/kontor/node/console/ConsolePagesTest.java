@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What each further page of the console shows, in a real browser. */
+/** The remaining pages of the console, in a real browser. */
 @ExtendWith(Console.Shared.class)
 @Tag("slow")
 class ConsolePagesTest {

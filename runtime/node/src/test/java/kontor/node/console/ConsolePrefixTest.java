@@ -19,12 +19,12 @@ import kontor.node.TestNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The console behind a proxy that has put the node at a path of its own. */
+/** The console behind a proxy that serves the node under a path prefix. */
 @Tag("slow")
 class ConsolePrefixTest {
     private static final String PREFIX = "/kontor";
 
-    /** Passes on what is below the prefix, and knows nothing else. */
+    /** Forwards the paths below the prefix, and serves nothing else. */
     private static HttpServer proxy(String url, HttpClient http) throws IOException {
         var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The console on a phone, by keyboard, in the dark, and with data that means no good. */
+/** The console on a phone, by keyboard, in dark mode, and with hostile data. */
 @ExtendWith(Console.Shared.class)
 @Tag("slow")
 class ConsoleReachTest {
@@ -39,7 +39,7 @@ class ConsoleReachTest {
             "keys",
             "node");
 
-    /** The contrast of an element's text with what is behind it, as WCAG 2 has it: 1 to 21. */
+    /** The contrast of an element's text with its background, as defined by WCAG 2: 1 to 21. */
     private static final String CONTRAST = """
             element => {
               const rgb = text => text.match(/[\\d.]+/g).map(Number);
@@ -53,7 +53,7 @@ class ConsoleReachTest {
               return (Math.max(a, b) + 0.05) / (Math.min(a, b) + 0.05);
             }""";
 
-    /** The texts of those among the first five elements that have too little of it. */
+    /** The texts with too little contrast among the first five elements. */
     private static final String FAINT =
             "all => all.slice(0, 5).filter(one => !((" + CONTRAST + ")(one) > 4.5)).map(one => one.textContent)";
 
@@ -63,7 +63,7 @@ class ConsoleReachTest {
         this.console = console;
     }
 
-    /** Every page that lists something, and one of each thing. */
+    /** Every list page, and one detail page of each kind. */
     private List<String> places() {
         var places = new ArrayList<>(PLACES);
         console.signup(fresh("places"), "Ada", "credit");

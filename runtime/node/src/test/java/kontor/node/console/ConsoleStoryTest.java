@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What a person does with a running business, page by page, in a real browser. */
+/** A user's work with a running business, page by page, in a real browser. */
 @ExtendWith(Console.Shared.class)
 @Tag("slow")
 class ConsoleStoryTest {

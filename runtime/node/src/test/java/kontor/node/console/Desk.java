@@ -13,9 +13,12 @@ import kontor.sdk.Retry;
 import kontor.sdk.Rule;
 import kontor.sdk.builtin.Analytics.Track;
 
-/** What the console is shown with beside the SaaS business; a customer's company says which rule a sign-up is for. */
+/**
+ * The console's second test business, next to the SaaS one. A customer's company selects the rule that a sign-up is
+ * for.
+ */
 public final class Desk implements Business {
-    /** The customers for whom the printer has paper: the world outside of the rules. */
+    /** The customers for whom the printer has paper: state outside the rules. */
     static final Set<String> PAPER = ConcurrentHashMap.newKeySet();
 
     final Rule print = asked("print", customer -> {

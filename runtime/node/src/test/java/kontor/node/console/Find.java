@@ -6,7 +6,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import java.util.regex.Pattern;
 
-/** Finds what a person sees on a page. */
+/** Locates elements as a user sees them. */
 final class Find {
     private Find() {}
 
@@ -31,7 +31,7 @@ final class Find {
         return new Locator.FilterOptions().setHasText(text);
     }
 
-    /** The run that a rule has made of an answer's event. */
+    /** The run that a rule started for a response's event. */
     static String run(JsonNode answer, String rule) {
         return answer.path("runs")
                 .valueStream()

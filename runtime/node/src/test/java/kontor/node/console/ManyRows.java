@@ -37,8 +37,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fills a folder through the store's port, so that the console can be measured over much: accounts, one of them with a long
- * history, and runs in every state. Not a test; run its main with a folder and how many accounts and runs.
+ * Fills a data folder through the store's port, so that the console can be measured with a lot of data: accounts, one
+ * of them with a long history, and runs in every state. Not a test: run its main with a folder and the numbers of
+ * accounts and runs.
  */
 public final class ManyRows {
     /** The account that has changed 5,000 times. */
@@ -63,7 +64,6 @@ public final class ManyRows {
         this.store = store;
     }
 
-    /** Runs. */
     public static void main(String[] arguments) throws InterruptedException {
         var folder = Path.of(arguments[0]);
         var model = Businesses.of(List.of(AcmeAnalytics.class)).model(_ -> "");
@@ -150,7 +150,7 @@ public final class ManyRows {
         }
     }
 
-    // Nine in ten have completed; the rest has failed, sleeps, or was cancelled.
+    // Nine in ten have completed; the rest have failed, are sleeping, or were cancelled.
     private List<ShardEvent> run(int i, String subject, int shard) {
         var at = begun.plusSeconds(i);
         var state = switch (i % 20) {

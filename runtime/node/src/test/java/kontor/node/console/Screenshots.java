@@ -26,7 +26,6 @@ public final class Screenshots {
         this.browser = browser;
     }
 
-    /** Runs. */
     public static void main(String[] arguments) {
         try (var browser = new Browser()) {
             new Screenshots(arguments[0], Path.of(arguments[1]), browser).takeAll();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Lets this process belong to an installation: to the one that the system property {@code kontor.archive} names, else to that
+ * Points this process at an installation: the one that the system property {@code kontor.archive} names, or else that
  * of the last build.
  */
 final class Built implements BeforeAllCallback, AfterAllCallback {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A session as its author sees it: edits in, lines out, and the node that answers. */
+/** A session as its user sees it: edits go in, lines come out, and the node responds. */
 class DevSessionIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Pattern URL = Pattern.compile("runs at (http\\S+);");
@@ -83,7 +83,7 @@ class DevSessionIT {
         replace(rules, "\"Thank you\"", "\"Merci\"");
         see("Bikes.java: compiled in");
         see("swapped in");
-        // The order's run waits for its shipping, and has sent the mail that is another one now.
+        // The order's run is waiting for its shipment, and has already sent the mail that has now changed.
         see("Bikes.order: 0 move, 1 stay with their release");
         assertThat(get("/db/Purchase/o-1")).contains("Brompton");
 
@@ -108,7 +108,7 @@ class DevSessionIT {
         see("swapped in");
         assertThat(get("/releases")).doesNotContain("Bikes.java:17");
         forget();
-        // It compiles, but two rules cannot answer for one name.
+        // It compiles, but two rules cannot have the same name.
         var copy = project.resolve("src/main/java/bikes/Copy.java");
         Files.writeString(
                 copy, "package bikes;\n@kontor.sdk.Noun(name = \"Purchase\") public record Copy(String id) {}\n");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What `kontor new` writes, and where it refuses to. */
+/** The project that {@code kontor new} writes, and the folders that it refuses. */
 class NewProjectIT {
     @RegisterExtension
     static final Built BUILT = new Built();

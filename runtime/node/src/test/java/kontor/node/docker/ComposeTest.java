@@ -35,7 +35,7 @@ class ComposeTest {
         }
     }
 
-    // What all nodes have.
+    // The settings that all nodes share.
     private static JsonNode common(JsonNode node) {
         var common = node.<ObjectNode>deepCopy();
         common.remove(List.of("hostname", "volumes"));

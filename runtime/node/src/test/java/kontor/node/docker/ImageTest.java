@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ImageTest {
     private static final String DOCKERFILE = "docker/Dockerfile";
     private static final Pattern COPY = Pattern.compile("(?m)^COPY (?!--from)(.+) \\S+$");
-    /** What the launcher itself reads. */
+    /** The variables that the launcher itself reads. */
     private static final List<String> OF_THE_LAUNCHER = List.of("KONTOR_JAVA_OPTS", "KONTOR_JAVA_HOME");
 
     @Test

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * {@code docker/kubernetes}: every manifest has the fields that the API of Kubernetes defines, by the models that its own
- * client is generated with, and they fit each other and the node.
+ * Every manifest in {@code docker/kubernetes} conforms to the models from which the Kubernetes client is generated, and
+ * the manifests fit each other and the node.
  */
 @Tag("slow")
 class KubernetesTest {
@@ -51,7 +51,7 @@ class KubernetesTest {
         return pod().at("/spec/containers/0");
     }
 
-    /** Fails at a field that the API does not know, at one that is missing, and at a value of another type. */
+    /** Fails on an unknown field, a missing field, or a value of the wrong type. */
     private static void conforms(JsonNode manifest) throws ReflectiveOperationException {
         var model = Class.forName(
                 "io.kubernetes.client.openapi.models.V1" + manifest.path("kind").asText());

@@ -37,7 +37,7 @@ final class Repository {
         }
     }
 
-    /** The lines that are no comments. */
+    /** The lines that are not comments. */
     static List<String> lines(String file) {
         return read(file)
                 .lines()
@@ -46,7 +46,7 @@ final class Repository {
                 .toList();
     }
 
-    /** The documents of a YAML file, anchors and merges resolved; a key that is there twice is refused. */
+    /** The documents of a YAML file, with anchors and merges resolved; a duplicate key is refused. */
     static List<JsonNode> yaml(String file) {
         var documents = new ArrayList<JsonNode>();
         var options = new LoaderOptions();
@@ -67,7 +67,7 @@ final class Repository {
         }
     }
 
-    /** Every name of one of Kontor's variables in a text. */
+    /** The names of Kontor's variables that occur in a text. */
     static Set<String> variables(String text) {
         var names = new TreeSet<String>();
         VARIABLE.matcher(text).results().forEach(found -> names.add(found.group()));

@@ -1,4 +1,4 @@
-/** What is in {@code docker/}: that it fits together, and fits the node. */
+/** Checks that the files in {@code docker/} fit each other and the node. */
 @NullMarked
 package kontor.node.docker;
 

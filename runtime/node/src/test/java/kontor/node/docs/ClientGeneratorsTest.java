@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What OpenAPI Generator makes of a node's description: clients that compile. Needs Maven and npm, which fetch the generator and
- * the compiler of TypeScript where they are not on the machine yet.
+ * OpenAPI Generator turns a node's description into clients that compile. Needs Maven and npm, which fetch the
+ * generator and the TypeScript compiler if they are not installed yet.
  */
 @Tag("slow")
 class ClientGeneratorsTest {
@@ -54,7 +54,7 @@ class ClientGeneratorsTest {
                                             .toList()));
         }
         try (var shell = Shell.start(folder, Map.of("JAVA_HOME", System.getProperty("java.home")))) {
-            // The generator's own jar has the libraries that its clients use, but for this annotation.
+            // The generator's own jar has the libraries that its clients use, except for this annotation.
             shell.run("""
                     mkdir -p java/src/main/java/javax/annotation classes
                     echo 'package javax.annotation; public @interface Generated { String value(); String date() default ""; String comments() default ""; }' \\

@@ -24,7 +24,7 @@ final class Compiled implements AutoCloseable {
         this.loader = loader;
     }
 
-    /** Compiles into a folder; fails with all that the compiler says, each at its line of the document. */
+    /** Compiles into a folder; fails with all the compiler's messages, each at its line of the document. */
     static Compiled of(Snippets snippets, Path folder) throws IOException {
         var problems = new DiagnosticCollector<JavaFileObject>();
         var options = List.of(
@@ -56,7 +56,9 @@ final class Compiled implements AutoCloseable {
                 .orElse("somewhere");
     }
 
-    /** What the processor has written is the document's own; the built-in words, or those of the examples, are added. */
+    /**
+     * The processor has listed the document's own vocabulary; this adds the built-in words, or those of the examples.
+     */
     private static void nameVocabularies(Snippets snippets, Path indexes) throws IOException {
         Files.createDirectories(indexes.getParent());
         var more = "kontor.sdk.builtin.VocabularyIndex\n"
@@ -68,7 +70,7 @@ final class Compiled implements AutoCloseable {
         return loader.loadClass(name);
     }
 
-    /** For what looks up vocabularies: those of other documents and tests would claim the same nouns. */
+    /** An isolated loader for vocabulary lookups: those of other documents and tests would claim the same nouns. */
     ClassLoader loader() {
         return loader;
     }

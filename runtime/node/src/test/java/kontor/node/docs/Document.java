@@ -9,10 +9,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A document in Markdown, as far as its fenced blocks go.
+ * The fenced blocks of a Markdown document.
  *
  * @param name its path from the root of the repository
- * @param imports what its Java takes for granted: the lines of {@code <!-- import ...; -->}
+ * @param imports the imports that its Java assumes: the lines of {@code <!-- import ...; -->}
  * @param blocks its fenced blocks, in order
  */
 record Document(String name, List<String> imports, List<Block> blocks) {
@@ -34,7 +34,7 @@ record Document(String name, List<String> imports, List<Block> blocks) {
         }
     }
 
-    /** The documents that people who write a business read. */
+    /** The documents for authors of businesses. */
     static List<Document> all() throws IOException {
         try (Stream<Path> examples = Files.walk(root().resolve("business-examples"), 2);
                 Stream<Path> docs = Files.walk(root().resolve("docs"))) {

@@ -4,8 +4,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * An excerpt of an output, as a document shows it: lines that follow each other, of which other text may stand before and
- * behind. {@code …} stands for anything within a line, a line of its own for any lines; how wide a gap is does not count.
+ * An excerpt of an output as a document shows it: consecutive lines, possibly with other text before and after.
+ * {@code …} matches anything within a line, and on a line of its own any number of lines. The width of whitespace is
+ * ignored.
  */
 final class Excerpt {
     private static final String ANYTHING = "…";

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What a document shows of an output, and what the output may have besides. */
+/** Matching a document's excerpt against an output. */
 class ExcerptTest {
     private static final String OUTPUT = """
             [INFO] Tests run: 2, Failures: 0

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class GeneratedClientTest {
     private static final String PAGE = "business-examples/saas/README.md";
     private static final Path CLIENT = Document.root().resolve("business-examples/saas/client");
-    /** What npm and the compiler make. */
+    /** The outputs of npm and the compiler. */
     private static final Set<String> MADE = Set.of("node_modules", "built", "kontor.d.ts", "openapi.json");
 
     @TempDir
@@ -85,7 +85,7 @@ class GeneratedClientTest {
         }
     }
 
-    /** What the page promises of the types: programs with these mistakes, made by sed, are refused. */
+    /** The page's promise about types: programs with these mistakes, introduced by sed, do not compile. */
     private static void mistakesDoNotCompile(Shell shell, Map<String, String> mistakes) throws IOException {
         var programs = mistakes.keySet().stream().map(name -> name + ".ts").collect(Collectors.joining(" "));
         for (var mistake : mistakes.entrySet()) {
@@ -116,7 +116,7 @@ class GeneratedClientTest {
     private static String here(String commands, TestNode node) {
         return commands.replace("http://127.0.0.1:8080", node.url())
                 .replace("cd business-examples/saas/client", ":")
-                // What is in npm's cache is taken from there.
+                // Packages in npm's cache are taken from there.
                 .replace("npm ci", "npm ci --prefer-offline --no-audit --no-fund");
     }
 

@@ -24,7 +24,7 @@ final class JavaSource extends SimpleJavaFileObject {
         this.above = above;
     }
 
-    /** Where one of its lines is: {@code docs/language.md:12}. */
+    /** Returns the location of one of its lines: {@code docs/language.md:12}. */
     String at(long line) {
         return document + ":" + (above + line);
     }

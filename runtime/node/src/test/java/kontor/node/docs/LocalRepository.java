@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * A local Maven repository that knows nothing of Kontor. What comes from public registries is that of the machine's own
- * repository, so that nothing is downloaded again.
+ * A local Maven repository without Kontor's artifacts. Public artifacts come from the machine's own repository, so that
+ * nothing is downloaded again.
  */
 final class LocalRepository implements AutoCloseable {
     private static final String GROUP = "kontor";
@@ -28,7 +28,7 @@ final class LocalRepository implements AutoCloseable {
         return folder;
     }
 
-    /** Takes the links away, so that nobody follows them who deletes the folder. */
+    /** Removes the links, so that deleting the folder does not follow them. */
     @Override
     public void close() throws IOException {
         try (Stream<Path> groups = Files.list(folder)) {
@@ -38,7 +38,7 @@ final class LocalRepository implements AutoCloseable {
         }
     }
 
-    /** The repository that the build at work uses; Surefire and Failsafe tell. */
+    /** The repository of the current build, as reported by Surefire and Failsafe. */
     private static Path machines() {
         var told = System.getProperty("localRepository");
         return told == null ? Path.of(System.getProperty("user.home"), ".m2", "repository") : Path.of(told);

@@ -13,11 +13,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import kontor.node.LowPriority;
 
-/** A bash into which one block after the other is pasted. It ends, with all that it started, when it is closed. */
+/** A bash into which blocks are pasted one after another. Closing it ends it and every process that it started. */
 final class Shell implements AutoCloseable {
     private static final Pattern COLOURS = Pattern.compile("\u001b\\[[0-9;]*m");
     private static final String DONE = "-- done with the block --";
-    /** Against a command that never ends. */
+    /** Guards against a command that never ends. */
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     private final Process bash;
@@ -30,7 +30,7 @@ final class Shell implements AutoCloseable {
         this.out = bash.inputReader(StandardCharsets.UTF_8);
     }
 
-    /** Starts one in a folder, with these variables beside those of this process; Kontor's own are not inherited. */
+    /** Starts a shell in a folder, with these variables added to this process's; Kontor's own are not inherited. */
     static Shell start(Path folder, Map<String, String> variables) throws IOException {
         var builder = new ProcessBuilder(LowPriority.of(List.of("bash", "--noprofile", "--norc")))
                 .directory(folder.toFile())
@@ -39,7 +39,7 @@ final class Shell implements AutoCloseable {
         builder.environment().putAll(variables);
         var shell = new Shell(builder.start());
         Thread.ofVirtual().start(shell::guard);
-        // A block that fails ends the shell, and what runs in the background must not stay.
+        // A failing block ends the shell, and background processes must not outlive it.
         shell.say("set -euo pipefail; trap 'kill -9 $(jobs -p) 2>/dev/null || true' EXIT");
         return shell;
     }
@@ -54,7 +54,7 @@ final class Shell implements AutoCloseable {
         }
     }
 
-    /** Runs a block and answers what it prints, without colours; fails where a command of it does. */
+    /** Runs a block and returns its output, without colours; fails if any of its commands does. */
     String run(String block) throws IOException {
         say("{\n" + block + "\n} 2>&1 </dev/null");
         say("printf '\\n" + DONE + "\\n'");

@@ -15,18 +15,16 @@ import javax.tools.ToolProvider;
 import kontor.node.docs.Document.Block;
 
 /**
- * The Java of one document as files that can be compiled. What a block is, its mark says:
+ * The Java of one document as files that can be compiled. A block's mark gives its kind:
  *
  * <ul>
- *   <li>none: members of a business, or the whole class where it begins with it
- *   <li>{@code words}: a vocabulary, in the package that it names; the other blocks are written with its {@code $}
- *   <li>{@code body}: statements in a rule's body
- *   <li>{@code test}: statements of a test, which is run
- *   <li>a path: a file, as it is; the vocabulary of its package is there already, as in a new project
- * </ul>
- *
- * Imports of the language, of the built-in words and of the vocabulary are added; a document without words of its own
- * speaks those of the examples.
+ * <li>none: members of a business, or the whole class where it begins with it
+ * <li>{@code words}: a vocabulary, in the package that it names; the other blocks are written with its {@code $}
+ * <li>{@code body}: statements in a rule's body
+ * <li>{@code test}: statements of a test, which is run
+ * <li>a path: a file, as it is; the vocabulary of its package is there already, as in a new project
+ * </ul> Imports of the language, of the built-in words and of the vocabulary are added; a document without words of its
+ * own uses those of the examples.
  */
 final class Snippets {
     private static final Pattern WHOLE = Pattern.compile("^public final class (\\w+) implements Business .*");
@@ -62,7 +60,7 @@ final class Snippets {
         return sources;
     }
 
-    /** The package of the vocabulary that the document speaks. */
+    /** The package of the vocabulary that the document uses. */
     String vocabulary() {
         return vocabulary;
     }

@@ -59,7 +59,7 @@ class SnippetsTest {
             Thread.currentThread().setContextClassLoader(compiled.loader());
             try {
                 for (var business : snippets.businesses()) {
-                    // Put together as a node does it, and refused where it could not be replayed.
+                    // Assembled as on a node, and refused if it could not be replayed.
                     rehearse(compiled.load(business).asSubclass(Business.class));
                 }
                 for (var test : snippets.tests()) {

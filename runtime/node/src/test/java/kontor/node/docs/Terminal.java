@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import kontor.node.LowPriority;
 
-/** Another terminal, in which one command stays at work while a reader goes on in the first. */
+/** A second terminal, in which one command keeps running while the reader continues in the first. */
 final class Terminal implements AutoCloseable {
     private static final int MOST_SECONDS_TO_STOP = 60;
 

@@ -21,12 +21,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows {@code docs/tutorial.md} word by word from an empty folder, with the unpacked {@link Archive} and without anything
- * of Kontor in Maven's cache: writes its files, runs its commands, compares what they print with what it promises.
+ * Follows {@code docs/tutorial.md} word by word from an empty folder, with the unpacked {@link Archive} and without
+ * anything of Kontor in Maven's cache: writes its files, runs its commands, compares what they print with what it
+ * promises.
  *
- * <p>The mark of a block says more: {@code before} is the reader's own preparation; {@code until} only looks, and is repeated
- * until it sees what is promised; {@code stays} belongs to a second terminal, whose command stays at work until {@code ^C}.
- * Port 8080 is replaced by a free one.
+ * <p>The mark of a block says more: {@code before} is the reader's own preparation; {@code until} only looks, and is
+ * repeated until it sees what is promised; {@code stays} belongs to a second terminal, whose command keeps running
+ * until {@code ^C}. Port 8080 is replaced by a free one.
  */
 class TutorialIT {
     private static final Duration LOOKING = Duration.ofSeconds(60);

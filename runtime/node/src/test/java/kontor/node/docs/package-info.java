@@ -1,4 +1,4 @@
-/** The documents are true: their Java compiles, their tests pass, and the tutorial does what it says. */
+/** Checks that the documents are true: their Java compiles, their tests pass, and the tutorial does what it says. */
 @NullMarked
 package kontor.node.docs;
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param id the event's id, the client's own
  * @param purse the purse it is about
  * @param friend the purse that gets a gift, null for none
- * @param errand what is wanted beside
+ * @param errand the additional effect that it requests
  */
 public record Entry(String id, String purse, @Nullable String friend, Errand errand) {
     /** The body of the {@code POST /events}. */
@@ -29,7 +29,7 @@ public record Entry(String id, String purse, @Nullable String friend, Errand err
      * An entry, and what its client knows of it.
      *
      * @param entry the entry
-     * @param acknowledged whether a node has said that it is durable; else it may count or not
+     * @param acknowledged whether a node has confirmed that it is durable; otherwise its outcome is unknown
      */
     public record Sent(Entry entry, boolean acknowledged) {}
 }

@@ -20,11 +20,11 @@ import kontor.node.history.words.Purse.Errand;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares what clients know with what was read when all had come to rest. What is in the log decides whether an entry
- * whose outcome is unknown counts; everything that follows from an entry must then be there once.
+ * Compares the clients' records with the state that was read after everything settled. The log decides whether an entry
+ * with an unknown outcome counts; every effect of a counted entry must then exist exactly once.
  */
 public final class HistoryChecker {
-    /** How many faults of a kind are told. */
+    /** The number of faults of one kind that are reported. */
     private static final int TOLD = 10;
 
     private final Map<String, Entry> sent = new LinkedHashMap<>();
@@ -41,7 +41,7 @@ public final class HistoryChecker {
     }
 
     /**
-     * Gives what is wrong, in words; nothing where all is as promised.
+     * Returns descriptions of the violations; empty if there are none.
      *
      * @param from the first second whose tick must be there
      * @param until the last second whose tick must be there

@@ -16,7 +16,7 @@ import kontor.node.history.words.Purse.Errand;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Each check passes a good history and is seen to fail on one that is bad in this way only. */
+/** Each check passes a good history, and fails on a history with only the fault that it looks for. */
 class HistoryCheckerTest {
     private static final Instant START = Instant.parse("2026-11-01T00:00:00Z");
 

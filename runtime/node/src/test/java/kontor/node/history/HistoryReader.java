@@ -18,7 +18,7 @@ import kontor.node.history.Seen.Event;
 import kontor.node.history.Seen.Life;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a {@link Ledger}'s history over HTTP once all has come to rest, and has it checked. */
+/** Reads a {@link Ledger}'s history over HTTP once everything has settled, and checks it. */
 public final class HistoryReader {
     private static final List<String> OPEN = List.of("running", "retrying", "waiting", "blocked", "sleeping");
     private static final Set<String> SCHEDULES = Set.of("Ledger.tick", "Ledger.pulse");
@@ -31,10 +31,9 @@ public final class HistoryReader {
     }
 
     /**
-     * Waits until what was sent has had all its effects, and gives what is wrong; gives up after a while, with what is
-     * wrong then.
+     * Waits until the entries have had all their effects, and returns the violations; on a timeout, those that remain.
      *
-     * @param era the beginning of the ids and purses that are looked at
+     * @param era the prefix of the ids and purses to check
      * @param from when the first of them was sent
      */
     public List<String> check(Collection<Sent> sent, String era, Instant from) {
@@ -77,7 +76,7 @@ public final class HistoryReader {
                 .toList();
     }
 
-    /** What there is of an era. */
+    /** Reads the state of an era. */
     private Seen read(Collection<Sent> sent, String era, Instant from) {
         var purses = sent.stream()
                 .map(Sent::entry)

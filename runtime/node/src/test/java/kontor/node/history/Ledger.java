@@ -29,10 +29,10 @@ public final class Ledger implements Business {
 
     final Rule gift = on($.Purse.given, gift -> db.upsert($.Purse, gift.purse(), $.Purse.gifts.plus(1)));
 
-    // Owes every second, whoever was down meanwhile.
+    // Runs for every second, even if a node was down in the meantime.
     final Rule tick = every("* * * * * *", () -> mark("tick", now().toString())).missed(Missed.ALL);
 
-    // The usual rule: of what was missed, the latest.
+    // The usual kind of rule: only the latest missed tick runs.
     final Rule pulse = every("* * * * * *", () -> mark("pulse", now().toString()));
 
     private static void mark(String about, String text) {

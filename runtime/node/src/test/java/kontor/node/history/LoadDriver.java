@@ -21,13 +21,13 @@ import kontor.node.history.words.Purse.Errand;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients that send to any node, each its next entry when the one before is acknowledged. What is not acknowledged is
- * sent again under the same id, to any node.
+ * Clients that each send their next entry, to any node, once the previous one is acknowledged. An unacknowledged entry
+ * is retried under the same id, on any node.
  */
 public final class LoadDriver {
     private static final int PURSES = 24;
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
-    /** How long an entry is sent again and again before its outcome is left unknown. */
+    /** How long an entry is retried before its outcome is left unknown. */
     private static final Duration GIVES_UP = Duration.ofMinutes(3);
 
     private final Nodes nodes;
@@ -44,8 +44,8 @@ public final class LoadDriver {
     private volatile boolean stopped;
 
     /**
-     * @param era the beginning of the ids and purses
-     * @param perSecond the most entries a second, of all clients; endless for as many as they can
+     * @param era the prefix of the ids and purses
+     * @param perSecond the maximum rate of all clients together; infinite for no limit
      */
     public LoadDriver(Nodes nodes, String era, double perSecond, long seed) {
         this.nodes = nodes;
@@ -54,7 +54,7 @@ public final class LoadDriver {
         this.random = new Random(seed);
     }
 
-    /** Lets so many clients begin. */
+    /** Starts this many clients. */
     public LoadDriver start(int count) {
         for (int i = 0; i < count; i++) {
             clients.add(Thread.ofVirtual().start(() -> work(count)));
@@ -69,7 +69,7 @@ public final class LoadDriver {
             if (due > System.nanoTime()) {
                 LockSupport.parkNanos(due - System.nanoTime());
             }
-            // One that was held up does not make up for it.
+            // A delayed client does not catch up.
             due = Math.max(due + pause, System.nanoTime());
             var entry = next();
             if (send(entry) && random.nextInt(30) == 0) {
@@ -92,7 +92,7 @@ public final class LoadDriver {
         return era + "-p" + random.nextInt(PURSES);
     }
 
-    /** Sends until it is acknowledged; gives whether it was. */
+    /** Retries until the entry is acknowledged; returns whether it was. */
     public boolean send(Entry entry) {
         sent.put(entry, false);
         var until = System.nanoTime() + GIVES_UP.toNanos();
@@ -114,7 +114,7 @@ public final class LoadDriver {
         return false;
     }
 
-    /** A client that does not trust its ears: what was acknowledged is known. */
+    /** Resends an acknowledged entry, which the node must recognize. */
     private void sendAgain(Entry entry) {
         var answer = attempt(entry);
         if (answer != null
@@ -124,7 +124,7 @@ public final class LoadDriver {
         }
     }
 
-    /** The answer, or null where it is to be sent again. */
+    /** Returns the response, or null if the entry must be retried. */
     private @Nullable HttpResponse<String> attempt(Entry entry) {
         var node = nodes.next();
         try {
@@ -158,8 +158,8 @@ public final class LoadDriver {
     }
 
     /**
-     * One entry for each of so many subjects, all at once: gives how long each took to be acknowledged, in milliseconds,
-     * the shortest first.
+     * Sends one entry for each of this many subjects, all at once. Returns the times until acknowledgement in
+     * milliseconds, the shortest first.
      */
     public List<Long> probe(int subjects) {
         var took = new ConcurrentLinkedQueue<Long>();
@@ -184,7 +184,7 @@ public final class LoadDriver {
         return took.stream().sorted().toList();
     }
 
-    /** The beginning of the ids and purses. */
+    /** The prefix of the ids and purses. */
     public String era() {
         return era;
     }
@@ -205,12 +205,12 @@ public final class LoadDriver {
         return sent.values().stream().filter(known -> known).count();
     }
 
-    /** How often entries had to be sent again, by what had been answered. */
+    /** The number of retries, by the response that caused them. */
     public Map<String, Integer> again() {
         return new TreeMap<>(again);
     }
 
-    /** Answers that a client must never get. */
+    /** Responses that a client must never get. */
     public List<String> surprises() {
         return List.copyOf(surprises);
     }

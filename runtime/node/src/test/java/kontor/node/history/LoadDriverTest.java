@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The clients against something that answers as a node might, or must not. */
+/** Runs the clients against a stub that responds as a node might, or must not. */
 class LoadDriverTest {
     private static final Entry ENTRY = new Entry("e-1", "ada", "bob", Errand.MAIL);
 

@@ -19,9 +19,9 @@ import java.util.concurrent.locks.LockSupport;
 import kontor.kernel.model.Json;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes of a cluster as a client sees them: one that did not answer is passed over for a while. */
+/** The nodes of a cluster as a client sees them: an unresponsive one is skipped for a while. */
 public final class Nodes implements AutoCloseable {
-    /** How long one that did not answer is passed over. */
+    /** How long an unresponsive node is skipped. */
     private static final Duration AVOIDED = Duration.ofSeconds(2);
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -39,7 +39,7 @@ public final class Nodes implements AutoCloseable {
         this.avoidedUntil = new AtomicLongArray(urls.size());
     }
 
-    /** The node whose turn it is, of those that answer. */
+    /** Returns the next responsive node, round robin. */
     int next() {
         for (int i = 0; i < urls.size(); i++) {
             int node = Math.floorMod(turn.getAndIncrement(), urls.size());
@@ -50,7 +50,7 @@ public final class Nodes implements AutoCloseable {
         return Math.floorMod(turn.getAndIncrement(), urls.size());
     }
 
-    /** Passes over this node for a while. */
+    /** Skips this node for a while. */
     void avoid(int node) {
         avoidedUntil.set(node, System.nanoTime() + AVOIDED.toNanos());
     }
@@ -70,7 +70,7 @@ public final class Nodes implements AutoCloseable {
         }
     }
 
-    /** What a path answers, of whichever node answers it with a 200. */
+    /** Returns the body of a path from any node that responds with 200. */
     JsonNode get(String path) {
         return ask("GET", path, null);
     }

@@ -3,7 +3,7 @@ package kontor.node.history;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
-/** How many acknowledgements there were, second by second. */
+/** Counts acknowledgements per second. */
 public final class Rates {
     private static final int SECONDS = 1_200;
 
@@ -17,12 +17,12 @@ public final class Rates {
         }
     }
 
-    /** The second that it is, from 0. */
+    /** The current second, from 0. */
     public int second() {
         return (int) ((System.nanoTime() - start) / 1_000_000_000);
     }
 
-    /** Acknowledgements a second from one second to another, the later one not included. */
+    /** Acknowledgements per second in a range of seconds, the end excluded. */
     public double between(int from, int to) {
         int sum = 0;
         for (int second = from; second < Math.min(to, SECONDS); second++) {

@@ -6,15 +6,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was read through HTTP.
+ * The state that was read over HTTP.
  *
  * @param filled the ids of the messages {@code Purse.filled} in the log, as often as they are there
  * @param given the entries that the messages {@code Purse.given} in the log come from, as often as they are there
  * @param purses each purse's row and history, by id
  * @param mailed the entries that the deliveries were made for, as often as there is one
  * @param woken the entries whose sleep has ended, as often as it did
- * @param ticks the seconds that the schedule ran for that owes every one
- * @param pulses the seconds that the schedule ran for that owes the latest only
+ * @param ticks the ticks of the schedule that must run every second
+ * @param pulses the ticks of the schedule that runs only the latest missed one
  * @param openRuns the runs that have not completed, other than those of the schedules, in words
  */
 public record Seen(

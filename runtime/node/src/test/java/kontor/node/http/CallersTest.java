@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whoever calls a business's own API: with a key or a JWT, and how often. */
+/** Authentication and rate limits of a business's own API, with keys and JWTs. */
 @Tag("slow")
 class CallersTest {
     private static RSAKey key;

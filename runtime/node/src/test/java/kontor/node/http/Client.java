@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import kontor.kernel.model.Json;
 
-/** Speaks HTTP with a node, and knows nothing else of it. */
+/** A client that knows a node only through HTTP. */
 final class Client {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final AtomicLong COUNTER = new AtomicLong();
@@ -30,7 +30,6 @@ final class Client {
         this.url = url;
     }
 
-    /** An answer. */
     record Answer(int status, HttpHeaders headers, String text) {
         JsonNode json() {
             return Json.parse(text);
@@ -105,7 +104,7 @@ final class Client {
         }
     }
 
-    /** Asks again and again until the answer is as wanted; gives the last one when it never is. */
+    /** Polls until the response matches; on a timeout, returns the last one. */
     static Answer eventually(Supplier<Answer> ask, Predicate<Answer> wanted) {
         long end = System.nanoTime() + PATIENCE.toNanos();
         var answer = ask.get();
@@ -116,7 +115,7 @@ final class Client {
         return answer;
     }
 
-    // --- sentences that several tests begin with
+    // --- common first steps of tests
 
     /** The body of a sign-up. */
     static String signup(String id, String email) {
@@ -124,7 +123,7 @@ final class Client {
                 .formatted(id, id, email);
     }
 
-    /** Signs a customer up and waits until its runs are done; gives the account's id. */
+    /** Signs a customer up, waits for the runs, and returns the account's id. */
     String signedUp() {
         var id = fresh("c");
         var email = id + "@example.com";
@@ -135,7 +134,7 @@ final class Client {
         return email;
     }
 
-    /** Creates an account; gives its id. */
+    /** Creates an account and returns its id. */
     String account(String fields) {
         var id = fresh("a");
         var answer = post("/db/Account", "{\"id\":\"%s\",%s}".formatted(id, fields));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The console's files, and what its pages are drawn from. */
+/** The console's files, and the routes that its pages read. */
 @ExtendWith(SharedNode.class)
 @Tag("slow")
 class ConsoleTest {

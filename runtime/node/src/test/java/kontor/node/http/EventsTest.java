@@ -25,7 +25,7 @@ class EventsTest {
         assertThat(node.get("/events/" + encoded(id)).status()).isEqualTo(404);
     }
 
-    // --- taking
+    // --- accepting
 
     @Test
     void aMessageIsAcceptedWithItsIdItsTypeAndTheRunsItStarted() {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The figures of the last hour, over a stop and the next start. */
+/** The metrics of the last hour survive a restart. */
 @Tag("slow")
 class FiguresTest {
     @TempDir

@@ -23,7 +23,7 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/** The dashboard, the alerts and the documentation speak of what a node really exports. */
+/** The dashboard, the alerts and the documentation refer only to metrics that a node exports. */
 @ExtendWith(SharedNode.class)
 @Tag("slow")
 class MonitoringTest {
@@ -48,7 +48,7 @@ class MonitoringTest {
     @BeforeEach
     void scrape() {
         node.signedUp();
-        // A pause of the collector is only exported once there was one.
+        // Garbage collection pauses are exported only after the first one.
         System.gc();
         var metrics = Client.eventually(
                 () -> node.get("/metrics"), answer -> answer.text().contains("jvm_gc_pause_seconds_sum"));
@@ -192,7 +192,7 @@ class MonitoringTest {
             assertThat(alert.at("/labels/severity").asText()).as(name).isIn("warning", "critical");
             assertThat(alert.at("/annotations/summary").asText()).as(name).isNotEmpty();
             assertThat(alert.at("/annotations/description").asText()).as(name).isNotEmpty();
-            // Whether a scrape came through is Prometheus' own metric.
+            // Whether a scrape succeeded is Prometheus' own metric.
             if (!expression.startsWith("up{")) {
                 isExported(name, expression);
             }

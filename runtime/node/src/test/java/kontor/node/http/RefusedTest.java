@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What is refused for good: whoever asks is told at once, and as often as they ask. */
+/** A permanent refusal is reported to the caller at once, and on every repetition. */
 @ExtendWith(SharedNode.class)
 @Tag("slow")
 class RefusedTest {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Finding by meaning over HTTP, with the model that every node has in it. */
+/** Semantic search over HTTP, with the model that is built into every node. */
 @ExtendWith(SharedNode.class)
 @Tag("slow")
 class SearchTest {
@@ -43,7 +43,7 @@ class SearchTest {
                 .toList();
     }
 
-    /** Searches until so many are found: a text is embedded after its write. */
+    /** Searches until this many are found, because a text is embedded after its write. */
     private Client.Answer found(String text, String where, int count) {
         var answer = Client.eventually(
                 () -> search(text, where),

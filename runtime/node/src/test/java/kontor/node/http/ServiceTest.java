@@ -19,7 +19,7 @@ class ServiceTest {
         this.node = node;
     }
 
-    /** Sends bytes as they are, which no HTTP client does, and gives what comes until the connection is closed. */
+    /** Sends raw bytes, which no HTTP client does, and returns everything received until the connection closes. */
     private String raw(String request) throws IOException {
         var url = URI.create(node.url());
         try (var socket = new Socket(url.getHost(), url.getPort())) {

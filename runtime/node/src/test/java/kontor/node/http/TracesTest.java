@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the API takes and tells of traces, on a node that sends them nowhere. */
+/** The trace contexts that the API accepts and reports, on a node that exports no traces. */
 @ExtendWith(SharedNode.class)
 @Tag("slow")
 class TracesTest {

@@ -46,7 +46,7 @@ class WebhooksInTest {
     private static TestNode running;
     private static Client node;
 
-    /** Notes what its rules are given. */
+    /** Records what its rules receive. */
     public static final class Listener implements Business {
         record Invoice(String id, long total) {}
 

@@ -132,7 +132,7 @@ public final class Entities implements Business {
         final Rule ears = on($.any($.Bell), message -> note("ears", message.type() + " " + message.subject()))
                 .when(message -> !message.type().equals("Bell.updated"));
 
-        // What it writes is a message about a bell, too.
+        // Its own write is a message about a bell, too.
         final Rule audit = on($.everything, message -> db.create($.Bell, new Bell(newId(), "audit", 0)))
                 .when(message -> message.type().startsWith("Bell."));
     }

@@ -126,7 +126,7 @@ class EntitiesTest {
                 .isEqualTo(102);
     }
 
-    // --- what writes cause
+    // --- effects of writes
 
     @Test
     void triggersFireWhenAnEdgeIsCrossedAndOnlyThen() {

@@ -24,7 +24,7 @@ import kontor.node.TestNode;
 import kontor.sdk.Business;
 import org.jspecify.annotations.Nullable;
 
-/** A node that does {@link Chores}, and what a test says to it. */
+/** A node that runs {@link Chores}, with helpers to drive it. */
 final class House implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final AtomicLong COUNTER = new AtomicLong();
@@ -44,7 +44,7 @@ final class House implements AutoCloseable {
         return new House(folder, Chores.class);
     }
 
-    /** A node with another business than the chores. */
+    /** Starts a node with a business other than the chores. */
     static House open(@Nullable Path folder, Class<? extends Business> business) {
         return new House(folder, business);
     }
@@ -54,9 +54,9 @@ final class House implements AutoCloseable {
         return prefix + "-" + COUNTER.incrementAndGet();
     }
 
-    // --- saying
+    // --- sending
 
-    /** Asks for a chore; gives the one run that does it. */
+    /** Requests a chore and returns the one run that does it. */
     String ask(String chore, String customer, String email) {
         var answer = send(
                 "POST",
@@ -74,7 +74,7 @@ final class House implements AutoCloseable {
         return ask(chore, customer, customer + "@example.com");
     }
 
-    /** A subscription of the account is there. */
+    /** Creates a subscription for the account. */
     void subscribe(String account, String subscription, String plan) {
         send(
                 "POST",
@@ -98,23 +98,23 @@ final class House implements AutoCloseable {
         send("POST", path, "");
     }
 
-    // --- seeing
+    // --- observing
 
     JsonNode run(String id) {
         return send("GET", "/runs/" + id, null);
     }
 
-    /** The run as soon as it is in this state; as it is now when it never is. */
+    /** Returns the run as soon as it is in this state; on a timeout, as it is then. */
     JsonNode run(String id, String state) {
         return eventually(() -> run(id), run -> run.path("state").asText().equals(state));
     }
 
-    /** What was noted about an account, in no order. */
+    /** The facts about an account, in no order. */
     List<JsonNode> facts(String account) {
         return items("/db/Event?limit=1000&where=" + encoded("{\"account\":\"" + account + "\"}"));
     }
 
-    /** The types of what was noted about an account, as soon as there are so many. */
+    /** The types of the facts about an account, as soon as there are this many. */
     List<String> notes(String account, int count) {
         return eventually(() -> facts(account), facts -> facts.size() >= count).stream()
                 .map(fact -> fact.at("/state/type").asText())
@@ -139,12 +139,12 @@ final class House implements AutoCloseable {
         return send("GET", path, null).path("items").valueStream().toList();
     }
 
-    /** Whether no run is at work. */
+    /** Whether no run is executing. */
     boolean idle(String rule) {
         return items("/runs?state=running&rule=" + rule).isEmpty();
     }
 
-    /** Asks again and again until the answer is as wanted; gives the last one when it never is. */
+    /** Polls until the result matches; on a timeout, returns the last one. */
     static <T> T eventually(Supplier<T> ask, Predicate<T> wanted) {
         long end = System.nanoTime() + PATIENCE.toNanos();
         var answer = ask.get();
@@ -155,7 +155,7 @@ final class House implements AutoCloseable {
         return answer;
     }
 
-    /** Lets time pass in which something must not happen; the instant that was meant to come is then over. */
+    /** Waits out a period in which something must not happen. */
     static void pass(Duration time) {
         long end = System.nanoTime() + time.toNanos();
         for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {
@@ -175,7 +175,7 @@ final class House implements AutoCloseable {
         return Json.parse(response.body());
     }
 
-    /** The answer, whether it is a refusal or not. */
+    /** Returns the response, even if it is a refusal. */
     HttpResponse<String> exchange(String method, String path, @Nullable String body, String... headers) {
         var request = HttpRequest.newBuilder(URI.create(node.url() + path))
                 .timeout(Duration.ofSeconds(30))

@@ -23,7 +23,7 @@ public final class Labours implements Business {
             mark(touch, "out");
         });
 
-        // Each waits until the other is in: in turns, neither would ever see that.
+        // Each run waits until the other has begun, which neither would see if they took turns.
         final Rule parallel = on($.Lamp.met, touch -> {
                     mark(touch, "in");
                     World.sees(touch.lamp(), "in");
@@ -45,7 +45,7 @@ public final class Labours implements Business {
     }
 
     static final class Trying {
-        // The first try sees the same time, id and chance as the second, and its steps are not taken again.
+        // The first attempt sees the same time, id and random values as the second, and its steps are not repeated.
         final Rule flickered = on($.Lamp.flickered, touch -> {
                     note(touch.lamp(), "once");
                     var seen =

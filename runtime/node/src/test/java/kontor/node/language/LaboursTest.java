@@ -60,7 +60,7 @@ class LaboursTest {
         assertThat(lodge.notes(lamp, 1)).containsExactly("bright");
     }
 
-    // --- trying again
+    // --- retrying
 
     @Test
     void aSecondTrySeesTheSameTimeIdsAndChanceAndRepeatsNoStep() {

@@ -13,7 +13,7 @@ import kontor.kernel.model.Json;
 import kontor.sdk.Business;
 import org.jspecify.annotations.Nullable;
 
-/** A house with lamps: what a test says to it and sees of it. */
+/** A {@link House} with lamps, with helpers to drive and observe it. */
 final class Lodge implements AutoCloseable {
     private final House house;
 
@@ -37,12 +37,12 @@ final class Lodge implements AutoCloseable {
         return "{\"type\":\"%s\",\"data\":%s}".formatted(type, data);
     }
 
-    /** Something happens; gives the answer. */
+    /** Sends an event and returns the response. */
     JsonNode happens(String type, String data) {
         return house.send("POST", "/events", event(type, data));
     }
 
-    /** Something happens; gives the answer once every run it started has ended. */
+    /** Sends an event and returns the response once all its runs have ended. */
     JsonNode done(String type, String data) {
         return Json.parse(house.exchange("POST", "/events", event(type, data), "Prefer", "wait=30")
                 .body());
@@ -52,7 +52,7 @@ final class Lodge implements AutoCloseable {
         return Json.text(Json.object().put("lamp", lamp).put("other", other).put("number", number));
     }
 
-    /** Something happens to a lamp; gives its one run. */
+    /** Sends an event about a lamp and returns its one run. */
     String touched(String verb, String lamp, @Nullable String other, long number) {
         return happens("Lamp." + verb, touch(lamp, other, number))
                 .at("/runs/0/id")
@@ -63,7 +63,7 @@ final class Lodge implements AutoCloseable {
         return touched(verb, lamp, null, 1);
     }
 
-    /** The same many times at once, in this order, for numbers from 0. */
+    /** Sends many such events at once, in order, numbered from 0. */
     void touchedOften(String verb, String lamp, int times) {
         batch("Lamp." + verb, IntStream.range(0, times).mapToObj(i -> touch(lamp, null, i)));
     }
@@ -80,7 +80,7 @@ final class Lodge implements AutoCloseable {
         }
     }
 
-    /** Asks for an operation on the entities; gives what came of it. */
+    /** Requests an operation on the entities and returns its outcome. */
     String operate(String lamp, String what) {
         var answer = done("Lamp.operate", "{\"lamp\":\"%s\",\"what\":\"%s\"}".formatted(lamp, what));
         return answer.at("/result/text").asText(answer.toString());
@@ -98,7 +98,7 @@ final class Lodge implements AutoCloseable {
         return house.send("GET", "/db/Lamp/" + id, null).path("state");
     }
 
-    /** What is written on a lamp. */
+    /** The marks on a lamp. */
     List<String> marks(String lamp) {
         return lamp(lamp).path("marks").valueStream().map(JsonNode::asText).toList();
     }
@@ -117,7 +117,7 @@ final class Lodge implements AutoCloseable {
                 .toList();
     }
 
-    /** What was noted, as soon as there is so much. */
+    /** Returns the notes as soon as there are this many. */
     List<String> notes(String about, int count) {
         return eventually(() -> notes(about), notes -> notes.size() >= count);
     }
@@ -128,7 +128,7 @@ final class Lodge implements AutoCloseable {
                 .asLong();
     }
 
-    /** Waits until no run of the rule is at work. */
+    /** Waits until no run of the rule is executing. */
     void awaitIdle(String rule) {
         eventually(() -> house.idle(rule), idle -> idle);
     }

@@ -9,7 +9,7 @@ import kontor.node.language.words.Lamp.Touch;
 import kontor.sdk.Business;
 import kontor.sdk.Rule;
 
-/** Rules that something is owed to while the node is down, and schedules. */
+/** Schedules, and rules that become due while the node is down. */
 public final class Nights implements Business {
     final Rule dozed = on($.Lamp.dozed, touch -> {
         sleep(seconds(2));
@@ -26,7 +26,7 @@ public final class Nights implements Business {
         note(touch.lamp(), "bell " + bell.number());
     });
 
-    // Longer at work than a second: ticks come while an earlier one is not done.
+    // Takes longer than a second, so ticks arrive while an earlier one is running.
     final Rule slow = every("* * * * * *", () -> {
         World.sees("slow", "begins");
         World.work(Duration.ofMillis(1_400));

@@ -5,7 +5,7 @@ import static kontor.sdk.Do.*;
 import kontor.node.language.words.$;
 import kontor.node.language.words.Note;
 
-/** What rules write down for a test to read. */
+/** Lets rules write notes for a test to read. */
 final class Notes {
     private Notes() {}
 

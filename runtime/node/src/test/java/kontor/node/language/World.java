@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 
-/** The outside world of the rules under test: no run records what it says, so each try may find it changed. */
+/** The outside world of the rules under test. No run records its state, so each attempt may find it changed. */
 public final class World {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final Map<String, List<String>> SEEN = new ConcurrentHashMap<>();
@@ -16,14 +16,14 @@ public final class World {
 
     private World() {}
 
-    /** A try tells what it sees; gives how many have. */
+    /** Records what an attempt sees, and returns the number of attempts so far. */
     static int sees(String about, String what) {
         var seen = SEEN.computeIfAbsent(about, _ -> new CopyOnWriteArrayList<>());
         seen.add(what);
         return seen.size();
     }
 
-    /** What the tries saw, in order. */
+    /** The observations of the attempts, in order. */
     static List<String> seen(String about) {
         return List.copyOf(SEEN.getOrDefault(about, List.of()));
     }
@@ -36,7 +36,7 @@ public final class World {
         return OPEN.contains(gate);
     }
 
-    /** Stays at work until the gate is open. */
+    /** Keeps the run busy until the gate opens. */
     static void workUntilOpen(String gate) {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (!isOpen(gate) && System.nanoTime() < end) {
@@ -44,7 +44,7 @@ public final class World {
         }
     }
 
-    /** Is at work for a while. */
+    /** Keeps the run busy for a while. */
     static void work(Duration time) {
         long end = System.nanoTime() + time.toNanos();
         for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {

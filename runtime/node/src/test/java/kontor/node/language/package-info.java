@@ -1,4 +1,4 @@
-/** What the language promises, on a node with a small business of its own, seen over HTTP. */
+/** Tests the language's guarantees over HTTP, on a node with a small business of its own. */
 @NullMarked
 package kontor.node.language;
 

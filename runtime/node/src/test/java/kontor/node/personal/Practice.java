@@ -148,7 +148,7 @@ public final class Practice {
         return sleeping;
     }
 
-    /** All that a node shows of its rows, histories, messages and runs, in lower case. */
+    /** Everything that a node shows of its rows, histories, messages and runs, in lower case. */
     public static String shown(Operator desk) {
         var all = new StringBuilder();
         for (var noun : List.of("Client", "Visit", "Delivery")) {

@@ -20,7 +20,7 @@ import kontor.kernel.model.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A mail to everybody goes on after the node is killed in the middle of it: nobody gets it twice, nobody is left out. */
+/** A mail to all readers continues after the node is killed halfway: nobody gets it twice, and nobody is left out. */
 class AudienceKillNineIT {
     private static final int PAID = 1_000;
     private static final int FREE = 500;

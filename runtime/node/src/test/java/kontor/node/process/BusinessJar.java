@@ -32,14 +32,14 @@ final class BusinessJar {
         return jar;
     }
 
-    /** Packs the compiled classes of a package and its words, which one class of it is a business of. */
+    /** Packs the compiled classes of a business's package and its words. */
     static Path of(Path folder, Class<?> business) throws IOException {
         var compiled = Path.of(
                 business.getProtectionDomain().getCodeSource().getLocation().getPath());
         if (Files.isDirectory(compiled)) {
             return pack(folder, business, compiled);
         }
-        // The tests come as a jar where another module runs them.
+        // The tests are in a jar when another module runs them.
         try (var jar = FileSystems.newFileSystem(compiled)) {
             return pack(folder, business, jar.getPath("/"));
         }

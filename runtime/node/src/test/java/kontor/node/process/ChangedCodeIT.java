@@ -14,7 +14,7 @@ import kontor.kernel.model.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What happens to runs when the code of their rules is mended, changed or taken away between two starts. */
+/** The fate of runs when their rules are fixed, changed or removed between two starts. */
 class ChangedCodeIT {
     private static final String HEAD = """
             import static kontor.sdk.Do.*;

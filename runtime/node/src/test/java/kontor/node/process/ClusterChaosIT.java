@@ -45,18 +45,18 @@ class ClusterChaosIT {
     private static final String LONG = "kontor.chaos";
 
     static final boolean IS_LONG = "long".equals(System.getProperty(LONG));
-    /** Seconds that a node stands still: longer than a takeover. */
+    /** The seconds that a node is paused: longer than a takeover. */
     private static final int STILL = IS_LONG ? 90 : 30;
     /** Seconds without Cassandra: longer than any time-out. */
     private static final int AWAY = IS_LONG ? 60 : 20;
 
     private static final int NODES = 3;
     private static final int CLIENTS = 12;
-    /** Little enough that two cores can keep the pace beside all that runs on them. */
+    /** Low enough for two cores to keep up, next to everything else that runs on them. */
     private static final double PER_SECOND = 12;
     /** Each shard costs a claim and a recovery at each takeover, and adds no other case. */
     private static final int SHARDS = IS_LONG ? 128 : 18;
-    /** So many subjects that shards of each node are asked for. */
+    /** Enough subjects to reach shards on every node. */
     private static final int SUBJECTS = 48;
 
     @TempDir
@@ -165,7 +165,7 @@ class ClusterChaosIT {
         load("between");
         pass(3);
         var from = load.rates().second();
-        // What the node writes is in Cassandra, the answers are on the way: there it stops.
+        // The node is paused when its writes are in Cassandra but the responses are still in transit.
         cluster.holdAnswersOfStore(1);
         LockSupport.parkNanos(Duration.ofMillis(100 + random.nextInt(200)).toNanos());
         cluster.node(1).pause();
@@ -252,7 +252,7 @@ class ClusterChaosIT {
         nothingIsLostOrDoubled(from);
     }
 
-    /** What was settled after each fault is settled for good: nobody who was away has added to it later. */
+    /** The state after each fault is final: no node that was away has added to it later. */
     @Test
     @Order(9)
     void allOfItIsStillThereOnceAtTheEnd() throws IOException {

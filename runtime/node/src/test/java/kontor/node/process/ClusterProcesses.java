@@ -15,8 +15,8 @@ import kontor.node.history.Nodes;
 import kontor.testkit.FreePorts;
 
 /**
- * Several nodes as processes on one Cassandra. What they say to each other and to Cassandra goes through wires that a test can
- * cut.
+ * Several nodes as processes on one Cassandra. Their traffic to each other and to Cassandra goes through wires that a
+ * test can cut.
  */
 final class ClusterProcesses implements AutoCloseable {
     private final List<NodeProcess> nodes = new ArrayList<>();
@@ -26,7 +26,7 @@ final class ClusterProcesses implements AutoCloseable {
 
     private ClusterProcesses() {}
 
-    /** Starts so many nodes, with the folder's {@code kontor.conf} where there is one, and waits until all are ready. */
+    /** Starts this many nodes, with the folder's {@code kontor.conf} if there is one, and waits until all are ready. */
     static ClusterProcesses start(
             Path folder, int cassandra, int count, List<Path> businesses, String keyspace, List<String> flags)
             throws IOException {
@@ -87,13 +87,13 @@ final class ClusterProcesses implements AutoCloseable {
             nodes.add(NodeProcess.launch(
                     Files.createDirectories(folder.resolve("node-" + i)), businesses, environment, own));
             if (i == 0) {
-                // It makes the tables and forms the cluster.
+                // The first node creates the tables and forms the cluster.
                 nodes.getFirst().awaitReady();
             }
         }
     }
 
-    /** Which node a connection comes from; -1 where it is none of them. */
+    /** Returns the node that a connection comes from, or -1. */
     private int origin(Socket connection) {
         return IntStream.range(0, nodes.size())
                 .filter(i -> Connections.isOf(connection, nodes.get(i).pid()))
@@ -119,17 +119,17 @@ final class ClusterProcesses implements AutoCloseable {
         apart.add(node);
     }
 
-    /** Mends what was cut; what was held on the way arrives now. */
+    /** Heals the partition; traffic that was held arrives now. */
     void mend() {
         apart.clear();
     }
 
-    /** Holds what Cassandra answers to a node: what it writes is there, and it does not know. */
+    /** Holds back Cassandra's responses to a node, so that its writes succeed without its knowing. */
     void holdAnswersOfStore(int node) {
         unanswered.add(node);
     }
 
-    /** Lets what was held arrive. */
+    /** Delivers the responses that were held. */
     void releaseAnswersOfStore() {
         unanswered.clear();
     }
@@ -140,7 +140,7 @@ final class ClusterProcesses implements AutoCloseable {
         }
     }
 
-    /** Starts those again that have ended, and waits until all are ready. */
+    /** Restarts the nodes that have exited, and waits until all are ready. */
     void makeWhole() throws IOException {
         mend();
         releaseAnswersOfStore();

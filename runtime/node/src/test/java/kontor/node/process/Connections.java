@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Whose connection it is: read from Linux's own tables. */
+/** Finds the process that owns a connection, from Linux's own tables. */
 final class Connections {
     private Connections() {}
 
@@ -27,12 +27,12 @@ final class Connections {
         try {
             return Files.readSymbolicLink(file).toString().equals(what);
         } catch (IOException e) {
-            // Closed meanwhile.
+            // Closed in the meantime.
             return false;
         }
     }
 
-    /** The number of the socket with this port of its own and this port of the other side. */
+    /** The inode of the socket with these local and remote ports. */
     private static String inode(int own, int other) {
         for (var table : new String[] {"/proc/net/tcp", "/proc/net/tcp6"}) {
             try (Stream<String> lines = Files.lines(Path.of(table))) {

@@ -13,7 +13,7 @@ import kontor.kernel.model.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The figures of the last hour outlive a node that is killed. */
+/** The metrics of the last hour survive a kill. */
 class FiguresKillNineIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -14,7 +14,7 @@ import kontor.node.history.Nodes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The embedded node keeps what the cluster's checker asks for, though it is killed under load. */
+/** The embedded node passes the cluster's history checker although it is killed under load. */
 class HistoryKillNineIT {
     private static final int KILLS = 2;
 

@@ -22,7 +22,7 @@ import kontor.kernel.model.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nothing is lost or doubled when the node is killed under load and the client sends again what was not answered. */
+/** Nothing is lost or duplicated when the node is killed under load and the client retries unanswered requests. */
 class KillNineIT {
     private static final int SIGNUPS = 3_000;
     private static final int CONNECTIONS = 32;

@@ -64,7 +64,7 @@ final class NodeProcess implements AutoCloseable {
         return launchPlain(folder, businesses, environment, all);
     }
 
-    /** The same with exactly these flags. */
+    /** Like {@code launch}, but with exactly these flags. */
     static NodeProcess launchPlain(
             Path folder, List<Path> businesses, Map<String, String> environment, List<String> flags)
             throws IOException {
@@ -141,7 +141,7 @@ final class NodeProcess implements AutoCloseable {
         }
     }
 
-    /** What the process has said so far. */
+    /** The process's output so far. */
     String log() throws IOException {
         var log = folder.resolve("node.log");
         return Files.exists(log) ? Files.readString(log) : "";
@@ -190,7 +190,7 @@ final class NodeProcess implements AutoCloseable {
         signal("STOP");
     }
 
-    /** Lets a stopped process go on. */
+    /** Resumes a paused process. */
     void resume() {
         signal("CONT");
     }

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the JVM keeps of a node's start, so that the many later ones need half the time (JEP 514). For one jar and one JVM; a JVM
- * that it does not fit starts without it.
+ * The JVM's cache of a node's start (JEP 514), which halves the time of the many later starts. It is specific to one
+ * jar and one JVM; any other JVM starts without it.
  */
 final class StartUpCache {
     private static final Duration RECORDING = Duration.ofMinutes(3);

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * One trace from a caller through a run that sleeps, a node that is killed meanwhile, the run's waking, what it sends, and
- * the run of that, out to whom it calls; and the ids of it in every line that is logged.
+ * One trace from a caller through a sleeping run, a kill of the node during the sleep, the run's waking, the message
+ * that it sends and that message's run, to the service that it calls. Every log line has the trace's ids.
  */
 class TracesIT {
     private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";

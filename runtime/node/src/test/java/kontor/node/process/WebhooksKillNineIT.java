@@ -131,7 +131,7 @@ class WebhooksKillNineIT {
         assertInOrder(partner.taken(), rounds);
     }
 
-    // The request that was under way may come twice, but never after a later one.
+    // The request that was in flight may arrive twice, but never after a later one.
     private static void assertInOrder(List<Request> requests, int rounds) {
         var bySubject = requests.stream()
                 .map(Request::json)

@@ -15,8 +15,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.ToIntFunction;
 
 /**
- * A port whose connections go on to another port, as long as a gate is open. What comes while it is closed is held, and goes on
- * when it opens: as a network does that was cut for less time than TCP has patience.
+ * Forwards a port's connections to another port while a gate is open. Bytes that arrive while it is closed are held
+ * until it opens, as in a network outage shorter than TCP's timeout.
  */
 final class Wire implements AutoCloseable {
     private final ServerSocket server;
@@ -28,13 +28,13 @@ final class Wire implements AutoCloseable {
     /** Whether bytes pass. */
     interface Gate {
         /**
-         * @param origin who made the connection
-         * @param forth whether the bytes go the way in which the connection was made; else back
+         * @param origin the initiator of the connection
+         * @param forth whether the bytes travel away from the initiator
          */
         boolean isOpen(int origin, boolean forth);
     }
 
-    /** Takes a free port of loopback; {@code origin} tells who has made a connection. */
+    /** Listens on a free loopback port; {@code origin} identifies the initiator of a connection. */
     Wire(int target, ToIntFunction<Socket> origin, Gate gate) throws IOException {
         this.target = target;
         this.origin = origin;
@@ -73,7 +73,7 @@ final class Wire implements AutoCloseable {
             pump(client, behind, from, true);
             pump(behind, client, from, false);
         } catch (IOException e) {
-            // Nobody listens behind: whoever came sees that the connection ends.
+            // Nothing listens at the target, so the client sees the connection close.
             close(client);
         }
     }

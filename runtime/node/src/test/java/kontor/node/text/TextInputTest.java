@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Text comes out as it was typed, or not at all. */
+/** Text is decoded as it was typed, or not at all. */
 class TextInputTest {
     private static final String TEXT = "Name;Größe\r\nJörg Groß;1,85 € – “gut”\r\nÄnne Weiß;Straße\r\n";
 

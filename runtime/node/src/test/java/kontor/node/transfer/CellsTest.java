@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Text that a spreadsheet would carry out stays text, and comes back as it was. */
+/** Text that a spreadsheet would evaluate stays text, and is read back unchanged. */
 class CellsTest {
     @ParameterizedTest
     @ValueSource(strings = {"=1+1", "+49 30 1", "-2", "@here", "\tx", "\rx", "", "'", "'=1", "''", "''-"})

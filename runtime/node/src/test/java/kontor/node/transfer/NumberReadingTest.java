@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Numbers mean what whoever typed them meant, or somebody is asked. */
+/** Numbers are parsed as their author meant them, or the user is asked. */
 class NumberReadingTest {
     private static NumberReading settled(@Nullable Character mark, Questions questions, String... cells) {
         var reading = new NumberReading("Gewicht", mark);
@@ -65,7 +65,7 @@ class NumberReadingTest {
         assertThatThrownBy(() -> read(null, "12", "1.234"))
                 .isInstanceOf(Unclear.class)
                 .hasMessage("column 'Gewicht': '1.234' may mean 1.234 or 1234; say --decimal , or --decimal .");
-        // Each of the others says something else, so that none tells about this one.
+        // The other cells contradict each other, so they do not settle this one.
         assertThatThrownBy(() -> read(null, "1,5", "2.5", "1.234")).isInstanceOf(Unclear.class);
         assertThat(read(',', "1.234")).containsExactly("1234");
         assertThat(read('.', "1.234")).containsExactly("1.234");

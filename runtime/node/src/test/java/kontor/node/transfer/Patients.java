@@ -67,7 +67,6 @@ public final class Patients {
         this.random = random;
     }
 
-    /** The fields. */
     public static NounFields fields() {
         var openApi = Json.object();
         openApi.putObject("components").putObject("schemas").set("Patient", schema());
@@ -82,7 +81,7 @@ public final class Patients {
         return JsonSchema.forApi(Shapes.struct(Patient.class));
     }
 
-    /** A patient as a node keeps it. */
+    /** A patient as a node stores it. */
     public ObjectNode next(String id) {
         var patient = Json.object().put("id", id).put("lastName", text());
         patient.set("firstName", Json.of(maybe(_ -> text())));

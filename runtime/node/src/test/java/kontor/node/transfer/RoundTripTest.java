@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is exported is what is imported, whatever is in it. */
+/** Exported rows are imported unchanged, whatever they contain. */
 class RoundTripTest {
     private static final int ROWS = 300;
 
@@ -59,7 +59,7 @@ class RoundTripTest {
         }
     }
 
-    // A record of which nothing is there comes as its empty parts; the node makes one of it or none.
+    // An absent record is imported as its empty components; the node turns those into a record or null.
     private static ObjectNode withoutEmptyAddress(ObjectNode row) {
         if (row.path("address").properties().stream()
                 .allMatch(part -> part.getValue().isNull())) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Dates and times mean what whoever typed them meant, or somebody is asked. */
+/** Dates and times are parsed as their author meant them, or the user is asked. */
 class TimeReadingTest {
     private static final Known NOTHING = new Known(null, null, null);
     private static final Known BERLIN = new Known(null, null, ZoneId.of("Europe/Berlin"));

@@ -1,4 +1,4 @@
-/** Tests of files with rows: what their cells mean, and that what is written is read back. */
+/** Tests of import and export: the meaning of cells, and round trips. */
 @NullMarked
 package kontor.node.transfer;
 

@@ -86,7 +86,7 @@ public final class Partner implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort() + "/hooks";
     }
 
-    /** Answers with this status from now on. */
+    /** Responds with this status from now on. */
     public void answers(ToIntFunction<Request> chosen) {
         status = chosen;
     }
@@ -100,7 +100,7 @@ public final class Partner implements AutoCloseable {
         return List.copyOf(refused);
     }
 
-    /** Waits until it has taken so many, and returns all. */
+    /** Waits until it has accepted this many requests, and returns all. */
     public List<Request> awaitTaken(int count) {
         await(() -> taken.size() >= count);
         return taken();

@@ -35,7 +35,7 @@ class SenderTest {
         for (var host : List.of("127.0.0.1", "localhost", "2130706433", "[::ffff:127.0.0.1]")) {
             var url = partner.url().replace("127.0.0.1", host).replace("http:", "https:");
             assertThatThrownBy(() -> sender.check(url), url).hasFieldOrPropertyWithValue("code", "KON-4502");
-            // A name may get another address after it was checked.
+            // A name may resolve to another address after it was checked.
             assertThat(post(sender, url).error()).as(url).startsWith("KON-4502");
         }
         assertThat(post(sender, partner.url()).error()).startsWith("KON-4501").contains("use https");

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Noun
 public record Purse(String id, long coins, long gifts) {
-    /** What an entry asks for beside the coin. */
+    /** The effect that an entry requests in addition to the coin. */
     public enum Errand {
         NOTHING,
         /** One mail to the entry's own address. */
@@ -27,9 +27,9 @@ public record Purse(String id, long coins, long gifts) {
      * A coin is put into a purse.
      *
      * @param purse the purse
-     * @param entry the id of this entry, as whoever made it calls it
+     * @param entry the id of this entry, as its client assigned it
      * @param friend another purse, which gets a gift
-     * @param errand what is wanted beside
+     * @param errand the additional effect
      */
     @Verb("filled")
     public record Fill(

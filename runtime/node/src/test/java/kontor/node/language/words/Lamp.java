@@ -27,7 +27,7 @@ public record Lamp(
         @Nullable Mood mood,
         List<String> marks,
         @Nullable Ref<Lamp> twin) {
-    /** How a lamp does. */
+    /** The condition of a lamp. */
     public enum Mood {
         ON,
         OFF,
@@ -74,7 +74,7 @@ public record Lamp(
     public record Touch(@Subject String lamp, @Nullable String other, long number) {}
 
     /**
-     * Wants something done that only one rule does.
+     * Requests an action that only one rule performs.
      *
      * @param lamp the lamp
      */
@@ -98,7 +98,7 @@ public record Lamp(
      * How bright a lamp is.
      *
      * @param lumen the light
-     * @param seal proves it to whoever asked
+     * @param seal proves it to the caller
      */
     public record Measured(long lumen, @Secret @Nullable String seal) {}
 
@@ -112,7 +112,7 @@ public record Lamp(
     public record Operate(@Subject String lamp, String what) {}
 
     /**
-     * What came of an operation.
+     * The outcome of an operation.
      *
      * @param text in words
      */

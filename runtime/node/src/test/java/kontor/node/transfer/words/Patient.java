@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
  * @param insured whether an insurance pays
  * @param status where the patient is in the treatment
  * @param address where the patient lives
- * @param allergies what the patient does not bear
+ * @param allergies the patient's allergies
  * @param email the address for letters
  * @param seenAt when the patient was here last
  * @param stay how long
  * @param wakesAt the hour at which medicine is taken
  * @param next the next appointment, in the clinic's own time
- * @param score a figure from a model
+ * @param score a number from a model
  * @param contacts whom to call
  * @param labels anything else
  */
