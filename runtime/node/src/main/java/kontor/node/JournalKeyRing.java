@@ -1,20 +1,17 @@
 package kontor.node;
 
-import java.util.List;
-import java.util.UUID;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
+import static kontor.node.internal.Futures.await;
+
 import kontor.ingress.access.Keys;
 import kontor.kernel.access.KeyRing;
 import kontor.kernel.access.KeyRingStore;
 import kontor.kernel.message.Wire;
 import kontor.node.config.NodeConfig;
+import kontor.node.internal.Journals;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
-import kontor.store.journal.PlainJournal.Entry;
-import kontor.store.journal.PlainJournal.Packed;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,9 +25,6 @@ public final class JournalKeyRing implements KeyRingStore {
 
     /** This many versions are retained, so that a slow node finds its sequence number taken. */
     private static final int KEPT = 16;
-
-    /** The id of Pekko's serializer of byte arrays. */
-    private static final int BYTES = 4;
 
     private final PlainJournal journal;
 
@@ -67,15 +61,8 @@ public final class JournalKeyRing implements KeyRingStore {
     @Override
     public boolean replace(Version before, KeyRing next) {
         long number = before.number() + 1;
-        var payload = new Packed(BYTES, "", Wire.write(next, KeyRing.class));
-        try {
-            await(journal.append(
-                    List.of(new Entry(NAME, number, 0, UUID.randomUUID().toString(), "", payload, null))));
-        } catch (KontorException e) {
-            if (e.code().equals("KON-3009")) {
-                return false;
-            }
-            throw e;
+        if (!Journals.tryAppend(journal, NAME, number, Wire.write(next, KeyRing.class))) {
+            return false;
         }
         // The sequence number may have been free only because that version was deleted long ago.
         if (!await(journal.read(NAME, number + KEPT, Long.MAX_VALUE, 1)).isEmpty()) {
@@ -92,14 +79,6 @@ public final class JournalKeyRing implements KeyRingStore {
             await(journal.delete(NAME, number));
         } catch (KontorException e) {
             LOG.info("old versions of the keys will be deleted with the next change: {}", e.toString());
-        }
-    }
-
-    private static <T> T await(CompletionStage<T> stage) {
-        try {
-            return stage.toCompletableFuture().join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof KontorException refused ? refused : e;
         }
     }
 }

@@ -4,6 +4,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import kontor.node.cli.FolderOptions;
+import kontor.node.cli.PortOption;
 import kontor.node.config.NodeConfig;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,11 +38,8 @@ final class RunCommand implements Callable<Integer> {
     @Mixin
     private final FolderOptions folder = new FolderOptions();
 
-    @Option(
-            names = "--port",
-            paramLabel = "PORT",
-            description = "The HTTP port, 0 for any free one. Or KONTOR_HTTP_PORT.")
-    private @Nullable Integer port;
+    @Mixin
+    private final PortOption port = new PortOption();
 
     @Option(
             names = "--allow-lost-rules",
@@ -93,8 +91,7 @@ final class RunCommand implements Callable<Integer> {
     }
 
     private NodeConfig config() {
-        var config = folder.config().withLostRules(allowLostRules);
-        return port == null ? config : config.withPort(port);
+        return port.applyTo(folder.config().withLostRules(allowLostRules));
     }
 
     private static void say(KontorNode node, Businesses businesses) {

@@ -54,18 +54,14 @@ final class CheckCommand extends NodeCommand {
 
     @Override
     int run(NodeClient client) {
-        if (hasUrl() && folder.hasData()) {
-            throw usage("--url and --data name two stores; give one of them");
-        }
+        var direct = usesStore(folder);
         var config = folder.config();
         var jars = Stream.concat(config.businesses().stream(), more.stream()).toList();
         if (jars.isEmpty()) {
             throw usage("which release? Name all its jars with --business");
         }
         var candidate = new Candidate(Businesses.load(jars));
-        var report = !hasUrl() && (folder.hasData() || folder.hasConf())
-                ? checkStore(candidate, config)
-                : check(candidate, new NodeInventory(client));
+        var report = direct ? checkStore(candidate, config) : check(candidate, new NodeInventory(client));
         var safe = report.isSafe(dropping);
         if (json()) {
             line(((ObjectNode) Json.of(report)).put("safe", safe));

@@ -32,11 +32,8 @@ final class DevCommand extends BaseCommand {
     @Mixin
     private final FolderOptions options = new FolderOptions();
 
-    @Option(
-            names = "--port",
-            paramLabel = "PORT",
-            description = "The HTTP port, 0 for any free one. Or KONTOR_HTTP_PORT.")
-    private @Nullable Integer port;
+    @Mixin
+    private final PortOption port = new PortOption();
 
     @Option(
             names = "--debug",
@@ -91,7 +88,6 @@ final class DevCommand extends BaseCommand {
         var config = options.config();
         var given = commandLine().getParseResult().hasMatchedOption("--data");
         // The data folder is relative to the project, not to the working directory.
-        var placed = given ? config : config.withData(project.resolve(config.data()));
-        return port == null ? placed : placed.withPort(port);
+        return port.applyTo(given ? config : config.withData(project.resolve(config.data())));
     }
 }

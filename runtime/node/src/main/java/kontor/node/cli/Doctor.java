@@ -114,7 +114,8 @@ final class Doctor {
             }
             return Check.ok("access", keys == 0 ? "this machine only, without keys" : Text.count(keys, "key"));
         } catch (IOException e) {
-            return Check.failed("access", "the address " + host + " cannot be resolved", "set http.host to a valid address");
+            return Check.failed(
+                    "access", "the address " + host + " cannot be resolved", "set http.host to a valid address");
         }
     }
 

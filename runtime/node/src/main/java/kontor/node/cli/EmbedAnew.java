@@ -1,5 +1,7 @@
 package kontor.node.cli;
 
+import static kontor.node.internal.Futures.await;
+
 import java.util.List;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Meaning;
@@ -44,15 +46,15 @@ final class EmbedAnew {
     }
 
     private List<String> piece(@Nullable String after) {
-        return RebuildCommand.done(store.notEmbedded(noun.name(), embedder.dimensions(), after, PIECE));
+        return await(store.notEmbedded(noun.name(), embedder.dimensions(), after, PIECE));
     }
 
     // Returns whether the entity has any searchable text.
     private boolean embed(String id) {
-        var entity = RebuildCommand.done(store.entity(noun.name(), id)).orElse(EntityState.NONE);
+        var entity = await(store.entity(noun.name(), id)).orElse(EntityState.NONE);
         var text = Meaning.text(noun, entity.state());
         var vector = text.isEmpty() ? new float[0] : embedder.embed(text);
-        RebuildCommand.done(store.embed(noun.name(), id, entity.version(), vector));
+        await(store.embed(noun.name(), id, entity.version(), vector));
         return !text.isEmpty();
     }
 }

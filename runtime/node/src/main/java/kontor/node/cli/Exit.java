@@ -7,6 +7,7 @@ final class Exit {
     static final int REFUSED = 1;
     /** The command line is invalid. */
     static final int USAGE = 2;
+
     static final int UNREACHABLE = 3;
 
     private Exit() {}

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 import kontor.node.transfer.CsvExport;
 
 /** Exports the rows of a noun as CSV. */
@@ -47,20 +48,14 @@ final class ExportTable {
         }
     }
 
-    /** Reports whether the reader has closed the output. */
-    @FunctionalInterface
-    private interface Gone {
-        boolean now();
-    }
-
-    private boolean rows(CsvExport table, Gone gone) {
+    private boolean rows(CsvExport table, BooleanSupplier outputClosed) {
         var progress = new Progress(err);
         var written = new long[1];
         try {
             Paging.every(client, Address.of("db", noun), items -> {
                 items.forEach(item -> table.write(item.path("state")));
                 table.flush();
-                if (gone.now()) {
+                if (outputClosed.getAsBoolean()) {
                     throw new UncheckedIOException(new IOException("the output was closed"));
                 }
                 written[0] += items.size();

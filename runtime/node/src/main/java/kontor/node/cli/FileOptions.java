@@ -44,8 +44,8 @@ final class FileOptions {
             var plain = value.replaceFirst("(?i)[-_ ]?(bom|sig)$", "");
             var charset = charset(plain);
             if (charset == null) {
-                throw new TypeConversionException(
-                        "'" + value + "' is not a known encoding; expected one such as UTF-8, windows-1252 or UTF-16LE");
+                throw new TypeConversionException("'" + value
+                        + "' is not a known encoding; expected one such as UTF-8, windows-1252 or UTF-16LE");
             }
             return new Encoding(charset, !plain.equals(value));
         }

@@ -55,7 +55,7 @@ final class Follower {
             }
             pause = shown > before ? FIRST_PAUSE : doubled(pause);
             err.println("the connection broke; retrying in " + pause.toMillis() + " ms");
-            pause(pause);
+            NodeClient.pause(pause);
         }
     }
 
@@ -152,14 +152,5 @@ final class Follower {
     private static Duration doubled(Duration pause) {
         var doubled = pause.multipliedBy(2);
         return doubled.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : doubled;
-    }
-
-    private static void pause(Duration pause) {
-        try {
-            Thread.sleep(pause);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Unreachable("interrupted", e);
-        }
     }
 }

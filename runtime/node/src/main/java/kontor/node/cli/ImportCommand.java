@@ -101,7 +101,10 @@ final class ImportCommand extends NodeCommand {
             description = "The start of the hundred-year range for two-digit years, such as 1930.")
     private @Nullable Integer yearsFrom;
 
-    @Option(names = "--zone", paramLabel = "ZONE", description = "The zone of times that have none, such as Europe/Berlin.")
+    @Option(
+            names = "--zone",
+            paramLabel = "ZONE",
+            description = "The zone of times that have none, such as Europe/Berlin.")
     private @Nullable ZoneId zone;
 
     @Option(

@@ -96,8 +96,9 @@ final class KeysCommand extends NodeCommand {
             arity = "1..*",
             split = ",",
             paramLabel = "ROLE",
-            description = "With add: admin, operator, writer, reader, monitor, a role of http.roles, or a permission such as"
-                    + " read:Account.")
+            description =
+                    "With add: admin, operator, writer, reader, monitor, a role of http.roles, or a permission such as"
+                            + " read:Account.")
     private List<String> roles = new ArrayList<>();
 
     @Option(
@@ -116,8 +117,9 @@ final class KeysCommand extends NodeCommand {
 
     @Override
     int run(NodeClient client) {
+        var direct = usesStore(folder);
         checkUsage();
-        var answer = !hasUrl() && (folder.hasData() || folder.hasConf()) ? inStore() : throughNode(client);
+        var answer = direct ? inStore() : throughNode(client);
         if (action == Action.LIST) {
             list(answer.path("items"));
         } else if (json()) {
@@ -132,12 +134,11 @@ final class KeysCommand extends NodeCommand {
     }
 
     private void checkUsage() {
-        if (hasUrl() && folder.hasData()) {
-            throw usage("--url and --data name two stores; give one of them");
-        }
         if (name.isEmpty() != (action == Action.LIST)) {
             throw usage(
-                    name.isEmpty() ? "which key? Give its name, as in: keys " + action + " NAME" : "list takes no name");
+                    name.isEmpty()
+                            ? "which key? Give its name, as in: keys " + action + " NAME"
+                            : "list takes no name");
         }
         if (action == Action.ADD && roles.isEmpty()) {
             throw usage("which roles? Give at least one, such as --role reader");

@@ -144,8 +144,19 @@ final class NodeClient implements AutoCloseable {
     private Unreachable stranger(HttpResponse<?> response) {
         var type = response.headers().firstValue("Content-Type").orElse("nothing");
         return new Unreachable(
-                "the server at " + url + " is not a Kontor node: " + response.statusCode() + " with " + Text.plain(type),
+                "the server at " + url + " is not a Kontor node: " + response.statusCode() + " with "
+                        + Text.plain(type),
                 null);
+    }
+
+    /** Waits between two requests. */
+    static void pause(Duration time) {
+        try {
+            Thread.sleep(time);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Unreachable("interrupted", e);
+        }
     }
 
     @Override

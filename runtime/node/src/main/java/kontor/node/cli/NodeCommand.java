@@ -37,6 +37,14 @@ abstract class NodeCommand extends BaseCommand {
         return url != null;
     }
 
+    /** Returns whether the options select the store itself instead of a node. Naming both is wrong usage. */
+    final boolean usesStore(FolderOptions folder) {
+        if (hasUrl() && folder.hasData()) {
+            throw usage("--url and --data name two stores; give one of them");
+        }
+        return !hasUrl() && (folder.hasData() || folder.hasConf());
+    }
+
     final boolean json() {
         return json;
     }

@@ -1,8 +1,8 @@
 package kontor.node.cli;
 
+import static kontor.node.internal.Futures.await;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import kontor.connectors.ai.MiniLm;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Meters;
@@ -42,7 +42,7 @@ final class RebuildCommand extends BaseCommand {
         try (var store = PersonalStore.ofCommand(OpenStore.withoutNouns(config, Meters.NONE), config.personalKeys())) {
             var model = candidate.modelIn(store);
             store.adopt(model);
-            long rows = done(store.rebuild(noun, row -> progress.at(Text.count(row, "row"))));
+            long rows = await(store.rebuild(noun, row -> progress.at(Text.count(row, "row"))));
             var known = model.noun(noun);
             long texts = known == null ? 0 : new EmbedAnew(store, known, new MiniLm()).all(progress);
             progress.done(told(rows, texts));
@@ -60,17 +60,5 @@ final class RebuildCommand extends BaseCommand {
     private String told(long rows, long texts) {
         return Text.count(rows, "row") + " of " + Text.plain(noun) + " rebuilt"
                 + (texts == 0 ? "" : ", " + Text.count(texts, "text") + " embedded");
-    }
-
-    /** The result; what it failed with as it was. */
-    static <T> T done(CompletionStage<T> stage) {
-        try {
-            return stage.toCompletableFuture().join();
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof RuntimeException cause) {
-                throw cause;
-            }
-            throw e;
-        }
     }
 }

@@ -26,7 +26,7 @@ final class RunFollower {
                 return run;
             }
             progress.at(told(run));
-            pause();
+            NodeClient.pause(PAUSE);
         }
     }
 
@@ -65,14 +65,5 @@ final class RunFollower {
             }
         }
         return rows;
-    }
-
-    private static void pause() {
-        try {
-            Thread.sleep(PAUSE);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Unreachable("interrupted", e);
-        }
     }
 }

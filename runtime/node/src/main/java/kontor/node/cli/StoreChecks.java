@@ -1,5 +1,7 @@
 package kontor.node.cli;
 
+import static kontor.node.internal.Futures.await;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,7 +100,7 @@ final class StoreChecks {
 
     private Check integrity(JournalStore store) {
         var seen = new long[1];
-        var problems = RebuildCommand.done(store.verify(entities -> {
+        var problems = await(store.verify(entities -> {
             seen[0] = entities;
             progress.at("checking: " + entity(entities));
         }));
@@ -151,7 +153,7 @@ final class StoreChecks {
         try {
             var folder = Files.createTempDirectory("kontor-doctor");
             try (var store = open(folder)) {
-                RebuildCommand.done(store.verify(_ -> {}));
+                await(store.verify(_ -> {}));
             } finally {
                 Folders.delete(folder);
             }

@@ -45,10 +45,6 @@ final class Table {
         return this;
     }
 
-    boolean isEmpty() {
-        return rows.isEmpty();
-    }
-
     /** Prints the table, within the given width if possible. */
     void print(PrintWriter out, int width) {
         var widths = widths(width);

@@ -114,8 +114,8 @@ final class Times {
             try {
                 return TimeText.instant(value);
             } catch (DateTimeException e) {
-                throw new TypeConversionException(
-                        e.getMessage() + ", a day such as 2026-11-01, or an age such as 15m, 2h or 7d; got '" + value + "'");
+                throw new TypeConversionException(e.getMessage()
+                        + ", a day such as 2026-11-01, or an age such as 15m, 2h or 7d; got '" + value + "'");
             }
         }
 

@@ -1,5 +1,7 @@
 package kontor.node.cli;
 
+import static kontor.node.internal.Futures.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -9,11 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import kontor.kernel.model.Json;
 import kontor.node.transfer.ImportFile.Item;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Uploads rows to a node in concurrent batches, and reports each row's outcome in file order. Sending a row twice is
@@ -79,21 +81,13 @@ final class Uploads {
 
     private void settle() {
         var first = sent.remove();
-        var answers = joined(first.answers).iterator();
+        var answers = await(first.answers).iterator();
         for (var item : first.items) {
             outcomes.accept(item, item.reason() == null ? answers.next() : refused(item.reason()));
         }
     }
 
-    private static List<JsonNode> joined(CompletableFuture<List<JsonNode>> answers) {
-        try {
-            return answers.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException failure ? failure : e;
-        }
-    }
-
-    private static JsonNode refused(@org.jspecify.annotations.Nullable String reason) {
+    private static JsonNode refused(@Nullable String reason) {
         return Json.object().put("outcome", "refused").put("detail", reason);
     }
 
@@ -112,7 +106,7 @@ final class Uploads {
             if (again.isEmpty()) {
                 break;
             }
-            pause(attempt);
+            backOff(attempt);
             var later = posted(again.stream().map(rows::get).toList(), attempt);
             for (int i = 0; i < later.size(); i++) {
                 answers.set(again.get(i), later.get(i));
@@ -136,7 +130,7 @@ final class Uploads {
                 return smaller(rows, refused);
             }
             if (refused.passes() && attempt < ATTEMPTS) {
-                pause(attempt);
+                backOff(attempt);
                 return posted(rows, attempt + 1);
             }
             throw refused;
@@ -153,12 +147,7 @@ final class Uploads {
         return answers;
     }
 
-    private static void pause(int attempt) {
-        try {
-            Thread.sleep(Duration.ofMillis(200L << Math.min(attempt, 6)));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Unreachable("interrupted", e);
-        }
+    private static void backOff(int attempt) {
+        NodeClient.pause(Duration.ofMillis(200L << Math.min(attempt, 6)));
     }
 }

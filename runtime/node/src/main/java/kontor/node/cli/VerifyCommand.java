@@ -1,5 +1,7 @@
 package kontor.node.cli;
 
+import static kontor.node.internal.Futures.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,10 +48,8 @@ final class VerifyCommand extends NodeCommand {
 
     @Override
     int run(NodeClient client) {
-        if (hasUrl() && folder.hasData()) {
-            throw usage("--url and --data name two stores; give one of them");
-        }
-        var problems = !hasUrl() && (folder.hasData() || folder.hasConf()) ? ofStore(folder.config()) : ofNode(client);
+        var direct = usesStore(folder);
+        var problems = direct ? ofStore(folder.config()) : ofNode(client);
         if (json()) {
             line(Json.object().put("intact", problems.isEmpty()).set("problems", Json.of(problems)));
         } else if (problems.isEmpty()) {
@@ -107,7 +107,7 @@ final class VerifyCommand extends NodeCommand {
 
     private List<NounModel> nouns(JournalStore store, NodeConfig config, Path scratch) {
         var model = DeployedModel.of(store, scratch, () -> Businesses.load(config.businesses()));
-        var unknown = RebuildCommand.done(store.storedNouns()).stream()
+        var unknown = await(store.storedNouns()).stream()
                 .filter(name -> model.noun(name) == null)
                 .toList();
         if (noun == null && !unknown.isEmpty()) {

@@ -70,7 +70,8 @@ final class AccessPart {
                 .flatMap(word -> texts(role, word).stream().map(target -> Permission.parse(word + ":" + target)))
                 .toList();
         if (permissions.isEmpty()) {
-            throw invalid("the role allows nothing; give it read, write, operate or administer, as in read = [Account]");
+            throw invalid(
+                    "the role allows nothing; give it read, write, operate or administer, as in read = [Account]");
         }
         return new Role(name, permissions, texts(role, "groups"), texts(role, "people"));
     }

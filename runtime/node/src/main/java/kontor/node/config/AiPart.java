@@ -5,7 +5,6 @@ import com.typesafe.config.ConfigUtil;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeSet;
 import kontor.connectors.ai.AiSettings;
 import kontor.connectors.ai.AiSettings.Offline;
 import kontor.connectors.ai.AiSettings.Provider;
@@ -23,11 +22,11 @@ final class AiPart {
     static AiSettings read(Source source, Environment environment) {
         var ai = source.config().getConfig("ai");
         var providers = new LinkedHashMap<String, Provider>();
-        for (var name : names(ai.getConfig("providers"))) {
+        for (var name : Source.names(ai.getConfig("providers"))) {
             providers.put(name, provider(source, name, at(ai.getConfig("providers"), name)));
         }
         var models = new LinkedHashMap<String, Served>();
-        for (var name : names(ai.getConfig("models"))) {
+        for (var name : Source.names(ai.getConfig("models"))) {
             models.put(name, served(name, at(ai.getConfig("models"), name), providers));
         }
         return new AiSettings(
@@ -36,11 +35,6 @@ final class AiPart {
                 models,
                 ai.getDuration("timeout"),
                 environment == Environment.PRODUCTION ? Offline.REFUSED : Offline.ANSWERS);
-    }
-
-    // Sorted: the configuration does not keep an order.
-    private static TreeSet<String> names(Config config) {
-        return new TreeSet<>(config.root().keySet());
     }
 
     // A name such as gpt-4.1 must not be parsed as a path.
@@ -68,7 +62,8 @@ final class AiPart {
         var tokens = config.hasPath("reasoning-tokens") ? config.getInt("reasoning-tokens") : 0;
         if (tokens < 0) {
             throw new KontorException(
-                    "KON-1001", "reasoning-tokens of " + where + " is " + tokens + "; expected 0 or more, such as 8192");
+                    "KON-1001",
+                    "reasoning-tokens of " + where + " is " + tokens + "; expected 0 or more, such as 8192");
         }
         return tokens;
     }
@@ -77,7 +72,8 @@ final class AiPart {
         if (url != null && !url.strip().matches("https?://\\S+")) {
             throw new KontorException(
                     "KON-1001",
-                    "the url of ai.providers." + name + " is '" + url + "'; expected one such as http://localhost:11434/v1");
+                    "the url of ai.providers." + name + " is '" + url
+                            + "'; expected one such as http://localhost:11434/v1");
         }
         return url;
     }

@@ -80,9 +80,9 @@ final class ClusterPart {
                 .toList();
         for (var seed : seeds) {
             if (!seed.matches("[^:]+:\\d{1,5}")) {
-                throw refused(
-                        "'" + seed + "' among KONTOR_CLUSTER_SEEDS or cluster.seeds is not a node's address; expected host:port, such as"
-                                + " kontor-1:25520");
+                throw refused("'" + seed
+                        + "' among KONTOR_CLUSTER_SEEDS or cluster.seeds is not a node's address; expected host:port, such as"
+                        + " kontor-1:25520");
             }
         }
         if (!seeds.isEmpty()) {

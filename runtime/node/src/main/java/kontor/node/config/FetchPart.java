@@ -4,7 +4,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeSet;
 import kontor.connectors.fetch.FetchSettings;
 import kontor.connectors.fetch.FetchSettings.Credential;
 import kontor.sdk.KontorException;
@@ -16,13 +15,13 @@ final class FetchPart {
     static FetchSettings read(Source source) {
         var fetch = source.config().getConfig("fetch");
         var credentials = new LinkedHashMap<String, Credential>();
-        for (var host : names(fetch.getConfig("credentials"))) {
+        for (var host : Source.names(fetch.getConfig("credentials"))) {
             credentials.put(
                     host,
                     credential(source, host, fetch.getConfig("credentials").getConfig(ConfigUtil.joinPath(host))));
         }
         var rewrite = new LinkedHashMap<String, String>();
-        for (var from : names(fetch.getConfig("rewrite"))) {
+        for (var from : Source.names(fetch.getConfig("rewrite"))) {
             rewrite.put(from, fetch.getConfig("rewrite").getString(ConfigUtil.joinPath(from)));
         }
         return new FetchSettings(
@@ -31,11 +30,6 @@ final class FetchPart {
                 fetch.getStringList("allow"),
                 Map.copyOf(credentials),
                 Map.copyOf(rewrite));
-    }
-
-    // Sorted: the configuration does not keep an order.
-    private static TreeSet<String> names(Config config) {
-        return new TreeSet<>(config.root().keySet());
     }
 
     private static Credential credential(Source source, String host, Config config) {

@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kontor.kernel.text.NumberText;
@@ -84,7 +86,8 @@ record Source(Config config, Map<String, String> environment, Map<String, Settin
         } catch (ConfigException e) {
             // Reported below.
         }
-        throw new KontorException("KON-1001", variable + " is '" + value + "'; expected a time with its unit, such as 60 s");
+        throw new KontorException(
+                "KON-1001", variable + " is '" + value + "'; expected a time with its unit, such as 60 s");
     }
 
     /** Returns an enum constant, ignoring case. */
@@ -209,6 +212,11 @@ record Source(Config config, Map<String, String> environment, Map<String, Settin
                             + " takes them as they are)");
         }
         return stripped;
+    }
+
+    /** Returns the names of a section's entries, sorted because the configuration does not preserve their order. */
+    static SortedSet<String> names(Config section) {
+        return new TreeSet<>(section.root().keySet());
     }
 
     /** Returns the text of a file. */

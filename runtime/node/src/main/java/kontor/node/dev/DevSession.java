@@ -113,7 +113,8 @@ public final class DevSession implements AutoCloseable {
     private void mistake() {
         steps.end();
         node.show(Stream.concat(
-                        Stream.of("The last edit does not run; the previous code keeps running."), steps.problems().stream())
+                        Stream.of("The last edit does not run; the previous code keeps running."),
+                        steps.problems().stream())
                 .toList());
         steps.say(node.isRunning() ? "the previous code keeps running" : "nothing runs yet; waiting for the next edit");
     }

@@ -73,9 +73,9 @@ public final class Candidate {
      * with KON-1115 or KON-1119.
      */
     public Model modelIn(JournalStore store) {
-        var inventory = new StoreInventory(store);
-        var model = code.model().in(inventory.catalog().deploymentOf(id, inventory::manifest));
-        new DataCheck(model, inventory, _ -> {}).refuseUnreadable();
+        var releases = new ReleaseStore(store.plain());
+        var model = releases.model(id, code, releases.read().catalog());
+        new DataCheck(model, new StoreInventory(store, releases, false), _ -> {}).refuseUnreadable();
         return model;
     }
 }

@@ -24,6 +24,6 @@ public final class DeployedModel {
         var businesses = newest.map(release -> Businesses.load(new KeptReleases(releases, scratch).jars(release.id())))
                 .orElseGet(otherwise);
         var candidate = new Candidate(businesses);
-        return candidate.code.model().in(catalog.deploymentOf(candidate.id, releases::manifest));
+        return releases.model(candidate.id, candidate.code, catalog);
     }
 }

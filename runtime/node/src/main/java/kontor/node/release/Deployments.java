@@ -145,7 +145,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
         var id = newest.jars().isEmpty() ? live.get().release() : newest.id();
         try {
             var release = id.equals(live.get().release()) ? running.release() : kept.get(id);
-            var model = release.code.model().in(catalog.deploymentOf(id, releases::manifest));
+            var model = releases.model(id, release.code, catalog);
             live.pause();
             store.adopt(model);
             store.refill(running.since());

@@ -1,24 +1,23 @@
 package kontor.node.release;
 
+import static kontor.node.internal.Futures.await;
+
 import java.io.ByteArrayOutputStream;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
-import java.util.UUID;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Lineage;
+import kontor.kernel.model.Model;
 import kontor.kernel.release.Catalog;
 import kontor.kernel.release.Catalog.Jar;
 import kontor.kernel.release.Manifest;
+import kontor.node.internal.Journals;
 import kontor.sdk.KontorException;
 import kontor.store.journal.PlainJournal;
 import kontor.store.journal.PlainJournal.Bounds;
-import kontor.store.journal.PlainJournal.Entry;
-import kontor.store.journal.PlainJournal.Packed;
 import kontor.store.journal.PlainJournal.Snapshot;
 
 /**
@@ -66,20 +65,8 @@ final class ReleaseStore {
         if (read().sequence != before.sequence) {
             return false;
         }
-        try {
-            await(journal.append(List.of(new Entry(
-                    CATALOG,
-                    before.sequence + 1,
-                    0,
-                    UUID.randomUUID().toString(),
-                    "",
-                    packed(Wire.write(next, Catalog.class)),
-                    null))));
-        } catch (KontorException e) {
-            if (e.code().equals("KON-3009")) {
-                return false;
-            }
-            throw e;
+        if (!Journals.tryAppend(journal, CATALOG, before.sequence + 1, Wire.write(next, Catalog.class))) {
+            return false;
         }
         if (before.sequence > STATES) {
             await(journal.delete(CATALOG, before.sequence - STATES));
@@ -139,6 +126,11 @@ final class ReleaseStore {
         return known;
     }
 
+    /** Returns the model that a release's code has as the newest release of this catalog. */
+    Model model(String id, BusinessCode code, Catalog catalog) {
+        return code.model().in(catalog.deploymentOf(id, this::manifest));
+    }
+
     /** Refused with KON-1035 if the bytes do not match the jar's hash. */
     byte[] bytes(Jar jar) {
         var bytes = load(key(jar));
@@ -166,7 +158,7 @@ final class ReleaseStore {
                     key,
                     from,
                     0,
-                    packed(Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + PIECE))),
+                    Journals.packed(Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + PIECE))),
                     null)));
         }
     }
@@ -178,18 +170,5 @@ final class ReleaseStore {
                     .ifPresent(piece -> bytes.writeBytes(piece.payload().bytes()));
         }
         return bytes.toByteArray();
-    }
-
-    /** As Pekko's serializer of byte arrays packs them. */
-    private static Packed packed(byte[] bytes) {
-        return new Packed(4, "", bytes);
-    }
-
-    static <T> T await(CompletionStage<T> stage) {
-        try {
-            return stage.toCompletableFuture().join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof KontorException refused ? refused : e;
-        }
     }
 }

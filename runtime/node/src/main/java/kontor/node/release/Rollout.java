@@ -1,5 +1,7 @@
 package kontor.node.release;
 
+import static kontor.node.internal.Futures.await;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -59,25 +61,25 @@ final class Rollout {
             LOG.info("release {} is checked against the store", candidate.id);
             report.lines().forEach(report.isSafe(List.of()) ? LOG::info : LOG::warn);
             check.data().refuseUnreadable();
-            var model = modelIn(catalog, candidate);
+            var model = releases.model(candidate.id, candidate.code, catalog);
             refuseLosses(model, report);
             var release = releases.upload(candidate, catalog);
             pause.run();
             store.adopt(model);
             check.data()
                     .unfilled()
-                    .forEach(noun -> ReleaseStore.await(
-                            store.rebuild(noun, rows -> progress(rows + " rows of " + noun + " rebuilt"))));
+                    .forEach(noun ->
+                            await(store.rebuild(noun, rows -> progress(rows + " rows of " + noun + " rebuilt"))));
             catalog.newest().ifPresent(last -> store.refill(last.deployedAt()));
             var next = catalog.with(release.deployed(model.lineage(), PekkoNode.CLOCK.instant()), report.lines());
             if (releases.replace(before, next)) {
-                return new Result(modelIn(next, candidate), next, report);
+                return new Result(releases.model(candidate.id, candidate.code, next), next, report);
             }
         }
     }
 
     private Result again(Candidate candidate, Catalog catalog, Runnable pause) {
-        var model = modelIn(catalog, candidate);
+        var model = releases.model(candidate.id, candidate.code, catalog);
         if (inventory.openRuns().entrySet().stream()
                 .anyMatch(rule -> rule.getValue() > 0 && model.rule(rule.getKey()) == null)) {
             refuseLosses(
@@ -87,10 +89,6 @@ final class Rollout {
         store.adopt(model);
         return new Result(
                 model, catalog, new ChangeReport(candidate.id, List.of(), List.of(), List.of(), List.of(), List.of()));
-    }
-
-    private Model modelIn(Catalog catalog, Candidate candidate) {
-        return candidate.code.model().in(catalog.deploymentOf(candidate.id, releases::manifest));
     }
 
     // The usual cause is a forgotten jar.

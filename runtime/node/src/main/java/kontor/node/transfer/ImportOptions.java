@@ -40,7 +40,8 @@ public record ImportOptions(
 
     public ImportOptions {
         if (dates != null && Order.of(dates) == null) {
-            throw new Unclear("--dates is '" + dates + "'; expected day, month and year in their order, such as d/M/yyyy");
+            throw new Unclear(
+                    "--dates is '" + dates + "'; expected day, month and year in their order, such as d/M/yyyy");
         }
         if (decimal != null && decimal != '.' && decimal != ',') {
             throw new Unclear("--decimal is '" + decimal + "'; expected . or ,");

@@ -17,12 +17,10 @@ import org.jspecify.annotations.Nullable;
 /** The fields of a noun according to a node's OpenAPI description. Fields of nested records have dotted names. */
 public final class NounFields {
     private final String noun;
-    private final Shape.Struct shape;
     private final List<Field> all = new ArrayList<>();
 
     private NounFields(String noun, Shape.Struct shape) {
         this.noun = noun;
-        this.shape = shape;
         collect(List.of(), shape);
     }
 
@@ -63,10 +61,6 @@ public final class NounFields {
 
     String noun() {
         return noun;
-    }
-
-    Shape.Struct shape() {
-        return shape;
     }
 
     /** Returns every field, each record before its components. */

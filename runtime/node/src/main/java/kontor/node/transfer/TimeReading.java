@@ -218,7 +218,8 @@ final class TimeReading implements Reading {
         var offsets = there.getRules().getValidOffsets(local);
         if (offsets.size() != 1) {
             throw Unreadable.expected(
-                    "a time that " + there + " has once on that day (clocks change; add an offset such as +01:00)", cell);
+                    "a time that " + there + " has once on that day (clocks change; add an offset such as +01:00)",
+                    cell);
         }
         return local.atOffset(offsets.getFirst());
     }

@@ -1,5 +1,7 @@
 package kontor.node.webhook;
 
+import static kontor.node.internal.Futures.await;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,12 +27,12 @@ final class LogScan {
     /** Returns the next page, which may be empty even though the replay is not finished. */
     static Page page(Queries store, Model model, Scan scan) {
         var types = EventPatterns.types(model, scan.events());
-        long end = Objects.requireNonNullElseGet(scan.end(), () -> Journals.await(store.lastPosition()));
+        long end = Objects.requireNonNullElseGet(scan.end(), () -> await(store.lastPosition()));
         long after = Objects.requireNonNullElseGet(
                 scan.after(), () -> start(store, scan.since().minus(DISORDER), end));
         var events = new ArrayList<EventRef>();
         for (int reads = 0; reads < MOST_READS && after < end; reads++) {
-            var read = Journals.await(store.messagesAfter(after, READ));
+            var read = await(store.messagesAfter(after, READ));
             if (read.isEmpty()) {
                 after = end;
             }
@@ -56,7 +58,7 @@ final class LogScan {
         long high = end;
         while (low < high) {
             long middle = low + (high - low) / 2;
-            var next = Journals.await(store.messagesAfter(middle, 1));
+            var next = await(store.messagesAfter(middle, 1));
             if (!next.isEmpty() && next.getFirst().message().accepted().isBefore(time)) {
                 low = next.getFirst().position();
             } else {

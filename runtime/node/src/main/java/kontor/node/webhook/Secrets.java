@@ -1,11 +1,14 @@
 package kontor.node.webhook;
 
+import static kontor.node.internal.Futures.await;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import kontor.connectors.webhook.StandardSecrets;
 import kontor.kernel.message.Wire;
+import kontor.node.internal.Journals;
 import kontor.store.journal.PlainJournal;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +46,7 @@ final class Secrets {
 
     Optional<Keys> of(String subscription) {
         // An older entry is left only by a crash during a rotation.
-        var entries = Journals.await(journal.read(name(subscription), 1, Long.MAX_VALUE, 100));
+        var entries = await(journal.read(name(subscription), 1, Long.MAX_VALUE, 100));
         return entries.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Wire.read(entries.getLast().payload().bytes(), Keys.class));
@@ -52,7 +55,7 @@ final class Secrets {
     /** Generates the first or the next secret, at most once per step. */
     void renew(String subscription, Duration overlap, String step, Instant now) {
         var name = name(subscription);
-        long highest = Journals.await(journal.highest(name));
+        long highest = await(journal.highest(name));
         var before = of(subscription).orElse(null);
         if (before != null && before.step().equals(step)) {
             return;
@@ -61,12 +64,12 @@ final class Secrets {
         var keys = new Keys(StandardSecrets.generate(), previous, now.plus(overlap), step);
         Journals.append(journal, name, highest + 1, Wire.write(keys, Keys.class));
         if (highest > 0) {
-            Journals.await(journal.delete(name, highest));
+            await(journal.delete(name, highest));
         }
     }
 
     void delete(String subscription) {
         var name = name(subscription);
-        Journals.await(journal.delete(name, Journals.await(journal.highest(name))));
+        await(journal.delete(name, await(journal.highest(name))));
     }
 }

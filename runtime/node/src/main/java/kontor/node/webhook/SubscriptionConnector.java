@@ -1,5 +1,7 @@
 package kontor.node.webhook;
 
+import static kontor.node.internal.Futures.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -94,7 +96,7 @@ final class SubscriptionConnector implements Connector, Subscribers {
     }
 
     private Attempt post(Post post) {
-        var logged = Journals.await(store.message(post.source(), post.event()));
+        var logged = await(store.message(post.source(), post.event()));
         if (logged.isEmpty()) {
             return new Attempt(Result.MISSING, null, "the message log does not have the event", null);
         }

@@ -1,5 +1,7 @@
 package kontor.node.webhook;
 
+import static kontor.node.internal.Futures.await;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,8 +18,8 @@ import kontor.kernel.model.WebhookWords;
 import kontor.kernel.webhook.EventPatterns;
 import kontor.kernel.webhook.Outgoing.Target;
 import kontor.kernel.where.Filter;
+import kontor.node.internal.Journals;
 import kontor.pekko.LiveModel;
-import kontor.sdk.KontorException;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.WebhookSubscription;
 import kontor.store.journal.JournalStore;
@@ -93,22 +95,16 @@ final class SubscriptionIndex implements AutoCloseable {
             return;
         }
         long next = changes() + 1;
-        try {
-            Journals.append(store.plain(), CHANGES, next, new byte[1]);
-        } catch (KontorException e) {
-            // Another node has incremented the counter since it was read here, which announces this change too.
-            if (!e.code().equals("KON-3009")) {
-                throw e;
-            }
-        }
+        // If the number is taken, another node has just incremented the counter, which announces this change too.
+        Journals.tryAppend(store.plain(), CHANGES, next, new byte[1]);
         if (next > CHANGES_KEPT) {
-            Journals.await(store.plain().delete(CHANGES, next - CHANGES_KEPT));
+            await(store.plain().delete(CHANGES, next - CHANGES_KEPT));
         }
         Thread.sleep(POLL.multipliedBy(POLLS_WAITED));
     }
 
     private long changes() {
-        return Journals.await(store.plain().highest(CHANGES));
+        return await(store.plain().highest(CHANGES));
     }
 
     private void poll() {
@@ -128,8 +124,7 @@ final class SubscriptionIndex implements AutoCloseable {
         if (WebhookWords.sends(models.get())) {
             String cursor = null;
             do {
-                var page =
-                        Journals.await(store.rows($.WebhookSubscription.name(), Filter.EVERY, List.of(), PAGE, cursor));
+                var page = await(store.rows($.WebhookSubscription.name(), Filter.EVERY, List.of(), PAGE, cursor));
                 for (var row : page.items()) {
                     all.add(Objects.requireNonNull(Json.as(Json.of(row.entity().state()), WebhookSubscription.class)));
                 }

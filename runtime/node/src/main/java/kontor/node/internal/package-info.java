@@ -1,0 +1,8 @@
+/**
+ * Helpers that several packages of the node share, and that are not part of its API. Begin with
+ * {@link kontor.node.internal.Journals}.
+ */
+@NullMarked
+package kontor.node.internal;
+
+import org.jspecify.annotations.NullMarked;
