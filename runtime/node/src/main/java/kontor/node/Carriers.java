@@ -21,20 +21,20 @@ final class Carriers {
     private static final Duration LATE = Duration.ofMillis(100);
 
     /** The node stays responsive with this many long computations at a time. */
-    private static final int SPARE = 16;
+    private static final int MAX_EXTRA = 16;
 
     /** The number of consecutive probes that must start on time before the pool shrinks. */
-    private static final int CALM = 25;
+    private static final int PROBES_BEFORE_SHRINK = 25;
 
-    private final int fewest;
+    private final int minSize;
     private final IntConsumer resize;
     private int size;
-    private int calm;
+    private int timelyProbes;
 
-    Carriers(int fewest, IntConsumer resize) {
-        this.fewest = fewest;
+    Carriers(int minSize, IntConsumer resize) {
+        this.minSize = minSize;
         this.resize = resize;
-        this.size = fewest;
+        this.size = minSize;
     }
 
     /** Watches the pool for the rest of the process's life, unless an operator has set its size. */
@@ -70,8 +70,10 @@ final class Carriers {
     }
 
     void probed(boolean inTime) {
-        calm = inTime ? calm + 1 : 0;
-        int wanted = !inTime ? Math.min(2 * size, fewest + SPARE) : calm >= CALM ? fewest : size;
+        timelyProbes = inTime ? timelyProbes + 1 : 0;
+        int wanted = !inTime
+                ? Math.min(2 * size, minSize + MAX_EXTRA)
+                : timelyProbes >= PROBES_BEFORE_SHRINK ? minSize : size;
         if (wanted != size) {
             size = wanted;
             resize.accept(wanted);

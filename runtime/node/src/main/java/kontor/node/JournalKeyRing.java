@@ -24,7 +24,7 @@ public final class JournalKeyRing implements KeyRingStore {
     private static final String NAME = "kontor|keys";
 
     /** This many versions are retained, so that a slow node finds its sequence number taken. */
-    private static final int KEPT = 16;
+    private static final int RETAINED_VERSIONS = 16;
 
     private final PlainJournal journal;
 
@@ -50,7 +50,7 @@ public final class JournalKeyRing implements KeyRingStore {
     public Version read(Version known) {
         // On Cassandra a very late write can lower the highest number, so the versions after it are read, too.
         long from = Math.max(known.number() + 1, await(journal.highest(NAME)));
-        var later = await(journal.read(NAME, from, Long.MAX_VALUE, 2 * KEPT));
+        var later = await(journal.read(NAME, from, Long.MAX_VALUE, 2 * RETAINED_VERSIONS));
         if (later.isEmpty()) {
             return known;
         }
@@ -65,11 +65,12 @@ public final class JournalKeyRing implements KeyRingStore {
             return false;
         }
         // The sequence number may have been free only because that version was deleted long ago.
-        if (!await(journal.read(NAME, number + KEPT, Long.MAX_VALUE, 1)).isEmpty()) {
+        if (!await(journal.read(NAME, number + RETAINED_VERSIONS, Long.MAX_VALUE, 1))
+                .isEmpty()) {
             return false;
         }
-        if (number > KEPT) {
-            deleteUpTo(number - KEPT);
+        if (number > RETAINED_VERSIONS) {
+            deleteUpTo(number - RETAINED_VERSIONS);
         }
         return true;
     }

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 /** A running node: store, shards and HTTP, started in this order and stopped in reverse. */
 public final class KontorNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KontorNode.class);
-    private static final Duration START = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private final NodeConfig config;
     private final JournalStore store;
@@ -118,10 +118,10 @@ public final class KontorNode implements AutoCloseable {
                     meters,
                     system -> StoreExtension.get(system).install(store, PekkoNode.CLOCK));
             opened.push(pekko::close);
-            if (!pekko.awaitReady(START)) {
+            if (!pekko.awaitReady(START_TIMEOUT)) {
                 throw new KontorException(
                         "KON-1034",
-                        "the node is not ready after " + START.toSeconds() + " s: "
+                        "the node is not ready after " + START_TIMEOUT.toSeconds() + " s: "
                                 + pekko.gateway().notReady() + "; see the log");
             }
             var deployed = webhooks.addTo(deployments.deployed());

@@ -44,7 +44,7 @@ public final class Main {
         // The JVM reads this when the first virtual thread starts. It is set here for users who run the jar without the
         // launcher's flags.
         System.getProperties().putIfAbsent("jdk.trackAllThreads", "false");
-        StartUpCache.onlyAfterAStart();
+        StartUpCache.discardUnlessTrained();
         UnsafeWarning.silence();
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();

@@ -30,14 +30,14 @@ import kontor.sdk.KontorException;
  */
 final class OtlpSpans implements Spans {
     private static final ThreadLocal<TraceContext> IDS = new ThreadLocal<>();
-    private static final int LAST_SECONDS = 5;
+    private static final int FLUSH_SECONDS = 5;
 
     private final OpenTelemetrySdk sdk;
     private final Sampler sampler;
     private final Tracer tracer;
 
     /** Supplies ids that are derived from what a span describes, instead of random ones. */
-    private static final class GivenIds implements IdGenerator {
+    private static final class PresetIds implements IdGenerator {
         @Override
         public String generateSpanId() {
             return IDS.get().span();
@@ -73,7 +73,7 @@ final class OtlpSpans implements Spans {
                         configured.set(sampler);
                         return Sampler.alwaysOn();
                     })
-                    .addTracerProviderCustomizer((provider, _) -> provider.setIdGenerator(new GivenIds()))
+                    .addTracerProviderCustomizer((provider, _) -> provider.setIdGenerator(new PresetIds()))
                     .build()
                     .getOpenTelemetrySdk();
             return new OtlpSpans(sdk, Objects.requireNonNull(configured.get()));
@@ -123,6 +123,6 @@ final class OtlpSpans implements Spans {
     /** Flushes the queue, waiting a few seconds at most. */
     @Override
     public void close() {
-        var _ = sdk.shutdown().join(LAST_SECONDS, TimeUnit.SECONDS);
+        var _ = sdk.shutdown().join(FLUSH_SECONDS, TimeUnit.SECONDS);
     }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Deprecated
 public final class RulesCheck {
-    private static final int MOST_RUNS = 100;
+    private static final int MAX_RUNS = 100;
 
     private final Model model;
 
@@ -75,7 +75,7 @@ public final class RulesCheck {
 
     private static List<RunRecord> runs(KontorNode node, @Nullable RunState state, @Nullable String rule) {
         return node.store()
-                .runs(state, rule, MOST_RUNS, null)
+                .runs(state, rule, MAX_RUNS, null)
                 .toCompletableFuture()
                 .join()
                 .items();

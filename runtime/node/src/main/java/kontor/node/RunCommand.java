@@ -69,7 +69,7 @@ final class RunCommand implements Callable<Integer> {
                 stop.countDown();
             });
             StartUpCache.trained();
-            say(node, businesses);
+            printBanner(node, businesses);
             stop.await();
         } finally {
             stopped.countDown();
@@ -94,7 +94,7 @@ final class RunCommand implements Callable<Integer> {
         return port.applyTo(folder.config().withLostRules(allowLostRules));
     }
 
-    private static void say(KontorNode node, Businesses businesses) {
+    private static void printBanner(KontorNode node, Businesses businesses) {
         var url = node.url();
         var madeUp = String.join(", ", node.config().http().madeUp());
         System.out.println("""

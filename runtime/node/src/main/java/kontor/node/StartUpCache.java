@@ -24,7 +24,7 @@ final class StartUpCache {
     }
 
     /** Ensures that the cache is written only if this process has run a node. */
-    static void onlyAfterAStart() {
+    static void discardUnlessTrained() {
         var folder = FOLDER;
         if (folder != null) {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> discard(folder), "start-up cache"));

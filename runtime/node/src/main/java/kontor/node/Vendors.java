@@ -28,7 +28,7 @@ final class Vendors implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Vendors.class);
     private static final String SUPPLIER = "https://supplier.example/";
     private static final String IN_SANDBOX = "sandbox:/";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final List<Connector> connectors;
     private final @Nullable Sandbox sandbox;
@@ -61,18 +61,18 @@ final class Vendors implements AutoCloseable {
     private static List<Connector> connectors(ConnectorSettings settings, Sandbox sandbox) {
         var stripe = settings.stripe() != null
                 ? settings.stripe()
-                : new StripeSettings("sandbox", sandbox.stripe(), PATIENCE);
+                : new StripeSettings("sandbox", sandbox.stripe(), TIMEOUT);
         var shippo = settings.shippo() != null
                 ? settings.shippo()
-                : new ShippoSettings("sandbox", sandbox.shippo(), PATIENCE);
-        say(settings, sandbox);
+                : new ShippoSettings("sandbox", sandbox.shippo(), TIMEOUT);
+        logSandbox(settings, sandbox);
         return List.of(
                 new StripeConnector(stripe),
                 new ShippoConnector(shippo),
                 new FetchConnector(rewriting(settings.fetch(), sandbox)));
     }
 
-    private static void say(ConnectorSettings settings, Sandbox sandbox) {
+    private static void logSandbox(ConnectorSettings settings, Sandbox sandbox) {
         if (settings.stripe() == null && settings.shippo() == null) {
             LOG.info("sandbox for Stripe and Shippo on {}: no money moves, no parcel ships", sandbox.url());
         } else if (settings.stripe() == null) {

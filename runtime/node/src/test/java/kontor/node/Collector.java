@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * A trace collector on loopback. It accepts OTLP over HTTP, and also any other request, acting as an external service.
  */
 public final class Collector implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final HttpServer server;
     private final List<Received> spans = new CopyOnWriteArrayList<>();
@@ -139,7 +139,7 @@ public final class Collector implements AutoCloseable {
 
     /** Waits for a matching span. */
     public Received await(String what, Predicate<Received> wanted) {
-        var until = System.nanoTime() + PATIENCE.toNanos();
+        var until = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             var found = spans.stream().filter(wanted).findFirst();
             if (found.isPresent()) {

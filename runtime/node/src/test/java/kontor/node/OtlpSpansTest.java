@@ -45,7 +45,7 @@ class OtlpSpansTest {
     }
 
     @Test
-    void aSpanComesAsItWasTold() throws IOException {
+    void aSpanArrivesUnchanged() throws IOException {
         try (var collector = Collector.start()) {
             var headers = Files.writeString(
                     folder.resolve("headers"), "# ours\napi-key=a,b%c\nauthorization=Basic c2hvcDo+Pz8/a+b/==\n");
@@ -107,7 +107,7 @@ class OtlpSpansTest {
     }
 
     @Test
-    void thePartOfTheTracesThatIsWantedIsRecordedAlwaysTheSame() throws IOException {
+    void theConfiguredShareOfTracesIsSampledDeterministically() throws IOException {
         var conf = "tracing { otlp-endpoint = \"http://127.0.0.1:1\", sample = 0.25 }";
         try (var spans = spans(conf, Map.of());
                 var others = spans(conf, Map.of())) {
@@ -118,14 +118,16 @@ class OtlpSpansTest {
             var recorded = ids.stream().filter(spans::samples).toList();
             assertThat(recorded).hasSizeBetween(800, 1_200);
             assertThat(ids.stream().filter(others::samples)).containsExactlyElementsOf(recorded);
-            assertThat(spans.records(PLACE)).as("whoever began it has decided").isTrue();
+            assertThat(spans.records(PLACE))
+                    .as("the origin of the trace has decided")
+                    .isTrue();
             assertThat(spans.records(new TraceContext(PLACE.id(), PLACE.span(), false)))
                     .isFalse();
         }
     }
 
     @Test
-    void aCollectorThatIsNotThereStopsNobody() throws IOException {
+    void anUnreachableCollectorBlocksNothing() throws IOException {
         var conf = "tracing { otlp-endpoint = \"http://127.0.0.1:1\", queue = 512 }";
         try (var spans = spans(conf, Map.of("OTEL_EXPORTER_OTLP_TIMEOUT", "200"))) {
             for (int i = 0; i < 20_000; i++) {
@@ -135,7 +137,7 @@ class OtlpSpansTest {
     }
 
     @Test
-    void whatCannotBeMeantIsRefused() {
+    void invalidSettingsAreRefused() {
         var on = "otlp-endpoint = \"http://127.0.0.1:1\"";
         assertThatThrownBy(() -> spans("tracing { " + on + ", sample = 1.5 }", Map.of()))
                 .isInstanceOfSatisfying(
@@ -151,7 +153,7 @@ class OtlpSpansTest {
     }
 
     @Test
-    void settingsDoNotTellTheirSecrets() throws IOException {
+    void settingsDoNotPrintTheirSecrets() throws IOException {
         var environment = Map.of(
                 "OTEL_EXPORTER_OTLP_ENDPOINT", "http://127.0.0.1:1", "OTEL_EXPORTER_OTLP_HEADERS", "api-key=hush-hush");
         var file = Files.writeString(folder.resolve("kontor.conf"), "");

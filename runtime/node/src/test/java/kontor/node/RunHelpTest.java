@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** The help of {@code run} lists the options that it accepts. */
 class RunHelpTest {
     @Test
-    void runTellsItsOptions() {
+    void runListsItsOptions() {
         var said = new StringWriter();
 
         var code = Main.commandLine().setOut(new PrintWriter(said)).execute("run", "--help");

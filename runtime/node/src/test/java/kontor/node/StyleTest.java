@@ -161,7 +161,7 @@ class StyleTest {
                     @Override
                     public Void visitAnnotation(AnnotationTree annotation, Void nothing) {
                         if (annotation.getAnnotationType().toString().matches("(.*\\.)?(Disabled|Ignore)")) {
-                            report(annotation, "a disabled test: mend it or delete it");
+                            report(annotation, "a disabled test: fix it or delete it");
                         }
                         return super.visitAnnotation(annotation, nothing);
                     }

@@ -49,6 +49,6 @@ final class BackupCommand extends BaseCommand {
             err().println("personal data in it can be read only with the keys in " + keys.toAbsolutePath()
                     + ", which are not in the backup; see docs/personal-data.md");
         }
-        return Exit.OK;
+        return ExitCode.OK;
     }
 }

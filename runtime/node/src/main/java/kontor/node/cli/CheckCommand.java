@@ -64,7 +64,7 @@ final class CheckCommand extends NodeCommand {
         var report = direct ? checkStore(candidate, config) : check(candidate, new NodeInventory(client));
         var safe = report.isSafe(dropping);
         if (json()) {
-            line(((ObjectNode) Json.of(report)).put("safe", safe));
+            printJson(((ObjectNode) Json.of(report)).put("safe", safe));
         } else {
             report.lines().forEach(line -> out().println(Text.plain(line)));
             out().println("release " + report.release()
@@ -72,7 +72,7 @@ final class CheckCommand extends NodeCommand {
                             ? " can be deployed"
                             : " is not safe: see the lines in capitals; --dropping accepts those of DATA"));
         }
-        return safe ? Exit.OK : Exit.REFUSED;
+        return safe ? ExitCode.OK : ExitCode.REFUSED;
     }
 
     private ChangeReport checkStore(Candidate candidate, NodeConfig config) {
@@ -95,7 +95,7 @@ final class CheckCommand extends NodeCommand {
 
     private ChangeReport check(Candidate candidate, Inventory store) {
         var progress = new Progress(err());
-        var report = candidate.check(store, Long.MAX_VALUE, progress::at).report();
+        var report = candidate.check(store, Long.MAX_VALUE, progress::update).report();
         progress.clear();
         return report;
     }

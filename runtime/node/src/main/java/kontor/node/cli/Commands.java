@@ -52,14 +52,14 @@ public final class Commands {
      */
     public static CommandLine addTo(CommandLine line) {
         all().forEach(line::addSubcommand);
-        Numbers.addTo(line);
+        NumberConverters.addTo(line);
         line.getSubcommands()
                 .values()
                 .forEach(command -> command.getCommandSpec()
                         .usageMessage()
                         .parameterListHeading("%n")
                         .optionListHeading("%n"));
-        var failures = new Failures();
+        var failures = new FailureHandler();
         return line.setExecutionExceptionHandler(failures)
                 .setParameterExceptionHandler(failures)
                 // "@file" names a payload, not an argument file.

@@ -40,6 +40,6 @@ final class CompletionCommand extends BaseCommand {
         // Picocli's script serves both shells: in zsh it turns on the emulation of bash completion.
         var kontor = commandLine().getParent();
         out().print(AutoComplete.bash(kontor.getCommandName(), kontor));
-        return Exit.OK;
+        return ExitCode.OK;
     }
 }

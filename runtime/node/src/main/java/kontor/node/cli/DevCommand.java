@@ -53,7 +53,7 @@ final class DevCommand extends BaseCommand {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Exit.REFUSED;
+            return ExitCode.REFUSED;
         }
     }
 
@@ -64,12 +64,12 @@ final class DevCommand extends BaseCommand {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stopAndWait(stop, stopped), "stop"));
         try (var session = new DevSession(project, config(project), out())) {
             session.follow(stop);
-            return Exit.OK;
+            return ExitCode.OK;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Exit.REFUSED;
+            return ExitCode.REFUSED;
         } finally {
             stopped.countDown();
         }

@@ -26,7 +26,7 @@ final class Doctor {
 
     private final Supplier<NodeConfig> source;
     private final Progress progress;
-    private final List<Check> checks = new ArrayList<>();
+    private final List<Diagnosis> checks = new ArrayList<>();
 
     Doctor(Supplier<NodeConfig> source, Progress progress) {
         this.source = source;
@@ -34,12 +34,12 @@ final class Doctor {
     }
 
     /** Runs every check that is possible and returns the results. */
-    List<Check> examine() {
+    List<Diagnosis> examine() {
         checks.add(java());
         checks.add(flags());
         var config = config();
         if (config == null) {
-            checks.add(Check.skipped("everything else", "the configuration comes first", ""));
+            checks.add(Diagnosis.skipped("everything else", "the configuration comes first", ""));
             return checks;
         }
         checks.add(access(config));
@@ -52,7 +52,7 @@ final class Doctor {
             checks.add(folder);
         }
         if (candidate == null || folder != null && folder.isFailed()) {
-            checks.add(Check.skipped("store", "businesses and data folder come first", ""));
+            checks.add(Diagnosis.skipped("store", "businesses and data folder come first", ""));
         } else {
             checks.addAll(new StoreChecks(config, candidate, progress).examine());
         }
@@ -60,18 +60,19 @@ final class Doctor {
         return checks;
     }
 
-    private static Check java() {
+    private static Diagnosis java() {
         var found = Runtime.version() + " at " + System.getProperty("java.home");
         return Runtime.version().feature() >= JAVA
-                ? Check.ok("java", found)
-                : Check.failed("java", found, "install a JDK " + JAVA + " or newer, or point KONTOR_JAVA_HOME at one");
+                ? Diagnosis.ok("java", found)
+                : Diagnosis.failed(
+                        "java", found, "install a JDK " + JAVA + " or newer, or point KONTOR_JAVA_HOME at one");
     }
 
-    private static Check flags() {
+    private static Diagnosis flags() {
         var given = ManagementFactory.getRuntimeMXBean().getInputArguments();
         return given.contains(FLAG)
-                ? Check.ok("java flags", String.join(" ", given))
-                : Check.note(
+                ? Diagnosis.ok("java flags", String.join(" ", given))
+                : Diagnosis.note(
                         "java flags",
                         FLAG + " is not given",
                         "start through ./kontor: a node needs less memory with it");
@@ -81,18 +82,18 @@ final class Doctor {
         try {
             var config = source.get();
             var file = config.report().file();
-            checks.add(Check.ok(
+            checks.add(Diagnosis.ok(
                     "configuration",
                     file == null ? "can be used: no file, so defaults and variables" : "can be used: " + file));
             checks.addAll(SettingChecks.of(config));
             return config;
         } catch (RuntimeException e) {
-            checks.add(Check.failed("configuration", e.toString(), CONFIGURE));
+            checks.add(Diagnosis.failed("configuration", e.toString(), CONFIGURE));
             return null;
         }
     }
 
-    private static Check access(NodeConfig config) {
+    private static Diagnosis access(NodeConfig config) {
         var stored = config.http().open() ? KeyChecks.stored(config) : KeyChecks.provider(config);
         if (stored != null) {
             return stored;
@@ -100,48 +101,48 @@ final class Doctor {
         try {
             config.refuseOpenProduction();
         } catch (KontorException e) {
-            return Check.failed("access", e.toString(), "");
+            return Diagnosis.failed("access", e.toString(), "");
         }
         var host = config.http().host();
         try {
             var loopback = InetAddress.getByName(host).isLoopbackAddress();
             var keys = config.http().keys().size();
             if (keys == 0 && !loopback) {
-                return Check.failed(
+                return Diagnosis.failed(
                         "access",
                         host + " is open to other machines and there is no key",
                         "set KONTOR_HTTP_KEYS=\"name=$(openssl rand -hex 32)\" or http.keys-file, or listen on 127.0.0.1");
             }
-            return Check.ok("access", keys == 0 ? "this machine only, without keys" : Text.count(keys, "key"));
+            return Diagnosis.ok("access", keys == 0 ? "this machine only, without keys" : Text.count(keys, "key"));
         } catch (IOException e) {
-            return Check.failed(
+            return Diagnosis.failed(
                     "access", "the address " + host + " cannot be resolved", "set http.host to a valid address");
         }
     }
 
-    private static Check connectors(NodeConfig config) {
+    private static Diagnosis connectors(NodeConfig config) {
         var held = Stream.of(
                         config.connectors().mail() == null ? "mail" : "",
                         config.connectors().slack() == null ? "slack" : "")
                 .filter(name -> !name.isEmpty())
                 .toList();
         return held.isEmpty()
-                ? Check.ok("connectors", "mail and slack are configured")
-                : Check.note(
+                ? Diagnosis.ok("connectors", "mail and slack are configured")
+                : Diagnosis.note(
                         "connectors",
                         "not configured: " + String.join(", ", held),
                         "each message is held as a Delivery; conf/kontor.conf explains how to send them");
     }
 
-    private static Check models(NodeConfig config) {
+    private static Diagnosis models(NodeConfig config) {
         var providers = config.connectors().ai().reachable().keySet();
         if (!providers.isEmpty()) {
-            return Check.ok("models", "served by " + String.join(", ", providers));
+            return Diagnosis.ok("models", "served by " + String.join(", ", providers));
         }
-        var mend = "set KONTOR_OPENAI_KEY, KONTOR_ANTHROPIC_KEY or KONTOR_OLLAMA_URL, and KONTOR_AI_MODEL";
+        var advice = "set KONTOR_OPENAI_KEY, KONTOR_ANTHROPIC_KEY or KONTOR_OLLAMA_URL, and KONTOR_AI_MODEL";
         return config.production()
-                ? Check.note("models", "no provider: ai.generate is refused", mend)
-                : Check.note("models", "no provider: answers of ai.generate are made up", mend);
+                ? Diagnosis.note("models", "no provider: ai.generate is refused", advice)
+                : Diagnosis.note("models", "no provider: answers of ai.generate are made up", advice);
     }
 
     private @Nullable Candidate businesses(NodeConfig config) {
@@ -156,17 +157,17 @@ final class Doctor {
                     + Text.count(model.rules().size(), "rule") + " of " + String.join(", ", names);
             checks.add(
                     config.businesses().isEmpty()
-                            ? Check.note(
+                            ? Diagnosis.note(
                                     "businesses", found, "none of your own is loaded; name its jar with --business")
-                            : Check.ok("businesses", found));
+                            : Diagnosis.ok("businesses", found));
             return candidate;
         } catch (KontorException e) {
-            checks.add(Check.failed("businesses", e.toString(), "give every jar that is needed with --business"));
+            checks.add(Diagnosis.failed("businesses", e.toString(), "give every jar that is needed with --business"));
             return null;
         }
     }
 
-    private static Check folder(Path folder) {
+    private static Diagnosis folder(Path folder) {
         var path = folder.toAbsolutePath().normalize();
         try {
             DataFolder.make(path);
@@ -174,16 +175,16 @@ final class Doctor {
             long free = Files.getFileStore(path).getUsableSpace();
             var found = path + ", " + free / GIB + " GiB free";
             if (DataFolder.isOpenToOthers(path)) {
-                return Check.note(
+                return Diagnosis.note(
                         "data folder",
                         found + ", open to other accounts of this machine",
                         "it holds customer data; restrict it to the node's account: chmod 700 " + path);
             }
             return free >= GIB
-                    ? Check.ok("data folder", found)
-                    : Check.note("data folder", found, "make room: when the disk is full, messages are refused");
+                    ? Diagnosis.ok("data folder", found)
+                    : Diagnosis.note("data folder", found, "make room: when the disk is full, messages are refused");
         } catch (IOException e) {
-            return Check.failed(
+            return Diagnosis.failed(
                     "data folder", path + ": " + e, "the node needs to read and write there; or set KONTOR_DATA");
         }
     }

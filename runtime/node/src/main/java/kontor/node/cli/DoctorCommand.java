@@ -35,15 +35,15 @@ final class DoctorCommand extends BaseCommand {
                     .put("found", check.found())
                     .put("advice", check.advice()))));
         } else {
-            tell(checks);
+            show(checks);
         }
-        return checks.stream().anyMatch(Check::isFailed) ? Exit.REFUSED : Exit.OK;
+        return checks.stream().anyMatch(Diagnosis::isFailed) ? ExitCode.REFUSED : ExitCode.OK;
     }
 
-    private void tell(List<Check> checks) {
-        var table = new Table("CHECK", "STATE", "FOUND");
+    private void show(List<Diagnosis> checks) {
+        var table = new TextTable("CHECK", "STATE", "FOUND");
         checks.forEach(check -> table.row(check.name(), check.state().word(), Text.plain(check.found())));
-        table.print(out(), Screen.ENDLESS);
+        table.print(out(), Screen.UNLIMITED);
         checks.stream()
                 .filter(check -> !check.advice().isEmpty())
                 .forEach(check -> out().println("\n" + check.name() + ": " + Text.plain(check.advice())));

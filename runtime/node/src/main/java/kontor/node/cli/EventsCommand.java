@@ -35,7 +35,7 @@ final class EventsCommand extends ListingCommand {
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            converter = Times.Converter.class,
+            converter = TimeFormat.Converter.class,
             description = "Only later ones: 2026-11-01T00:00:00Z, 2026-11-01, or an age such as 15m, 2h, 7d.")
     private @Nullable Instant since;
 
@@ -52,36 +52,36 @@ final class EventsCommand extends ListingCommand {
         if (follow) {
             return follow(client);
         }
-        return list(client, Address.of("events").with("type", type).with("since", since), "no message matches");
+        return list(client, ApiPath.of("events").with("type", type).with("since", since), "no message matches");
     }
 
     private int one(NodeClient client, String id) {
-        var message = client.get(Address.of("events", id));
+        var message = client.get(ApiPath.of("events", id));
         if (json()) {
-            line(message);
-            return Exit.OK;
+            printJson(message);
+            return ExitCode.OK;
         }
         var now = Instant.now();
-        print(new Table("", "")
+        print(new TextTable("", "")
                 .row("id", Text.of(message, "id"))
                 .row("type", Text.of(message, "type"))
                 .row("source", Text.of(message, "source"))
                 .row("subject", Text.of(message, "subject"))
-                .row("time", Times.both(message.get("time"), now))
+                .row("time", TimeFormat.both(message.get("time"), now))
                 .row("cause", HistoryCommand.cause(message.path("cause")))
                 .row("data", Text.of(message, "data")));
         out().println();
         print(RunsCommand.brief(message.path("runs")));
-        return Exit.OK;
+        return ExitCode.OK;
     }
 
     @Override
-    Table table(List<JsonNode> items) {
+    TextTable table(List<JsonNode> items) {
         var now = Instant.now();
-        var table = new Table("TIME", "TYPE", "ID", "RUNS", "DATA").keep("ID");
+        var table = new TextTable("TIME", "TYPE", "ID", "RUNS", "DATA").neverTruncate("ID");
         for (var message : items) {
             table.row(
-                    Times.relative(message.get("time"), now),
+                    TimeFormat.relative(message.get("time"), now),
                     Text.of(message, "type"),
                     Text.of(message, "id"),
                     runs(message),
@@ -106,19 +106,20 @@ final class EventsCommand extends ListingCommand {
         if (limit != null && limit < 1) {
             throw usage("--limit is " + limit + "; expected at least 1");
         }
-        long most = limit == null ? Long.MAX_VALUE : limit;
+        long max = limit == null ? Long.MAX_VALUE : limit;
         var width = Screen.width();
         var shown = new long[1];
-        new Follower(client, type, err()).follow(since, message -> {
+        new EventFollower(client, type, err()).follow(since, message -> {
             out().println(json() ? Json.text(message) : followed(message, width));
             // A closed pipe, as after head, shows only in checkError.
-            return !out().checkError() && ++shown[0] < most;
+            return !out().checkError() && ++shown[0] < max;
         });
-        return Exit.OK;
+        return ExitCode.OK;
     }
 
     private static String followed(JsonNode message, int width) {
-        var line = Times.exact(message.get("time")) + "  " + Text.of(message, "type") + "  " + Text.of(message, "data");
+        var line = TimeFormat.exact(message.get("time")) + "  " + Text.of(message, "type") + "  "
+                + Text.of(message, "data");
         return Text.shortened(line, width);
     }
 }

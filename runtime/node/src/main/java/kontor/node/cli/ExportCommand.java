@@ -66,23 +66,23 @@ final class ExportCommand extends NodeCommand {
     @Option(
             names = "--separator",
             paramLabel = "SIGN",
-            converter = FileOptions.Sign.class,
+            converter = FormatConverters.CharacterConverter.class,
             description = "With --csv: the cell separator, such as ; or tab; a comma by default.")
     private @Nullable Character separator;
 
     @Option(
             names = "--decimal",
             paramLabel = "SIGN",
-            converter = FileOptions.Sign.class,
+            converter = FormatConverters.CharacterConverter.class,
             description = "With --csv: the decimal mark, a point by default.")
     private @Nullable Character decimal;
 
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
-            converter = FileOptions.EncodingName.class,
+            converter = FormatConverters.EncodingConverter.class,
             description = "With --csv: UTF-8 by default; utf-8-bom adds the mark by which spreadsheets recognize it.")
-    private FileOptions.@Nullable Encoding encoding;
+    private FormatConverters.@Nullable Encoding encoding;
 
     @Override
     int run(NodeClient client) {
@@ -104,11 +104,11 @@ final class ExportCommand extends NodeCommand {
     }
 
     private static int written(boolean whole) {
-        return whole ? Exit.OK : Exit.REFUSED;
+        return whole ? ExitCode.OK : ExitCode.REFUSED;
     }
 
     /** Returns the requested CSV export, or null for JSON lines. */
-    private @Nullable ExportTable table(NodeClient client) {
+    private @Nullable TableExporter table(NodeClient client) {
         if (!csv) {
             if (separator != null || decimal != null || encoding != null) {
                 throw usage("--separator, --decimal and --encoding apply only to tables; add --csv");
@@ -128,10 +128,10 @@ final class ExportCommand extends NodeCommand {
                 encoding != null && encoding.mark(),
                 separator == null ? usual.separator() : separator,
                 mark);
-        return new ExportTable(client, nouns.getFirst(), form, err());
+        return new TableExporter(client, nouns.getFirst(), form, err());
     }
 
-    private int intoFile(NodeClient client, @Nullable ExportTable table, Path target) throws IOException {
+    private int intoFile(NodeClient client, @Nullable TableExporter table, Path target) throws IOException {
         if (Files.exists(target)) {
             throw new KontorException("KON-1901", target + " exists already; name another file");
         }
@@ -143,7 +143,7 @@ final class ExportCommand extends NodeCommand {
                 linesTo(client, part);
             }
             Files.move(part, target);
-            return Exit.OK;
+            return ExitCode.OK;
         } finally {
             Files.deleteIfExists(part);
         }
@@ -160,13 +160,13 @@ final class ExportCommand extends NodeCommand {
     /** Returns whether everything was written. */
     private boolean export(NodeClient client, PrintWriter out) {
         if (events) {
-            return export(client, Address.of("events"), null, "message", out);
+            return export(client, ApiPath.of("events"), null, "message", out);
         }
         if (runs && !exportRuns(new NodeInventory(client), out)) {
             return false;
         }
         for (var noun : nouns.isEmpty() && !runs ? every(client) : nouns) {
-            if (!export(client, Address.of("db", noun), noun, "row of " + noun, out)) {
+            if (!export(client, ApiPath.of("db", noun), noun, "row of " + noun, out)) {
                 return false;
             }
         }
@@ -183,29 +183,29 @@ final class ExportCommand extends NodeCommand {
                 .takeWhile(_ -> !out.checkError())
                 .forEach(run -> {
                     out.println(Json.text(((ObjectNode) Wire.tree(run)).put("exportedAt", now)));
-                    progress.at(Text.count(written.incrementAndGet(), "run"));
+                    progress.update(Text.count(written.incrementAndGet(), "run"));
                 });
         progress.done(Text.count(written.get(), "run"));
         return !out.checkError();
     }
 
     private static List<String> every(NodeClient client) {
-        return client.get(Address.of("db")).path("items").findValuesAsText("noun");
+        return client.get(ApiPath.of("db")).path("items").findValuesAsText("noun");
     }
 
-    private boolean export(NodeClient client, Address address, @Nullable String noun, String what, PrintWriter out) {
+    private boolean export(NodeClient client, ApiPath address, @Nullable String noun, String what, PrintWriter out) {
         var progress = new Progress(err());
         var written = new long[1];
         try {
             Paging.every(client, address, items -> {
                 items.forEach(item -> out.println(Json.text(named(noun, item))));
                 if (out.checkError()) {
-                    throw new Gone();
+                    throw new OutputClosedException();
                 }
                 written[0] += items.size();
-                progress.at(counted(written[0], what));
+                progress.update(counted(written[0], what));
             });
-        } catch (Gone e) {
+        } catch (OutputClosedException e) {
             return false;
         }
         progress.done(counted(written[0], what));
@@ -213,7 +213,7 @@ final class ExportCommand extends NodeCommand {
     }
 
     /** The reader has closed the output, or the disk is full. */
-    private static final class Gone extends RuntimeException {
+    private static final class OutputClosedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
 

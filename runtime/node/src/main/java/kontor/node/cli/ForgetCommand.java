@@ -26,11 +26,11 @@ final class ForgetCommand extends NodeCommand {
 
     @Override
     int run(NodeClient client) {
-        var answer = client.post(Address.entity(noun, id, "forget"), Json.object(), Map.of(), WAIT);
+        var answer = client.post(ApiPath.entity(noun, id, "forget"), Json.object(), Map.of(), WAIT);
         var isDone = answer.status() == 204;
         var person = Text.plain(noun) + " " + Text.plain(id);
         if (json()) {
-            line(Json.object().put("noun", noun).put("id", id).put("forgotten", isDone));
+            printJson(Json.object().put("noun", noun).put("id", id).put("forgotten", isDone));
         } else if (isDone) {
             out().println(person + " is forgotten");
         }
@@ -38,6 +38,6 @@ final class ForgetCommand extends NodeCommand {
             err().println(person
                     + " is not forgotten yet; the node keeps trying. ./kontor runs --state retrying shows why");
         }
-        return isDone ? Exit.OK : Exit.REFUSED;
+        return isDone ? ExitCode.OK : ExitCode.REFUSED;
     }
 }

@@ -31,7 +31,7 @@ final class GetCommand extends NodeCommand {
     @Option(
             names = "--at",
             paramLabel = "TIME",
-            converter = Times.Converter.class,
+            converter = TimeFormat.Converter.class,
             description = "As it was then: 2026-11-01T00:00:00Z, 2026-11-01, or an age such as 2h.")
     private @Nullable Instant at;
 
@@ -40,26 +40,26 @@ final class GetCommand extends NodeCommand {
         if (version != null && at != null) {
             throw usage("--version and --at are both given; give one of the two");
         }
-        var row = client.get(Address.entity(noun, id).with("version", version).with("at", at));
+        var row = client.get(ApiPath.entity(noun, id).with("version", version).with("at", at));
         if (json()) {
-            line(row);
+            printJson(row);
         } else {
-            tell(row, Instant.now());
+            show(row, Instant.now());
         }
-        return Exit.OK;
+        return ExitCode.OK;
     }
 
-    private void tell(JsonNode row, Instant now) {
+    private void show(JsonNode row, Instant now) {
         out().println(Text.plain(noun) + " " + Text.of(row, "id"));
-        print(new Table("", "")
+        print(new TextTable("", "")
                 .row("version", Text.of(row, "version"))
-                .row("created", Times.both(row.get("createdAt"), now))
-                .row("updated", Times.both(row.get("updatedAt"), now)));
+                .row("created", TimeFormat.both(row.get("createdAt"), now))
+                .row("updated", TimeFormat.both(row.get("updatedAt"), now)));
         out().println();
-        var state = new Table("FIELD", "VALUE");
+        var state = new TextTable("FIELD", "VALUE");
         row.path("state")
                 .properties()
-                .forEach(field -> state.row(Text.plain(field.getKey()), Times.both(field.getValue(), now)));
+                .forEach(field -> state.row(Text.plain(field.getKey()), TimeFormat.both(field.getValue(), now)));
         print(state);
     }
 }

@@ -19,16 +19,16 @@ final class HistoryCommand extends ListingCommand {
 
     @Override
     int run(NodeClient client) {
-        return list(client, Address.entity(noun, id, "history"), "nothing has happened to it");
+        return list(client, ApiPath.entity(noun, id, "history"), "nothing has happened to it");
     }
 
     @Override
-    Table table(List<JsonNode> items) {
-        var table = new Table("VERSION", "TIME (UTC)", "EVENT", "CHANGE", "CAUSE");
+    TextTable table(List<JsonNode> items) {
+        var table = new TextTable("VERSION", "TIME (UTC)", "EVENT", "CHANGE", "CAUSE");
         for (var item : items) {
             table.row(
                     Text.of(item, "version"),
-                    Times.exact(item.get("time")),
+                    TimeFormat.exact(item.get("time")),
                     Text.of(item, "event"),
                     Text.members(item.get("change")),
                     cause(item.path("cause")));

@@ -74,21 +74,21 @@ final class ImportCommand extends NodeCommand {
     @Option(
             names = "--separator",
             paramLabel = "SIGN",
-            converter = FileOptions.Sign.class,
+            converter = FormatConverters.CharacterConverter.class,
             description = "The cell separator: , ; | or tab.")
     private @Nullable Character separator;
 
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
-            converter = FileOptions.EncodingName.class,
+            converter = FormatConverters.EncodingConverter.class,
             description = "The file's encoding, such as windows-1252.")
-    private FileOptions.@Nullable Encoding encoding;
+    private FormatConverters.@Nullable Encoding encoding;
 
     @Option(
             names = "--decimal",
             paramLabel = "SIGN",
-            converter = FileOptions.Sign.class,
+            converter = FormatConverters.CharacterConverter.class,
             description = "The decimal mark: , or .")
     private @Nullable Character decimal;
 
@@ -110,15 +110,15 @@ final class ImportCommand extends NodeCommand {
     @Option(
             names = "--lists",
             paramLabel = "SIGN",
-            converter = FileOptions.Sign.class,
+            converter = FormatConverters.CharacterConverter.class,
             description = "The separator of list elements within a cell.")
     private @Nullable Character lists;
 
     @Override
     int run(NodeClient client) {
         try {
-            var input = ImportFile.open(file, Described.fields(client, noun), options(), questions());
-            return take(client, input);
+            var input = ImportFile.open(file, NounSchemas.fields(client, noun), options(), questions());
+            return upload(client, input);
         } catch (Unclear e) {
             throw usage(String.valueOf(e.getMessage()));
         } catch (KontorException e) {
@@ -161,11 +161,11 @@ final class ImportCommand extends NodeCommand {
 
     // --- uploading
 
-    private int take(NodeClient client, ImportFile input) throws IOException {
+    private int upload(NodeClient client, ImportFile input) throws IOException {
         var name = String.valueOf(file.getFileName());
         try (var refusals = input.refused(refused)) {
             var tally = new ImportTally(input, dryRun ? null : refusals, err());
-            var uploads = new Uploads(client, noun, name, dryRun, tally::add);
+            var uploads = new ImportUploader(client, noun, name, dryRun, tally::add);
             var first = new ArrayList<Item>();
             try {
                 input.each(item -> {
@@ -175,21 +175,21 @@ final class ImportCommand extends NodeCommand {
                     uploads.add(item);
                 });
                 uploads.finish();
-            } catch (Unreachable e) {
-                throw new Unreachable(
+            } catch (NodeUnreachableException e) {
+                throw new NodeUnreachableException(
                         "after " + Text.count(tally.rows(), "row") + ": " + e.getMessage()
                                 + ". Import the same file again: rows that are already imported stay unchanged",
                         e);
             }
-            tell(input, first, tally);
-            return tally.refused() == 0 ? Exit.OK : Exit.REFUSED;
+            show(input, first, tally);
+            return tally.refused() == 0 ? ExitCode.OK : ExitCode.REFUSED;
         }
     }
 
-    private void tell(ImportFile input, List<Item> first, ImportTally tally) {
+    private void show(ImportFile input, List<Item> first, ImportTally tally) {
         tally.clear();
         if (json()) {
-            line(dryRun ? preview(input, first, tally.json()) : tally.json());
+            printJson(dryRun ? preview(input, first, tally.json()) : tally.json());
             return;
         }
         if (dryRun) {
@@ -199,7 +199,7 @@ final class ImportCommand extends NodeCommand {
                 out().println("left out: " + Text.plain(String.join(", ", input.left())));
             }
         }
-        out().println(tally.told(dryRun));
+        out().println(tally.summary(dryRun));
     }
 
     private static ObjectNode preview(ImportFile input, List<Item> first, ObjectNode tally) {

@@ -8,10 +8,10 @@ import kontor.node.transfer.ImportFile.Item;
 
 /** Shows the first rows of an import as they would be stored, one line per field. */
 record ImportPreview(ImportFile input, List<Item> first) {
-    Table table() {
+    TextTable table() {
         var heads = new ArrayList<>(List.of("FIELD", "COLUMN", "READ AS"));
         first.forEach(item -> heads.add("LINE " + item.line()));
-        var table = new Table(heads).keep("FIELD");
+        var table = new TextTable(heads).neverTruncate("FIELD");
         if (input.columns().stream().noneMatch(column -> column.field().equals("id"))) {
             table.row(line("id", "", "text"));
         }

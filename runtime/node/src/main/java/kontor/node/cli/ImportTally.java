@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Counts the outcomes of an import, records the refused rows, and shows progress. */
 final class ImportTally {
     private static final List<String> OUTCOMES = List.of("created", "changed", "unchanged", "refused");
-    private static final int TOLD = 5;
+    private static final int MAX_PRINTED_REFUSALS = 5;
     private static final int BAR = 20;
     private static final int SHOWN_EACH = 500;
 
@@ -41,15 +41,15 @@ final class ImportTally {
         }
         // Outcomes arrive in batches, and a rate measured within a batch is meaningless.
         if (rows() % SHOWN_EACH == 0) {
-            progress.at(bar(System.nanoTime() - began));
+            progress.update(bar(System.nanoTime() - began));
         }
     }
 
     private void refuse(Item item, String reason) {
-        if (refused() <= TOLD) {
+        if (refused() <= MAX_PRINTED_REFUSALS) {
             progress.clear();
             err.println("line " + item.line() + ": " + Text.plain(reason));
-        } else if (refused() == TOLD + 1) {
+        } else if (refused() == MAX_PRINTED_REFUSALS + 1) {
             progress.clear();
             err.println("…");
         }
@@ -103,13 +103,13 @@ final class ImportTally {
 
     // --- summary
 
-    String told(boolean dryRun) {
-        var told = new ArrayList<String>();
+    String summary(boolean dryRun) {
+        var parts = new ArrayList<String>();
         for (int i = 0; i < counts.length; i++) {
-            told.add(Text.number(counts[i]) + (dryRun ? " would be " : " ") + OUTCOMES.get(i));
+            parts.add(Text.number(counts[i]) + (dryRun ? " would be " : " ") + OUTCOMES.get(i));
         }
         var file = refusals == null ? null : refusals.file();
-        return Text.count(rows(), "row") + ": " + String.join(", ", told)
+        return Text.count(rows(), "row") + ": " + String.join(", ", parts)
                 + (file == null ? "" : "\nrefused rows, with the reasons: " + file);
     }
 

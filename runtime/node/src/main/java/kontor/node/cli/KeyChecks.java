@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 final class KeyChecks {
     private KeyChecks() {}
 
-    static @Nullable Check provider(NodeConfig config) {
-        return config.http().keys().isEmpty() ? Check.ok("access", "callers come from an identity provider") : null;
+    static @Nullable Diagnosis provider(NodeConfig config) {
+        return config.http().keys().isEmpty() ? Diagnosis.ok("access", "callers come from an identity provider") : null;
     }
 
-    static @Nullable Check stored(NodeConfig config) {
+    static @Nullable Diagnosis stored(NodeConfig config) {
         var cassandra = config.cassandra();
         if (cassandra == null && !Files.exists(config.data().resolve("kontor.db"))) {
             return null;
@@ -30,11 +30,11 @@ final class KeyChecks {
             var ring = JournalKeyRing.keys(store).ring();
             var now = Instant.now();
             long active = ring.keys().stream().filter(key -> key.isActive(now)).count();
-            return ring.closed() ? Check.ok("access", Text.count(active, "stored key")) : null;
+            return ring.closed() ? Diagnosis.ok("access", Text.count(active, "stored key")) : null;
         } catch (KontorException e) {
             // Other failures are reported by the check of the store.
             return e.code().equals("KON-3001")
-                    ? Check.skipped(
+                    ? Diagnosis.skipped(
                             "access",
                             "no key is configured, and a node has the store",
                             "./kontor keys list shows its keys")

@@ -57,7 +57,7 @@ final class KeysCommand extends NodeCommand {
     }
 
     /** Parses a duration such as {@code 90d}. */
-    static final class Length implements ITypeConverter<Duration> {
+    static final class DurationConverter implements ITypeConverter<Duration> {
         private static final Pattern FORM = Pattern.compile("(\\d{1,6}) ?(s|m|h|d)(ec|econd|in|inute|our|ay)?s?");
         private static final Map<String, ChronoUnit> UNITS =
                 Map.of("s", ChronoUnit.SECONDS, "m", ChronoUnit.MINUTES, "h", ChronoUnit.HOURS, "d", ChronoUnit.DAYS);
@@ -104,14 +104,14 @@ final class KeysCommand extends NodeCommand {
     @Option(
             names = "--expires",
             paramLabel = "TIME",
-            converter = Length.class,
+            converter = DurationConverter.class,
             description = "With add: the key expires after this time, such as 90d.")
     private @Nullable Duration expires;
 
     @Option(
             names = "--grace",
             paramLabel = "TIME",
-            converter = Length.class,
+            converter = DurationConverter.class,
             description = "With rotate: the old secret works for this long, such as 1h; by default it expires at once.")
     private @Nullable Duration grace;
 
@@ -123,14 +123,14 @@ final class KeysCommand extends NodeCommand {
         if (action == Action.LIST) {
             list(answer.path("items"));
         } else if (json()) {
-            line(answer);
+            printJson(answer);
         } else if (action == Action.REVOKE) {
             out().println(Text.of(answer, "name")
                     + (Text.of(answer, "kind").equals("person") ? " is signed out" : " is revoked"));
         } else {
             secret(answer);
         }
-        return Exit.OK;
+        return ExitCode.OK;
     }
 
     private void checkUsage() {
@@ -154,20 +154,20 @@ final class KeysCommand extends NodeCommand {
     private JsonNode throughNode(NodeClient client) {
         var body = Json.object();
         return switch (action) {
-            case LIST -> client.get(Address.of("keys"));
+            case LIST -> client.get(ApiPath.of("keys"));
             case ADD -> {
                 var end = end();
                 body.put("name", name).put("expiresAt", end == null ? null : end.toString());
                 roles.forEach(body.putArray("roles")::add);
-                yield client.post(Address.of("keys"), body, Map.of(), Duration.ZERO)
+                yield client.post(ApiPath.of("keys"), body, Map.of(), Duration.ZERO)
                         .body();
             }
             case ROTATE -> {
                 body.put("graceSeconds", Math.min(grace().toSeconds(), Integer.MAX_VALUE));
-                yield client.post(Address.of("keys", name, "rotate"), body, Map.of(), Duration.ZERO)
+                yield client.post(ApiPath.of("keys", name, "rotate"), body, Map.of(), Duration.ZERO)
                         .body();
             }
-            case REVOKE -> client.post(Address.of("keys", name, "revoke"));
+            case REVOKE -> client.post(ApiPath.of("keys", name, "revoke"));
         };
     }
 
@@ -216,7 +216,7 @@ final class KeysCommand extends NodeCommand {
             err().println(
                             until == null || until.isNull()
                                     ? "The old secret has ended."
-                                    : "The old secret works until " + Times.exact(until) + " UTC.");
+                                    : "The old secret works until " + TimeFormat.exact(until) + " UTC.");
         }
         if (key.path("open").asBoolean()) {
             err().println("The node answers this machine without a key until it has a key with the role admin.");
@@ -225,7 +225,7 @@ final class KeysCommand extends NodeCommand {
 
     private void list(JsonNode items) {
         if (json()) {
-            items.forEach(this::line);
+            items.forEach(this::printJson);
             return;
         }
         if (items.isEmpty()) {
@@ -233,7 +233,7 @@ final class KeysCommand extends NodeCommand {
             return;
         }
         var now = Instant.now();
-        var table = new Table("NAME", "KIND", "STATE", "ROLES", "CHANGED", "BY", "EXPIRES").keep("NAME");
+        var table = new TextTable("NAME", "KIND", "STATE", "ROLES", "CHANGED", "BY", "EXPIRES").neverTruncate("NAME");
         for (var item : items) {
             var last = item.path("operations").path(item.path("operations").size() - 1);
             table.row(
@@ -241,9 +241,9 @@ final class KeysCommand extends NodeCommand {
                     Text.of(item, "kind"),
                     Text.of(item, "state"),
                     rolesOf(item),
-                    Times.relative(last.has("at") ? last.get("at") : item.get("createdAt"), now),
+                    TimeFormat.relative(last.has("at") ? last.get("at") : item.get("createdAt"), now),
                     Text.of(last, "by"),
-                    Times.relative(item.get("expiresAt"), now));
+                    TimeFormat.relative(item.get("expiresAt"), now));
         }
         print(table);
     }

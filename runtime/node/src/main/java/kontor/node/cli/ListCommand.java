@@ -61,16 +61,16 @@ final class ListCommand extends ListingCommand {
             return nouns(client);
         }
         if (count) {
-            var answer = client.get(Address.of("db", noun, "count").with("where", where));
+            var answer = client.get(ApiPath.of("db", noun, "count").with("where", where));
             out().println(json() ? Json.text(answer) : Text.of(answer, "count"));
-            return Exit.OK;
+            return ExitCode.OK;
         }
         known = () -> fields(client);
-        return list(client, Address.of("db", noun).with("where", where).with("sort", sort), "no row matches");
+        return list(client, ApiPath.of("db", noun).with("where", where).with("sort", sort), "no row matches");
     }
 
     private List<String> fields(NodeClient client) {
-        for (var item : client.get(Address.of("db")).path("items")) {
+        for (var item : client.get(ApiPath.of("db")).path("items")) {
             if (item.path("noun").asText().equals(noun)) {
                 return item.path("fields").findValuesAsText("name");
             }
@@ -79,12 +79,12 @@ final class ListCommand extends ListingCommand {
     }
 
     private int nouns(NodeClient client) {
-        var items = client.get(Address.of("db")).path("items");
+        var items = client.get(ApiPath.of("db")).path("items");
         if (json()) {
-            items.forEach(this::line);
-            return Exit.OK;
+            items.forEach(this::printJson);
+            return ExitCode.OK;
         }
-        var table = new Table("NOUN", "ROWS", "BUSINESS", "FIELDS");
+        var table = new TextTable("NOUN", "ROWS", "BUSINESS", "FIELDS");
         for (var item : items) {
             table.row(
                     Text.of(item, "noun"),
@@ -93,33 +93,33 @@ final class ListCommand extends ListingCommand {
                     String.join(", ", item.path("fields").findValuesAsText("name")));
         }
         print(table);
-        return Exit.OK;
+        return ExitCode.OK;
     }
 
     @Override
-    Table table(List<JsonNode> items) {
+    TextTable table(List<JsonNode> items) {
         return table(items, columns(items, Screen.width()), Instant.now());
     }
 
-    private static Table table(List<JsonNode> items, List<String> columns, Instant now) {
+    private static TextTable table(List<JsonNode> items, List<String> columns, Instant now) {
         var heads = new ArrayList<String>();
         heads.add("ID");
         heads.addAll(columns);
         heads.addAll(List.of("VERSION", "UPDATED"));
-        var table = new Table(heads).keep("ID");
+        var table = new TextTable(heads).neverTruncate("ID");
         for (var item : items) {
             var cells = new ArrayList<String>();
             cells.add(Text.of(item, "id"));
             columns.forEach(column -> cells.add(cell(item, column)));
             cells.add(Text.of(item, "version"));
-            cells.add(Times.relative(item.get("updatedAt"), now));
+            cells.add(TimeFormat.relative(item.get("updatedAt"), now));
             table.row(cells);
         }
         return table;
     }
 
     private static String cell(JsonNode item, String column) {
-        return Times.exact(ChosenColumns.value(item, column));
+        return TimeFormat.exact(ChosenColumns.value(item, column));
     }
 
     /** Returns the selected fields, or else as many as fit on a line, omitting those that are null in every row. */

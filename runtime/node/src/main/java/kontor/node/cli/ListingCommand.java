@@ -14,7 +14,7 @@ abstract class ListingCommand extends NodeCommand {
     }
 
     /** Prints the items at the address, or the given message if there are none. */
-    final int list(NodeClient client, Address address, String nothing) {
+    final int list(NodeClient client, ApiPath address, String nothing) {
         var seen = new long[1];
         String more;
         try {
@@ -31,17 +31,17 @@ abstract class ListingCommand extends NodeCommand {
         } else if (more != null) {
             err().println("more: --all, or --cursor '" + Text.plain(more) + "'");
         }
-        return Exit.OK;
+        return ExitCode.OK;
     }
 
     private void show(List<JsonNode> items) {
         if (json()) {
-            items.forEach(this::line);
+            items.forEach(this::printJson);
         } else if (!items.isEmpty()) {
             print(table(items));
         }
     }
 
     /** Formats one page of items. */
-    abstract Table table(List<JsonNode> items);
+    abstract TextTable table(List<JsonNode> items);
 }

@@ -31,7 +31,7 @@ final class NewCommand extends BaseCommand {
             out().println(folder + " is ready: its rules are in " + type + ". In this folder:");
             out().println("  kontor dev    runs it, and again after each edit");
             out().println("  mvn test      runs its tests");
-            return Exit.OK;
+            return ExitCode.OK;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

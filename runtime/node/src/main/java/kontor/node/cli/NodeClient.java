@@ -20,51 +20,51 @@ import org.jspecify.annotations.Nullable;
 
 /** Calls a node over HTTP. */
 final class NodeClient implements AutoCloseable {
-    private static final Duration CONNECT = Duration.ofSeconds(5);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     /** The time limit for a request that does not ask the node to wait. */
-    private static final Duration ANSWER = Duration.ofSeconds(60);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
 
     private final HttpClient http = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(CONNECT)
+            .connectTimeout(CONNECT_TIMEOUT)
             .build();
     private final String url;
     private final @Nullable String key;
-    private final Duration patience;
+    private final Duration timeout;
 
     NodeClient(String url, @Nullable String key) {
-        this(url, key, ANSWER);
+        this(url, key, DEFAULT_TIMEOUT);
     }
 
-    NodeClient(String url, @Nullable String key, Duration patience) {
+    NodeClient(String url, @Nullable String key, Duration timeout) {
         this.url = url;
         this.key = key;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /** A successful response. */
-    record Answer(int status, JsonNode body) {}
+    record Response(int status, JsonNode body) {}
 
-    JsonNode get(Address address) {
-        return answer(request(address).GET().timeout(patience).build()).body();
+    JsonNode get(ApiPath address) {
+        return answer(request(address).GET().timeout(timeout).build()).body();
     }
 
-    JsonNode post(Address address) {
+    JsonNode post(ApiPath address) {
         return post(address, Json.object(), Map.of(), Duration.ZERO).body();
     }
 
     /** Posts JSON; {@code wait} is added to the usual timeout. */
-    Answer post(Address address, JsonNode body, Map<String, String> headers, Duration wait) {
+    Response post(ApiPath address, JsonNode body, Map<String, String> headers, Duration wait) {
         var request = request(address)
                 .POST(BodyPublishers.ofByteArray(Json.bytes(body)))
                 .header("Content-Type", "application/json")
-                .timeout(patience.plus(wait));
+                .timeout(timeout.plus(wait));
         headers.forEach(request::header);
         return answer(request.build());
     }
 
     /** Returns the response body as a stream, which the caller must close. */
-    InputStream stream(Address address, Map<String, String> headers) {
+    InputStream stream(ApiPath address, Map<String, String> headers) {
         var request = request(address).GET();
         headers.forEach(request::header);
         var response = exchange(request.build(), BodyHandlers.ofInputStream());
@@ -78,19 +78,19 @@ final class NodeClient implements AutoCloseable {
         }
     }
 
-    private HttpRequest.Builder request(Address address) {
+    private HttpRequest.Builder request(ApiPath address) {
         var request = HttpRequest.newBuilder(URI.create(url + address))
                 .header("Accept", "application/json")
                 .header("User-Agent", "kontor-cli");
         return key == null ? request : request.header("Authorization", "Bearer " + key);
     }
 
-    private Answer answer(HttpRequest request) {
+    private Response answer(HttpRequest request) {
         var response = exchange(request, BodyHandlers.ofByteArray());
         if (response.statusCode() / 100 != 2) {
             throw failure(response, response.body());
         }
-        return new Answer(
+        return new Response(
                 response.statusCode(),
                 response.statusCode() == 204 ? Json.object() : parsed(response, response.body()));
     }
@@ -99,51 +99,53 @@ final class NodeClient implements AutoCloseable {
         try {
             return http.send(request, handler);
         } catch (ConnectException e) {
-            throw new Unreachable(
+            throw new NodeUnreachableException(
                     "no node answers at " + url + "; start one with ./kontor run, or name another with --url"
                             + " or KONTOR_URL",
                     e);
         } catch (HttpTimeoutException e) {
-            throw new Unreachable("the node at " + url + " did not answer in time" + doubt(request), e);
+            throw new NodeUnreachableException(
+                    "the node at " + url + " did not answer in time" + outcomeWarning(request), e);
         } catch (IOException e) {
             throw broken(request, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Unreachable("interrupted", e);
+            throw new NodeUnreachableException("interrupted", e);
         }
     }
 
-    private Unreachable broken(HttpRequest request, IOException e) {
-        return new Unreachable("the connection to " + url + " broke (" + reason(e) + ")" + doubt(request), e);
+    private NodeUnreachableException broken(HttpRequest request, IOException e) {
+        return new NodeUnreachableException(
+                "the connection to " + url + " broke (" + reason(e) + ")" + outcomeWarning(request), e);
     }
 
     private static String reason(IOException e) {
         return e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
     }
 
-    private static String doubt(HttpRequest request) {
+    private static String outcomeWarning(HttpRequest request) {
         return request.method().equals("GET") ? "" : "; the outcome is unknown: check before you retry";
     }
 
     private RuntimeException failure(HttpResponse<?> response, byte[] body) {
         var problem = parsed(response, body);
         if (!problem.path("code").isTextual()) {
-            return stranger(response);
+            return notANode(response);
         }
-        return new Refused(response.statusCode(), problem);
+        return new ProblemException(response.statusCode(), problem);
     }
 
     private JsonNode parsed(HttpResponse<?> response, byte[] body) {
         try {
             return Json.parse(body);
         } catch (KontorException e) {
-            throw stranger(response);
+            throw notANode(response);
         }
     }
 
-    private Unreachable stranger(HttpResponse<?> response) {
+    private NodeUnreachableException notANode(HttpResponse<?> response) {
         var type = response.headers().firstValue("Content-Type").orElse("nothing");
-        return new Unreachable(
+        return new NodeUnreachableException(
                 "the server at " + url + " is not a Kontor node: " + response.statusCode() + " with "
                         + Text.plain(type),
                 null);
@@ -155,7 +157,7 @@ final class NodeClient implements AutoCloseable {
             Thread.sleep(time);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Unreachable("interrupted", e);
+            throw new NodeUnreachableException("interrupted", e);
         }
     }
 

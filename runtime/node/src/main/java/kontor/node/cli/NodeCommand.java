@@ -94,11 +94,11 @@ abstract class NodeCommand extends BaseCommand {
     }
 
     /** Prints JSON on one line. */
-    final void line(JsonNode json) {
+    final void printJson(JsonNode json) {
         out().println(Json.text(json));
     }
 
-    final void print(Table table) {
+    final void print(TextTable table) {
         table.print(out(), Screen.width());
     }
 }

@@ -23,7 +23,7 @@ final class NodeInventory implements Inventory {
 
     NodeInventory(NodeClient client) {
         this.client = client;
-        this.overview = Wire.of(client.get(Address.of("inventory")), Overview.class);
+        this.overview = Wire.of(client.get(ApiPath.of("inventory")), Overview.class);
     }
 
     @Override
@@ -39,7 +39,7 @@ final class NodeInventory implements Inventory {
     @Override
     public Manifest manifest(String release) {
         return manifests.computeIfAbsent(
-                release, id -> Wire.of(client.get(Address.of("inventory", "releases", id)), Manifest.class));
+                release, id -> Wire.of(client.get(ApiPath.of("inventory", "releases", id)), Manifest.class));
     }
 
     @Override
@@ -49,7 +49,7 @@ final class NodeInventory implements Inventory {
 
     @Override
     public Page<OpenRun> runs(String rule, @Nullable String cursor) {
-        return page(Address.of("inventory", "runs", rule), cursor, item -> Wire.of(item, OpenRun.class));
+        return page(ApiPath.of("inventory", "runs", rule), cursor, item -> Wire.of(item, OpenRun.class));
     }
 
     @Override
@@ -59,10 +59,10 @@ final class NodeInventory implements Inventory {
 
     @Override
     public Page<JsonNode> rows(String noun, @Nullable String cursor) {
-        return page(Address.of("inventory", "rows", noun), cursor, item -> item);
+        return page(ApiPath.of("inventory", "rows", noun), cursor, item -> item);
     }
 
-    private <T> Page<T> page(Address address, @Nullable String cursor, Function<JsonNode, T> item) {
+    private <T> Page<T> page(ApiPath address, @Nullable String cursor, Function<JsonNode, T> item) {
         var page = client.get(address.with("cursor", cursor));
         return new Page<>(
                 page.path("items").valueStream().map(item).toList(),

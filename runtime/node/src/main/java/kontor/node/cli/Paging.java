@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 
 /** The options that limit a list, and the loop that follows its cursors. */
 final class Paging {
-    private static final int USUAL = 100;
+    private static final int DEFAULT_LIMIT = 100;
     /** The largest page that the node returns. */
     private static final int PAGE = 1_000;
 
@@ -34,22 +34,22 @@ final class Paging {
      * @throws IllegalArgumentException if the limit is less than 1
      */
     @Nullable
-    String each(NodeClient client, Address address, Consumer<List<JsonNode>> page) {
+    String each(NodeClient client, ApiPath address, Consumer<List<JsonNode>> page) {
         if (limit != null && limit < 1) {
             throw new IllegalArgumentException("--limit is " + limit + "; expected at least 1");
         }
-        long most = all ? Long.MAX_VALUE : limit == null ? USUAL : limit;
-        return each(client, address, most, cursor, page);
+        long max = all ? Long.MAX_VALUE : limit == null ? DEFAULT_LIMIT : limit;
+        return each(client, address, max, cursor, page);
     }
 
     /** Passes every page to the consumer, without a limit. */
-    static void every(NodeClient client, Address address, Consumer<List<JsonNode>> page) {
+    static void every(NodeClient client, ApiPath address, Consumer<List<JsonNode>> page) {
         each(client, address, Long.MAX_VALUE, null, page);
     }
 
     private static @Nullable String each(
-            NodeClient client, Address address, long most, @Nullable String from, Consumer<List<JsonNode>> page) {
-        long left = most;
+            NodeClient client, ApiPath address, long max, @Nullable String from, Consumer<List<JsonNode>> page) {
+        long left = max;
         var cursor = from;
         do {
             var answer = client.get(

@@ -10,31 +10,31 @@ import kontor.ingress.IngressSettings;
 /** Checks that the HTTP port is available. */
 final class PortCheck {
     private static final String NAME = "port";
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private PortCheck() {}
 
-    static Check of(IngressSettings http) {
+    static Diagnosis of(IngressSettings http) {
         var address = http.host() + ":" + http.port();
         if (http.port() == 0) {
-            return Check.ok(NAME, "any free one on " + http.host());
+            return Diagnosis.ok(NAME, "any free one on " + http.host());
         }
         try (var socket = new ServerSocket()) {
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(InetAddress.getByName(http.host()), http.port()));
-            return Check.ok(NAME, address + " is free");
+            return Diagnosis.ok(NAME, address + " is free");
         } catch (IOException | IllegalArgumentException e) {
             return taken(http, address, e);
         }
     }
 
-    private static Check taken(IngressSettings http, String address, Exception failure) {
+    private static Diagnosis taken(IngressSettings http, String address, Exception failure) {
         var other = "set KONTOR_HTTP_PORT to another port, or stop the program that uses this one";
-        try (var client = new NodeClient("http://" + host(http.host()) + ":" + http.port(), null, PATIENCE)) {
-            client.get(Address.of("health", "alive"));
-            return Check.note(NAME, "a Kontor node answers at " + address, "to start a second one, " + other);
-        } catch (Refused | Unreachable | IllegalArgumentException e) {
-            return Check.failed(NAME, address + " is not available: " + failure.getMessage(), other);
+        try (var client = new NodeClient("http://" + host(http.host()) + ":" + http.port(), null, TIMEOUT)) {
+            client.get(ApiPath.of("health", "alive"));
+            return Diagnosis.note(NAME, "a Kontor node answers at " + address, "to start a second one, " + other);
+        } catch (ProblemException | NodeUnreachableException | IllegalArgumentException e) {
+            return Diagnosis.failed(NAME, address + " is not available: " + failure.getMessage(), other);
         }
     }
 

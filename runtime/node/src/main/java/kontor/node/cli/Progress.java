@@ -17,10 +17,10 @@ final class Progress {
     }
 
     /** Updates the progress line, at most a few times a second. */
-    void at(String text) {
+    void update(String text) {
         if (shown && System.nanoTime() - next >= 0) {
             next = System.nanoTime() + PERIOD.toNanos();
-            over(text);
+            overwrite(text);
         }
     }
 
@@ -34,14 +34,14 @@ final class Progress {
     /** Erases the progress line. */
     void clear() {
         if (length > 0) {
-            over("");
+            overwrite("");
             err.print('\r');
             err.flush();
         }
     }
 
     // Trailing spaces erase the rest of a longer previous line.
-    private void over(String text) {
+    private void overwrite(String text) {
         err.print('\r' + text + " ".repeat(Math.max(0, length - text.length())));
         err.flush();
         length = text.length();

@@ -42,22 +42,22 @@ final class RebuildCommand extends BaseCommand {
         try (var store = PersonalStore.ofCommand(OpenStore.withoutNouns(config, Meters.NONE), config.personalKeys())) {
             var model = candidate.modelIn(store);
             store.adopt(model);
-            long rows = await(store.rebuild(noun, row -> progress.at(Text.count(row, "row"))));
+            long rows = await(store.rebuild(noun, row -> progress.update(Text.count(row, "row"))));
             var known = model.noun(noun);
-            long texts = known == null ? 0 : new EmbedAnew(store, known, new MiniLm()).all(progress);
-            progress.done(told(rows, texts));
+            long texts = known == null ? 0 : new EmbeddingBackfill(store, known, new MiniLm()).run(progress);
+            progress.done(summary(rows, texts));
             if (json) {
                 out().println(Json.text(report(rows, texts)));
             }
         }
-        return Exit.OK;
+        return ExitCode.OK;
     }
 
     private ObjectNode report(long rows, long texts) {
         return Json.object().put("noun", noun).put("rows", rows).put("embedded", texts);
     }
 
-    private String told(long rows, long texts) {
+    private String summary(long rows, long texts) {
         return Text.count(rows, "row") + " of " + Text.plain(noun) + " rebuilt"
                 + (texts == 0 ? "" : ", " + Text.count(texts, "text") + " embedded");
     }

@@ -22,22 +22,22 @@ final class ReplayCommand extends NodeCommand {
 
     @Override
     int run(NodeClient client) {
-        var report = client.post(Address.entity(noun, id, "replay"));
+        var report = client.post(ApiPath.entity(noun, id, "replay"));
         var matches = report.path("matches").asBoolean();
         if (json()) {
-            line(report);
+            printJson(report);
         } else {
-            tell(report, matches);
+            show(report, matches);
         }
-        return matches ? Exit.OK : Exit.REFUSED;
+        return matches ? ExitCode.OK : ExitCode.REFUSED;
     }
 
-    private void tell(JsonNode report, boolean matches) {
+    private void show(JsonNode report, boolean matches) {
         var events = Text.count(report.path("events").asLong(), "event");
         out().println(Text.plain(noun) + " " + Text.plain(id) + ": " + events + " folded to version "
                 + Text.of(report, "version") + ", " + (matches ? "the same as what is stored" : "not what is stored:"));
         if (!matches) {
-            var table = new Table("FIELD", "STORED", "REPLAYED");
+            var table = new TextTable("FIELD", "STORED", "REPLAYED");
             report.path("diff")
                     .forEach(entry ->
                             table.row(Text.of(entry, "field"), Text.of(entry, "stored"), Text.of(entry, "replayed")));

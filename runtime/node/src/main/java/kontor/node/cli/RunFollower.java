@@ -20,17 +20,17 @@ final class RunFollower {
     /** Waits for the run to end and returns it. */
     JsonNode follow(String id) {
         while (true) {
-            var run = client.get(Address.of("runs", id));
+            var run = client.get(ApiPath.of("runs", id));
             if (run.path("endedAt").isTextual()) {
                 progress.clear();
                 return run;
             }
-            progress.at(told(run));
+            progress.update(status(run));
             NodeClient.pause(PAUSE);
         }
     }
 
-    private String told(JsonNode run) {
+    private String status(JsonNode run) {
         var each = run.path("each");
         if (!each.isObject()) {
             rows = null;
@@ -55,12 +55,12 @@ final class RunFollower {
             var steps = run.path("steps");
             var where = steps.path(steps.size() - 1).path("request");
             try {
-                var count = client.get(Address.of("db", each.path("noun").asText(), "count")
+                var count = client.get(ApiPath.of("db", each.path("noun").asText(), "count")
                         .with("where", where.isObject() && !where.isEmpty() ? where : null));
                 rows = count.path("count").asLong()
                         + each.path("completed").asLong()
                         + each.path("failed").asLong();
-            } catch (Refused e) {
+            } catch (ProblemException e) {
                 return null;
             }
         }

@@ -17,17 +17,17 @@ abstract class RunOperation extends NodeCommand {
 
     @Override
     final int run(NodeClient client) {
-        var answer = client.post(with(Address.of("runs", id, word)));
+        var answer = client.post(with(ApiPath.of("runs", id, word)));
         if (json()) {
-            line(answer);
+            printJson(answer);
         } else {
             out().println("run " + Text.of(answer, "id") + " is now " + Text.of(answer, "state"));
         }
-        return Exit.OK;
+        return ExitCode.OK;
     }
 
     /** Adds the operation's options. */
-    Address with(Address address) {
+    ApiPath with(ApiPath address) {
         return address;
     }
 
@@ -48,7 +48,7 @@ abstract class RunOperation extends NodeCommand {
         }
 
         @Override
-        Address with(Address address) {
+        ApiPath with(ApiPath address) {
             return newest ? address.with("newest", "true") : address;
         }
     }

@@ -65,29 +65,29 @@ final class RunsCommand extends ListingCommand {
         if (id == null) {
             return list(
                     client,
-                    Address.of("runs").with("state", state).with("rule", rule).with("release", release),
+                    ApiPath.of("runs").with("state", state).with("rule", rule).with("release", release),
                     "no run matches");
         }
-        var run = follow ? new RunFollower(client, new Progress(err())).follow(id) : client.get(Address.of("runs", id));
+        var run = follow ? new RunFollower(client, new Progress(err())).follow(id) : client.get(ApiPath.of("runs", id));
         if (json()) {
-            line(run);
+            printJson(run);
         } else {
-            tell(run, Instant.now());
+            show(run, Instant.now());
         }
-        return follow && !run.path("state").asText().equals("completed") ? Exit.REFUSED : Exit.OK;
+        return follow && !run.path("state").asText().equals("completed") ? ExitCode.REFUSED : ExitCode.OK;
     }
 
     @Override
-    Table table(List<JsonNode> items) {
+    TextTable table(List<JsonNode> items) {
         var now = Instant.now();
-        var table = new Table("RUN", "RULE", "STATE", "STARTED", "TOOK", "ABOUT", "NOTE").keep("RUN");
+        var table = new TextTable("RUN", "RULE", "STATE", "STARTED", "TOOK", "ABOUT", "NOTE").neverTruncate("RUN");
         for (var run : items) {
             table.row(
                     Text.of(run, "id"),
                     Text.of(run, "rule"),
                     Text.of(run, "state"),
-                    Times.relative(run.get("startedAt"), now),
-                    Times.took(run.get("startedAt"), run.get("endedAt")),
+                    TimeFormat.relative(run.get("startedAt"), now),
+                    TimeFormat.took(run.get("startedAt"), run.get("endedAt")),
                     Text.of(run, "type"),
                     note(run, now));
         }
@@ -95,10 +95,10 @@ final class RunsCommand extends ListingCommand {
     }
 
     /** Formats runs one per line, with their states if these are known. */
-    static Table brief(JsonNode runs) {
+    static TextTable brief(JsonNode runs) {
         var states = !runs.findValues("state").isEmpty();
-        var table = states ? new Table("RUN", "RULE", "STATE") : new Table("RUN", "RULE");
-        table.keep("RUN");
+        var table = states ? new TextTable("RUN", "RULE", "STATE") : new TextTable("RUN", "RULE");
+        table.neverTruncate("RUN");
         for (var run : runs) {
             var cells = List.of(Text.of(run, "id"), Text.of(run, "rule"), Text.of(run, "state"));
             table.row(states ? cells : cells.subList(0, 2));
@@ -110,7 +110,7 @@ final class RunsCommand extends ListingCommand {
         if (run.path("error").isObject()) {
             return error(run.get("error"));
         }
-        return run.path("wakeAt").isTextual() ? "wakes " + Times.relative(run.get("wakeAt"), now) : Text.NOTHING;
+        return run.path("wakeAt").isTextual() ? "wakes " + TimeFormat.relative(run.get("wakeAt"), now) : Text.NOTHING;
     }
 
     private static String error(JsonNode error) {
@@ -119,20 +119,20 @@ final class RunsCommand extends ListingCommand {
 
     private static String by(JsonNode operation, Instant now) {
         var who = operation.path("by").isTextual() ? " by " + Text.of(operation, "by") : "";
-        return Times.both(operation.get("at"), now) + who;
+        return TimeFormat.both(operation.get("at"), now) + who;
     }
 
-    private void tell(JsonNode run, Instant now) {
-        var about = new Table("", "")
+    private void show(JsonNode run, Instant now) {
+        var about = new TextTable("", "")
                 .row("run", Text.of(run, "id"))
                 .row("rule", Text.of(run, "rule"))
                 .row("state", Text.of(run, "state"))
                 .row("release", Text.of(run, "release"))
                 .row("event", Text.of(run, "event") + " (" + Text.of(run, "type") + ")")
                 .row("cause", HistoryCommand.cause(run.path("cause")))
-                .row("started", Times.both(run.get("startedAt"), now))
-                .row("ended", Times.both(run.get("endedAt"), now))
-                .row("wakes", Times.both(run.get("wakeAt"), now))
+                .row("started", TimeFormat.both(run.get("startedAt"), now))
+                .row("ended", TimeFormat.both(run.get("endedAt"), now))
+                .row("wakes", TimeFormat.both(run.get("wakeAt"), now))
                 .row("attempts", Text.of(run, "attempts"))
                 .row("result", Text.of(run, "result"));
         if (run.path("each").isObject()) {
@@ -146,7 +146,7 @@ final class RunsCommand extends ListingCommand {
                 .forEach(move -> about.row(
                         "moved",
                         "from " + Text.of(move, "from") + " to " + Text.of(move, "to") + ", "
-                                + Times.both(move.get("at"), now)));
+                                + TimeFormat.both(move.get("at"), now)));
         if (run.path("stays").isTextual()) {
             about.row("stays", Text.of(run, "stays"));
         }
@@ -157,15 +157,15 @@ final class RunsCommand extends ListingCommand {
         }
     }
 
-    private static Table steps(JsonNode run) {
-        var table = new Table("STEP", "KIND", "TARGET", "TOOK", "ATTEMPTS", "REQUEST", "RESULT");
+    private static TextTable steps(JsonNode run) {
+        var table = new TextTable("STEP", "KIND", "TARGET", "TOOK", "ATTEMPTS", "REQUEST", "RESULT");
         for (var step : run.path("steps")) {
             var error = step.path("error");
             table.row(
                     Text.of(step, "index"),
                     Text.of(step, "kind"),
                     Text.of(step, "target"),
-                    Times.took(step.get("startedAt"), step.get("endedAt")),
+                    TimeFormat.took(step.get("startedAt"), step.get("endedAt")),
                     Text.of(step, "attempts"),
                     Text.of(step, "request"),
                     error.isObject() ? error(error) : Text.of(step, "result"));

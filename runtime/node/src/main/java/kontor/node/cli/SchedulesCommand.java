@@ -54,46 +54,48 @@ final class SchedulesCommand extends NodeCommand {
             throw usage("which rule? Name one that ./kontor schedules lists");
         }
         if (action == Action.NEXT) {
-            return next(client.get(Address.of("schedules", rule)));
+            return next(client.get(ApiPath.of("schedules", rule)));
         }
-        var answer = client.post(Address.of("schedules", rule, action.toString()));
+        var answer = client.post(ApiPath.of("schedules", rule, action.toString()));
         if (json()) {
-            line(answer);
+            printJson(answer);
         } else if (action == Action.RUN) {
             answer.path("runs").forEach(run -> out().println(Text.of(run, "rule") + " runs as " + Text.of(run, "id")));
         } else {
-            var next = action == Action.PAUSE ? "paused" : "runs next " + Times.both(answer.get("next"), Instant.now());
+            var next = action == Action.PAUSE
+                    ? "paused"
+                    : "runs next " + TimeFormat.both(answer.get("next"), Instant.now());
             out().println(Text.of(answer, "rule") + ": " + next);
         }
-        return Exit.OK;
+        return ExitCode.OK;
     }
 
     private int next(JsonNode schedule) {
         if (json()) {
-            line(schedule);
+            printJson(schedule);
         } else if (schedule.path("paused").asBoolean()) {
             err().println(Text.of(schedule, "rule") + " is paused");
         } else {
             var zone = ZoneId.of(Text.of(schedule, "zone"));
-            schedule.path("upcoming").forEach(tick -> out().println(Times.local(tick, zone)));
+            schedule.path("upcoming").forEach(tick -> out().println(TimeFormat.local(tick, zone)));
         }
-        return Exit.OK;
+        return ExitCode.OK;
     }
 
     private int list(NodeClient client) {
-        var items = client.get(Address.of("schedules")).path("items");
+        var items = client.get(ApiPath.of("schedules")).path("items");
         if (json()) {
-            items.forEach(this::line);
+            items.forEach(this::printJson);
         } else if (items.isEmpty()) {
             err().println("no rule has a schedule");
         } else {
             print(table(items, Instant.now()));
         }
-        return Exit.OK;
+        return ExitCode.OK;
     }
 
-    private static Table table(JsonNode items, Instant now) {
-        var table = new Table("RULE", "CRON", "ZONE", "NEXT", "LAST", "CAME TO", "SKIPPED");
+    private static TextTable table(JsonNode items, Instant now) {
+        var table = new TextTable("RULE", "CRON", "ZONE", "NEXT", "LAST", "CAME TO", "SKIPPED");
         for (var item : items) {
             var last = last(item.path("ticks"));
             table.row(
@@ -101,7 +103,7 @@ final class SchedulesCommand extends NodeCommand {
                     Text.of(item, "cron"),
                     Text.of(item, "zone"),
                     next(item, now),
-                    Times.relative(last.get("tick"), now),
+                    TimeFormat.relative(last.get("tick"), now),
                     Text.of(last, "state"),
                     Text.of(item, "skipped"));
         }
@@ -109,14 +111,14 @@ final class SchedulesCommand extends NodeCommand {
     }
 
     private static String next(JsonNode schedule, Instant now) {
-        return schedule.path("paused").asBoolean() ? "paused" : Times.relative(schedule.get("next"), now);
+        return schedule.path("paused").asBoolean() ? "paused" : TimeFormat.relative(schedule.get("next"), now);
     }
 
     private static JsonNode last(JsonNode ticks) {
         JsonNode last = ticks.path(0);
         for (var tick : ticks) {
-            var time = Times.instant(tick.get("tick"));
-            var latest = Times.instant(last.get("tick"));
+            var time = TimeFormat.instant(tick.get("tick"));
+            var latest = TimeFormat.instant(last.get("tick"));
             if (time != null && latest != null && time.isAfter(latest)) {
                 last = tick;
             }

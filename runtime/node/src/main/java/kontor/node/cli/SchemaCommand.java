@@ -43,6 +43,6 @@ final class SchemaCommand extends BaseCommand {
                     + Text.count(model.nouns().size(), "noun") + ", "
                     + Text.count(config.node().shards(), "shard"));
         }
-        return Exit.OK;
+        return ExitCode.OK;
     }
 }

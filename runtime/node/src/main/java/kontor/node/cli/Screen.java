@@ -5,7 +5,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 /** Properties of the terminal, if there is one. */
 final class Screen {
     /** The width of piped output, which is never truncated. */
-    static final int ENDLESS = 1 << 20;
+    static final int UNLIMITED = 1 << 20;
 
     private Screen() {}
 
@@ -19,6 +19,6 @@ final class Screen {
 
     /** Returns the line width in characters, which is unlimited without a terminal. */
     static int width() {
-        return isTerminal() ? new UsageMessageSpec().autoWidth(true).width() : ENDLESS;
+        return isTerminal() ? new UsageMessageSpec().autoWidth(true).width() : UNLIMITED;
     }
 }

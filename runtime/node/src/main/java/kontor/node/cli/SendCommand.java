@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "  jq .signup all.json | ./kontor send Customer.signup -"
         })
 final class SendCommand extends NodeCommand {
-    private static final int LONGEST = 60;
+    private static final int MAX_WAIT_SECONDS = 60;
 
     @Parameters(index = "0", paramLabel = "TYPE", description = "The type, such as Customer.signup.")
     private String type = "";
@@ -52,17 +52,17 @@ final class SendCommand extends NodeCommand {
 
     @Override
     int run(NodeClient client) {
-        if (wait != null && (wait < 0 || wait > LONGEST)) {
-            throw usage("--wait is " + wait + "; expected 0 to " + LONGEST + " seconds");
+        if (wait != null && (wait < 0 || wait > MAX_WAIT_SECONDS)) {
+            throw usage("--wait is " + wait + "; expected 0 to " + MAX_WAIT_SECONDS + " seconds");
         }
         var headers = wait == null ? Map.<String, String>of() : Map.of("Prefer", "wait=" + wait);
-        var answer = client.post(Address.of("events"), event(), headers, Duration.ofSeconds(wait == null ? 0 : wait));
+        var answer = client.post(ApiPath.of("events"), event(), headers, Duration.ofSeconds(wait == null ? 0 : wait));
         if (json()) {
-            line(answer.body());
+            printJson(answer.body());
         } else {
-            tell(answer);
+            show(answer);
         }
-        return failed(answer.body()) ? Exit.REFUSED : Exit.OK;
+        return failed(answer.body()) ? ExitCode.REFUSED : ExitCode.OK;
     }
 
     private JsonNode event() {
@@ -78,7 +78,7 @@ final class SendCommand extends NodeCommand {
         return subject == null ? event : event.put("subject", subject);
     }
 
-    private void tell(NodeClient.Answer answer) {
+    private void show(NodeClient.Response answer) {
         var body = answer.body();
         var again = body.path("duplicate").asBoolean() ? ", as it was before: nothing was started again" : "";
         out().println("accepted " + Text.of(body, "id") + again);

@@ -13,28 +13,29 @@ import kontor.sdk.KontorException;
 final class SettingChecks {
     private SettingChecks() {}
 
-    static List<Check> of(NodeConfig config) {
-        var checks = new ArrayList<Check>();
+    static List<Diagnosis> of(NodeConfig config) {
+        var checks = new ArrayList<Diagnosis>();
         // This comes first, because it is what reads the cluster's variables.
         if (config.cluster() != null) {
             checks.add(cluster(config.cluster()));
         }
         for (var setting : config.report().settings()) {
             if (isUsed(setting, config)) {
-                checks.add(Check.ok("setting", setting.key() + " = " + setting.value() + ", from " + setting.origin()));
+                checks.add(Diagnosis.ok(
+                        "setting", setting.key() + " = " + setting.value() + ", from " + setting.origin()));
             }
         }
-        config.report().remarks().forEach(remark -> checks.add(Check.note("setting", remark, "")));
+        config.report().remarks().forEach(remark -> checks.add(Diagnosis.note("setting", remark, "")));
         return checks;
     }
 
     // Only a note: commands do not join the cluster, and may run on any machine.
-    private static Check cluster(Supplier<ClusterSettings> settings) {
+    private static Diagnosis cluster(Supplier<ClusterSettings> settings) {
         try {
             var found = settings.get();
-            return Check.ok("cluster", "this node is " + found.host() + ":" + found.port());
+            return Diagnosis.ok("cluster", "this node is " + found.host() + ":" + found.port());
         } catch (KontorException e) {
-            return Check.note("cluster", e.toString(), "a node does not start here before this is corrected");
+            return Diagnosis.note("cluster", e.toString(), "a node does not start here before this is corrected");
         }
     }
 

@@ -28,7 +28,7 @@ import kontor.store.personal.StoredNouns;
 final class StoreChecks {
     private static final String IN_USE = "KON-3001";
     private static final int SHOWN = 5;
-    private static final Map<String, String> UNUSABLE = Map.of(
+    private static final Map<String, String> ADVICE = Map.of(
             "KON-3007",
                     "look at KONTOR_CASSANDRA_CONTACT_POINTS, _DATACENTER, _USER and _PASSWORD_FILE, and at Cassandra itself",
             "KON-3016", "run ./kontor schema with the same businesses");
@@ -43,7 +43,7 @@ final class StoreChecks {
         this.progress = progress;
     }
 
-    List<Check> examine() {
+    List<Diagnosis> examine() {
         if (config.cassandra() != null) {
             return cluster(config.cassandra());
         }
@@ -54,19 +54,20 @@ final class StoreChecks {
         return EmbeddedStore.open(folder, List.of(), config.node().shards(), Settings.standard());
     }
 
-    private List<Check> stored() {
+    private List<Diagnosis> stored() {
         try (var store = PersonalStore.ofCommand(open(config.data()), config.personalKeys())) {
             store.adopt(candidate.modelIn(store));
-            var checks = new ArrayList<>(List.of(Check.ok("lock", "no node has the data folder"), integrity(store)));
+            var checks =
+                    new ArrayList<>(List.of(Diagnosis.ok("lock", "no node has the data folder"), integrity(store)));
             checks.addAll(keysAndRules(store));
             return checks;
         } catch (KontorException e) {
             return e.code().equals(IN_USE)
                     ? List.of(
-                            Check.note("lock", String.valueOf(e.getMessage()), ""),
-                            Check.skipped(
+                            Diagnosis.note("lock", String.valueOf(e.getMessage()), ""),
+                            Diagnosis.skipped(
                                     "store", "a node has it", "stop the node and run this again to check the store"))
-                    : List.of(Check.failed(
+                    : List.of(Diagnosis.failed(
                             "store",
                             e.toString(),
                             e.code().startsWith("KON-11")
@@ -76,7 +77,7 @@ final class StoreChecks {
     }
 
     // Read-only, so nodes may keep running.
-    private List<Check> cluster(CassandraSettings settings) {
+    private List<Diagnosis> cluster(CassandraSettings settings) {
         try (var releases = PersonalStore.ofCommand(
                         CassandraStore.asItIs(settings, List.of(), config.node().shards()), config.personalKeys());
                 var store = CassandraStore.asItIs(
@@ -85,30 +86,30 @@ final class StoreChecks {
                         config.node().shards())) {
             var reached = "keyspace " + settings.keyspace() + ", "
                     + Text.count(config.node().shards(), "shard") + ", tables as they should be";
-            var checks = new ArrayList<>(List.of(Check.ok("cassandra", reached)));
+            var checks = new ArrayList<>(List.of(Diagnosis.ok("cassandra", reached)));
             ServerSettings.check(settings)
-                    .forEach(warning -> checks.add(Check.note("cassandra", warning.found(), warning.advice())));
+                    .forEach(warning -> checks.add(Diagnosis.note("cassandra", warning.found(), warning.advice())));
             checks.add(integrity(store));
             checks.addAll(keysAndRules(releases));
             return checks;
         } catch (KontorException e) {
             return List.of(
-                    Check.failed("cassandra", e.toString(), UNUSABLE.getOrDefault(e.code(), "")),
-                    Check.skipped("store", "Cassandra comes first", ""));
+                    Diagnosis.failed("cassandra", e.toString(), ADVICE.getOrDefault(e.code(), "")),
+                    Diagnosis.skipped("store", "Cassandra comes first", ""));
         }
     }
 
-    private Check integrity(JournalStore store) {
+    private Diagnosis integrity(JournalStore store) {
         var seen = new long[1];
         var problems = await(store.verify(entities -> {
             seen[0] = entities;
-            progress.at("checking: " + entity(entities));
+            progress.update("checking: " + entity(entities));
         }));
         if (problems.isEmpty()) {
-            return Check.ok("store", entity(seen[0]) + " and their histories are intact");
+            return Diagnosis.ok("store", entity(seen[0]) + " and their histories are intact");
         }
         var shown = problems.stream().limit(SHOWN).collect(Collectors.joining("; "));
-        return Check.failed(
+        return Diagnosis.failed(
                 "store",
                 problems.size() + " problems: " + shown,
                 "if only rows are wrong, ./kontor rebuild NOUN rebuilds them; if a history is broken, restore a"
@@ -120,28 +121,28 @@ final class StoreChecks {
     }
 
     // Open runs cannot be read without the keys to their personal data.
-    private List<Check> keysAndRules(PersonalStore store) {
+    private List<Diagnosis> keysAndRules(PersonalStore store) {
         try {
             var folder = store.keyFolder();
             return folder == null
                     ? List.of(rules(store))
-                    : List.of(Check.ok("personal keys", folder.toString()), rules(store));
+                    : List.of(Diagnosis.ok("personal keys", folder.toString()), rules(store));
         } catch (KontorException e) {
             if (!e.code().startsWith("KON-36")) {
                 throw e;
             }
-            return List.of(Check.failed("personal keys", e.toString(), "see docs/personal-data.md"));
+            return List.of(Diagnosis.failed("personal keys", e.toString(), "see docs/personal-data.md"));
         }
     }
 
-    private Check rules(JournalStore store) {
-        var lost = candidate.check(new StoreInventory(store), Long.MAX_VALUE, progress::at).report().runs().stream()
+    private Diagnosis rules(JournalStore store) {
+        var lost = candidate.check(new StoreInventory(store), Long.MAX_VALUE, progress::update).report().runs().stream()
                 .filter(runs -> runs.blocked() > 0)
                 .map(runs -> runs.rule() + " (" + runs.blocked() + ")")
                 .collect(Collectors.joining(", "));
         return lost.isEmpty()
-                ? Check.ok("open runs", "every open run has its rule")
-                : Check.failed(
+                ? Diagnosis.ok("open runs", "every open run has its rule")
+                : Diagnosis.failed(
                         "open runs",
                         "rules with open runs are gone or do not fit: " + lost,
                         "load the business that has them with --business, or start once with --allow-lost-rules and cancel"
@@ -149,7 +150,7 @@ final class StoreChecks {
     }
 
     // There is no store yet, so check only that one can be created on this machine.
-    private List<Check> engine() {
+    private List<Diagnosis> engine() {
         try {
             var folder = Files.createTempDirectory("kontor-doctor");
             try (var store = open(folder)) {
@@ -157,10 +158,10 @@ final class StoreChecks {
             } finally {
                 Folders.delete(folder);
             }
-            return List.of(Check.ok("store", "none yet; ./kontor run makes it"));
+            return List.of(Diagnosis.ok("store", "none yet; ./kontor run makes it"));
         } catch (IOException | KontorException e) {
-            return List.of(
-                    Check.failed("store", "a store cannot be made: " + e, "is there room in the temporary folder?"));
+            return List.of(Diagnosis.failed(
+                    "store", "a store cannot be made: " + e, "is there room in the temporary folder?"));
         }
     }
 }

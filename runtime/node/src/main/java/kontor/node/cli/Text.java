@@ -38,7 +38,7 @@ final class Text {
 
     /** Escapes characters that could control the terminal, because stored data is untrusted. */
     static String plain(String text) {
-        if (text.codePoints().noneMatch(Text::steers)) {
+        if (text.codePoints().noneMatch(Text::isControl)) {
             return text;
         }
         var plain = new StringBuilder();
@@ -48,7 +48,7 @@ final class Text {
                 case '\t' -> plain.append("\\t");
                 case '\r' -> plain.append("\\r");
                 default -> {
-                    if (steers(point)) {
+                    if (isControl(point)) {
                         plain.append("\\u%04x".formatted(point));
                     } else {
                         plain.appendCodePoint(point);
@@ -60,7 +60,7 @@ final class Text {
     }
 
     // Control characters, bidirectional formatting characters, and line and paragraph separators.
-    private static boolean steers(int point) {
+    private static boolean isControl(int point) {
         return Character.isISOControl(point)
                 || (point >= 0x202a && point <= 0x202e)
                 || (point >= 0x2066 && point <= 0x2069)
@@ -69,11 +69,11 @@ final class Text {
     }
 
     /** Truncates the text to this many characters, ending with an ellipsis if any were removed. */
-    static String shortened(String text, int most) {
-        if (length(text) <= most) {
+    static String shortened(String text, int max) {
+        if (length(text) <= max) {
             return text;
         }
-        return text.substring(0, text.offsetByCodePoints(0, Math.max(0, most - 1))) + "…";
+        return text.substring(0, text.offsetByCodePoints(0, Math.max(0, max - 1))) + "…";
     }
 
     /** Returns the length in code points. */

@@ -51,26 +51,26 @@ final class VerifyCommand extends NodeCommand {
         var direct = usesStore(folder);
         var problems = direct ? ofStore(folder.config()) : ofNode(client);
         if (json()) {
-            line(Json.object().put("intact", problems.isEmpty()).set("problems", Json.of(problems)));
+            printJson(Json.object().put("intact", problems.isEmpty()).set("problems", Json.of(problems)));
         } else if (problems.isEmpty()) {
             out().println((noun == null ? "all histories" : "the histories of " + Text.plain(noun)) + " are intact");
         } else {
             problems.forEach(problem -> out().println(Text.plain(problem)));
         }
-        return problems.isEmpty() ? Exit.OK : Exit.REFUSED;
+        return problems.isEmpty() ? ExitCode.OK : ExitCode.REFUSED;
     }
 
     // Streamed, so that there is no timeout: a large store takes minutes.
     private List<String> ofNode(NodeClient client) {
-        try (var body = client.stream(Address.of("verify").with("noun", noun), Map.of())) {
+        try (var body = client.stream(ApiPath.of("verify").with("noun", noun), Map.of())) {
             return Json.parse(body.readAllBytes())
                     .path("problems")
                     .valueStream()
                     .map(JsonNode::asText)
                     .toList();
         } catch (IOException e) {
-            throw new Unreachable("the connection to the node broke: " + e.getMessage(), e);
-        } catch (Unreachable e) {
+            throw new NodeUnreachableException("the connection to the node broke: " + e.getMessage(), e);
+        } catch (NodeUnreachableException e) {
             // The node of a damaged store often does not start, so fall back to the data folder.
             var isNamed =
                     hasUrl() || !System.getenv().getOrDefault("KONTOR_URL", "").isBlank();
@@ -136,7 +136,7 @@ final class VerifyCommand extends NodeCommand {
 
     private List<String> problems(JournalStore store) {
         var progress = new Progress(err());
-        var problems = new Verification(store).problems(null, entities -> progress.at("checked: " + entities));
+        var problems = new Verification(store).problems(null, entities -> progress.update("checked: " + entities));
         progress.clear();
         return problems;
     }

@@ -27,8 +27,8 @@ final class ConfigCheck {
 
     private static final Pattern SIZE = Pattern.compile("[KMGT]i?B");
     private static final Set<String> YES_OR_NO = Set.of("true", "false", "yes", "no", "on", "off");
-    private static final int FEWEST_BYTES = 1024;
-    private static final int HIGHEST_PORT = 65_535;
+    private static final int MIN_BARE_BYTES = 1024;
+    private static final int MAX_PORT = 65_535;
     /** Sections whose entries have user-chosen names. An entry may have any key that a default entry has. */
     private static final Set<String> NAMED = Set.of("ai.providers", "ai.models");
 
@@ -82,7 +82,7 @@ final class ConfigCheck {
             var at = path.isEmpty() ? name : path + "." + name;
             var usual = known.get(name);
             if (usual == null) {
-                problem("there is no key kontor." + at + place(value) + "; " + KeyNames.hint(at, defaults));
+                problem("there is no key kontor." + at + place(value) + "; " + KeySuggestions.hint(at, defaults));
             } else if (usual instanceof ConfigObject inner) {
                 inner(at, value, inner);
             } else {
@@ -94,12 +94,12 @@ final class ConfigCheck {
     private void inner(String at, ConfigValue value, ConfigObject known) {
         if (!(value instanceof ConfigObject object)) {
             problem("kontor." + at, value, "has a value; expected keys, as in kontor." + at + " { … }");
-        } else if (at.equals(AccessPart.ROLES)) {
-            problems.addAll(AccessPart.problems(object));
+        } else if (at.equals(AccessSection.ROLES)) {
+            problems.addAll(AccessSection.problems(object));
         } else if (at.equals(CREDENTIALS)) {
             object.forEach((name, entry) -> named(at, name, entry, OF_CREDENTIALS));
         } else if (at.equals("webhooks")) {
-            object.forEach((name, entry) -> named(at, name, entry, WebhookPart.KEYS));
+            object.forEach((name, entry) -> named(at, name, entry, WebhookSection.KEYS));
         } else if (NAMED.contains(at)) {
             var keys = known.values().stream()
                     .flatMap(entry -> ((ConfigObject) entry).keySet().stream())
@@ -158,15 +158,15 @@ final class ConfigCheck {
             problem("kontor." + at, value, "is '" + plain(value) + "'; expected a number without a unit, such as 8080");
         } else if (number.signum() < 0) {
             problem("kontor." + at, value, "is " + plain(value) + "; expected 0 or more");
-        } else if (at.endsWith("port") && number.compareTo(BigDecimal.valueOf(HIGHEST_PORT)) > 0) {
-            problem("kontor." + at, value, "is " + plain(value) + "; ports end at " + HIGHEST_PORT);
+        } else if (at.endsWith("port") && number.compareTo(BigDecimal.valueOf(MAX_PORT)) > 0) {
+            problem("kontor." + at, value, "is " + plain(value) + "; ports end at " + MAX_PORT);
         }
     }
 
     private void withUnit(String at, ConfigValue value, String unit) {
         var number = decimal(plain(value));
         var size = SIZE.matcher(unit).matches();
-        if (number != null && (!size || number.compareTo(BigDecimal.valueOf(FEWEST_BYTES)) < 0)) {
+        if (number != null && (!size || number.compareTo(BigDecimal.valueOf(MIN_BARE_BYTES)) < 0)) {
             problem(
                     "kontor." + at,
                     value,
@@ -198,7 +198,7 @@ final class ConfigCheck {
             problem("kontor." + at, value, "is not a string; expected one such as \"…\"");
             return;
         }
-        var wrong = Quotes.trouble(plain(value));
+        var wrong = Quotes.problem(plain(value));
         if (wrong != null) {
             problem("kontor." + at, value, wrong);
         }

@@ -47,19 +47,19 @@ public record ConnectorSettings(
         this(mail, slack, templates, ai, stripe, shippo, fetch, WebhookSettings.NONE);
     }
 
-    static ConnectorSettings read(Source source, Environment environment) {
-        var stripe = VendorParts.stripe(source);
-        var shippo = VendorParts.shippo(source);
-        VendorParts.refuseUnpaid(stripe, shippo, environment);
+    static ConnectorSettings read(ConfigSource source, Environment environment) {
+        var stripe = VendorSections.stripe(source);
+        var shippo = VendorSections.shippo(source);
+        VendorSections.refuseUnpaid(stripe, shippo, environment);
         return new ConnectorSettings(
-                MailPart.read(source),
-                SlackPart.read(source),
+                MailSection.read(source),
+                SlackSection.read(source),
                 templates(source),
-                AiPart.read(source, environment),
+                AiSection.read(source, environment),
                 stripe,
                 shippo,
-                FetchPart.read(source),
-                WebhookPart.read(source));
+                FetchSection.read(source),
+                WebhookSection.read(source));
     }
 
     /** Returns the things that a node in this environment simulates because no provider is configured for them. */
@@ -75,8 +75,8 @@ public record ConnectorSettings(
     }
 
     // A misspelt folder would go unnoticed, because mails would use the businesses' own templates.
-    private static @Nullable Path templates(Source source) {
-        var folder = Source.pathOrNull(source.config().getString("templates"), "kontor.templates");
+    private static @Nullable Path templates(ConfigSource source) {
+        var folder = ConfigSource.pathOrNull(source.config().getString("templates"), "kontor.templates");
         if (folder != null && !Files.isDirectory(folder)) {
             throw new KontorException(
                     "KON-1001",
@@ -93,7 +93,7 @@ public record ConnectorSettings(
     private static void readable(Path folder) {
         try (var files = Files.newDirectoryStream(folder, "*.{txt,html}")) {
             for (var file : files) {
-                Source.content(file);
+                ConfigSource.content(file);
             }
         } catch (IOException e) {
             throw new KontorException(

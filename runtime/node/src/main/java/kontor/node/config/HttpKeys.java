@@ -19,17 +19,17 @@ final class HttpKeys {
     private HttpKeys() {}
 
     /** Returns the keys by name; empty if neither the variable nor the file is set. */
-    static Map<String, String> read(Source source) {
+    static Map<String, String> read(ConfigSource source) {
         var given = source.variable("KONTOR_HTTP_KEYS", "http.keys-file");
         if (given != null) {
             return required(keys(given, "KONTOR_HTTP_KEYS"), "KONTOR_HTTP_KEYS");
         }
-        var file = Source.pathOrNull(source.config().getString("http.keys-file"), "http.keys-file");
+        var file = ConfigSource.pathOrNull(source.config().getString("http.keys-file"), "http.keys-file");
         if (file == null) {
             return Map.of();
         }
         var name = "the file " + file.toAbsolutePath() + " (http.keys-file)";
-        return required(keys(Source.content(file), name), name);
+        return required(keys(ConfigSource.content(file), name), name);
     }
 
     // An operator who removes the last key would otherwise open the node without noticing.

@@ -118,16 +118,16 @@ public record NodeConfig(
     private static NodeConfig read(
             Config all, @Nullable ConfigFile file, List<Setting> inFile, Map<String, String> variables) {
         var config = all.getConfig("kontor");
-        var source = new Source(config, variables, new ConcurrentSkipListMap<>());
+        var source = new ConfigSource(config, variables, new ConcurrentSkipListMap<>());
         var environment = source.choice("KONTOR_ENV", "environment", Environment.class);
-        var cassandra = CassandraPart.read(source, environment);
+        var cassandra = StoreSection.read(source, environment);
         var connectors = ConnectorSettings.read(source, environment);
-        var personal = PersonalPart.read(source);
+        var personal = PersonalSection.read(source);
         var remarks = Variables.unread(variables, config);
         if (file != null) {
             remarks.addAll(file.remarks());
         }
-        var open = CassandraPart.warning(source, cassandra);
+        var open = StoreSection.warning(source, cassandra);
         if (open != null) {
             remarks.add(open);
         }
@@ -135,21 +135,21 @@ public record NodeConfig(
                 environment,
                 source.path("KONTOR_DATA", "data"),
                 config.getStringList("businesses").stream()
-                        .map(jar -> Source.required(jar, "businesses"))
+                        .map(jar -> ConfigSource.required(jar, "businesses"))
                         .toList(),
-                HttpPart.read(source, connectors.madeUp(environment)),
+                HttpSection.read(source, connectors.madeUp(environment)),
                 node(config, cassandra != null),
                 connectors,
                 retention(config),
                 config.getBoolean("store.accept-loss"),
                 false,
                 config.getDuration("shutdown"),
-                TracingPart.read(source),
+                TracingSection.read(source),
                 source.choice("KONTOR_LOG", "log", LogForm.class),
                 cassandra,
                 cassandra == null
                         ? null
-                        : () -> ClusterPart.read(source, "cassandra/" + cassandra.keyspace(), environment),
+                        : () -> ClusterSection.read(source, "cassandra/" + cassandra.keyspace(), environment),
                 new ConfigReport(file == null ? null : file.description(), inFile, source.used(), remarks),
                 personal);
     }

@@ -12,7 +12,7 @@ final class Quotes {
     private Quotes() {}
 
     /** Returns the problem with a value from the configuration file, or null if there is none. */
-    static @Nullable String trouble(String value) {
+    static @Nullable String problem(String value) {
         if (around(value)) {
             return "is " + value + " with these quotes; write \"straight double quotes\" around it, or none";
         }

@@ -11,19 +11,19 @@ import org.jspecify.annotations.Nullable;
 /** The node of a development session. It starts with the first code that can run, and each edit is deployed to it. */
 final class DevNode implements AutoCloseable {
     /** How long Ctrl-C waits for executing runs. They continue after the next start, so a long call need not finish. */
-    private static final Duration LAST_STEPS = Duration.ofMillis(500);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofMillis(500);
 
     private final NodeConfig config;
     private @Nullable KontorNode node;
-    private @Nullable Code code;
+    private @Nullable CompiledProject code;
 
     DevNode(NodeConfig config) {
         // Otherwise deleting a rule together with its nouns would block development.
-        this.config = config.withLostRules(true).withShutdown(LAST_STEPS);
+        this.config = config.withLostRules(true).withShutdown(SHUTDOWN_TIMEOUT);
     }
 
     /** Replaces the running code. Refused like {@link KontorNode#start}; the previous code then keeps running. */
-    ChangeReport run(Code next) throws InterruptedException {
+    ChangeReport run(CompiledProject next) throws InterruptedException {
         ChangeReport report;
         try {
             if (node == null) {

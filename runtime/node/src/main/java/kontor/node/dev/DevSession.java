@@ -25,7 +25,7 @@ public final class DevSession implements AutoCloseable {
     private static final long PAUSE_MILLIS = 150;
 
     private final Path folder;
-    private final Steps steps;
+    private final SessionLog log;
     private final DevNode node;
     private final Path output;
 
@@ -37,7 +37,7 @@ public final class DevSession implements AutoCloseable {
     /** Prepares a session for a project's folder; nothing runs yet. */
     public DevSession(Path folder, NodeConfig config, PrintWriter out) throws IOException {
         this.folder = folder;
-        this.steps = new Steps(out);
+        this.log = new SessionLog(out);
         this.node = new DevNode(config);
         this.output = Files.createTempDirectory("kontor-dev");
         this.files = new WatchedFiles(List.of(folder.resolve("pom.xml")));
@@ -67,25 +67,25 @@ public final class DevSession implements AutoCloseable {
                 edited(changed);
             }
         }
-        steps.say("stopping");
+        log.say("stopping");
     }
 
     private void begin() throws IOException, InterruptedException {
         ProjectReader.pom(folder);
         Installation.noteIn(folder);
-        steps.begin(folder.getFileName() + ":");
+        log.begin(folder.getFileName() + ":");
         var refused = attempt(true);
         if (refused != null
                 && !refused.code().startsWith("KON-11")
                 && !refused.code().equals("KON-1033")) {
             throw refused;
         }
-        tell(refused);
+        reportRefusal(refused);
     }
 
     private void edited(SortedSet<Path> changed) throws IOException, InterruptedException {
-        steps.begin(names(changed));
-        tell(attempt(project == null || changed.stream().anyMatch(project.poms()::contains)));
+        log.begin(names(changed));
+        reportRefusal(attempt(project == null || changed.stream().anyMatch(project.poms()::contains)));
     }
 
     /** Compiles and runs the project. Returns the node's refusal, or null. */
@@ -93,7 +93,7 @@ public final class DevSession implements AutoCloseable {
         var code = !readsProject || readProject() ? compiled() : null;
         try {
             if (code == null) {
-                mistake();
+                reportFailedEdit();
             } else {
                 run(code);
             }
@@ -103,32 +103,32 @@ public final class DevSession implements AutoCloseable {
         }
     }
 
-    private void tell(@Nullable KontorException refused) {
+    private void reportRefusal(@Nullable KontorException refused) {
         if (refused != null) {
-            steps.problem(refused.toString());
-            mistake();
+            log.problem(refused.toString());
+            reportFailedEdit();
         }
     }
 
-    private void mistake() {
-        steps.end();
+    private void reportFailedEdit() {
+        log.end();
         node.show(Stream.concat(
                         Stream.of("The last edit does not run; the previous code keeps running."),
-                        steps.problems().stream())
+                        log.problems().stream())
                 .toList());
-        steps.say(node.isRunning() ? "the previous code keeps running" : "nothing runs yet; waiting for the next edit");
+        log.say(node.isRunning() ? "the previous code keeps running" : "nothing runs yet; waiting for the next edit");
     }
 
-    private void run(Code code) throws InterruptedException {
+    private void run(CompiledProject code) throws InterruptedException {
         var isFirst = !node.isRunning();
         var report = node.run(code);
         node.show(report.isSafe(List.of()) ? List.of() : report.lines());
-        steps.done(isFirst ? "started" : "swapped");
-        steps.end();
+        log.done(isFirst ? "started" : "swapped");
+        log.end();
         if (isFirst) {
-            steps.say("runs at " + node.url() + "; edit a file and save it, Ctrl-C stops");
+            log.say("runs at " + node.url() + "; edit a file and save it, Ctrl-C stops");
         }
-        report.lines().forEach(steps::say);
+        report.lines().forEach(log::say);
     }
 
     private static String names(SortedSet<Path> files) {
@@ -153,33 +153,33 @@ public final class DevSession implements AutoCloseable {
                             read.resources().stream().map(Project.Resources::folder))
                     .flatMap(paths -> paths)
                     .toList());
-            steps.done("read pom.xml");
+            log.done("read pom.xml");
             return true;
         } catch (KontorException refused) {
-            steps.problem(refused.toString());
+            log.problem(refused.toString());
             return false;
         }
     }
 
     /** Compiles and loads the current sources. Returns null, after printing the reason, if they cannot run. */
-    private @Nullable Code compiled() throws IOException {
+    private @Nullable CompiledProject compiled() throws IOException {
         if (project == null || compiler == null) {
             return null;
         }
         var classes = Files.createDirectories(output.resolve(++builds + "/classes"));
         var remarks = compiler.compile(classes);
-        remarks.forEach(remark -> steps.problem(remark.text()));
+        remarks.forEach(remark -> log.problem(remark.text()));
         if (remarks.stream().anyMatch(SourceCompiler.Remark::error)) {
             return null;
         }
         for (var resources : project.resources()) {
             Folders.copy(resources.folder(), classes.resolve(resources.target()));
         }
-        steps.done("compiled");
+        log.done("compiled");
         try {
-            return Code.load(classes, project.libraries());
+            return CompiledProject.load(classes, project.libraries());
         } catch (KontorException refused) {
-            steps.problem(refused.toString());
+            log.problem(refused.toString());
             return null;
         }
     }

@@ -17,26 +17,26 @@ record Installation(Path folder) {
 
     /** Refused with KON-1950 if the property is not set or the folder is incomplete. */
     static Installation find() {
-        var told = told();
-        if (told == null) {
+        var home = fromProperty();
+        if (home == null) {
             throw new KontorException(
                     "KON-1950",
                     "this command needs the files that come with Kontor, and kontor.home does not say where they are:"
                             + " call it as bin/kontor of the unpacked archive");
         }
-        if (!Files.isDirectory(told.repository().resolve("kontor"))) {
+        if (!Files.isDirectory(home.repository().resolve("kontor"))) {
             throw new KontorException(
                     "KON-1950",
-                    "there is no repository/kontor in " + told.folder() + "; unpack the archive again as a whole");
+                    "there is no repository/kontor in " + home.folder() + "; unpack the archive again as a whole");
         }
-        return told;
+        return home;
     }
 
-    private static @Nullable Installation told() {
-        var told = System.getProperty(HOME);
-        return told == null || told.isBlank()
+    private static @Nullable Installation fromProperty() {
+        var home = System.getProperty(HOME);
+        return home == null || home.isBlank()
                 ? null
-                : new Installation(Path.of(told).toAbsolutePath().normalize());
+                : new Installation(Path.of(home).toAbsolutePath().normalize());
     }
 
     /** Returns the Maven repository that holds a business's dependencies. */
@@ -49,10 +49,10 @@ record Installation(Path folder) {
      * Does nothing if the property is not set.
      */
     static void noteIn(Path project) {
-        var told = told();
-        if (told != null) {
+        var home = fromProperty();
+        if (home != null) {
             try {
-                Files.writeString(project.resolve(".kontor"), told.folder() + System.lineSeparator());
+                Files.writeString(project.resolve(".kontor"), home.folder() + System.lineSeparator());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -73,10 +73,16 @@ final class SourceCompiler implements AutoCloseable {
         files.setLocationFromPaths(
                 StandardLocation.SOURCE_OUTPUT,
                 List.of(Files.createDirectories(classes.resolveSibling(classes.getFileName() + "-generated"))));
-        var said = new DiagnosticCollector<JavaFileObject>();
-        javac.getTask(null, withProcessors(), said, project.options(), null, files.getJavaFileObjectsFromPaths(sources))
+        var diagnostics = new DiagnosticCollector<JavaFileObject>();
+        javac.getTask(
+                        null,
+                        withProcessors(),
+                        diagnostics,
+                        project.options(),
+                        null,
+                        files.getJavaFileObjectsFromPaths(sources))
                 .call();
-        return said.getDiagnostics().stream()
+        return diagnostics.getDiagnostics().stream()
                 .filter(one -> one.getKind() != Diagnostic.Kind.NOTE)
                 .map(this::remark)
                 .toList();
@@ -102,15 +108,15 @@ final class SourceCompiler implements AutoCloseable {
         }
     }
 
-    private Remark remark(Diagnostic<? extends JavaFileObject> said) {
-        var error = said.getKind() == Diagnostic.Kind.ERROR;
-        var message = (error ? "" : "warning: ") + said.getMessage(Locale.ENGLISH);
-        var source = said.getSource();
+    private Remark remark(Diagnostic<? extends JavaFileObject> diagnostic) {
+        var error = diagnostic.getKind() == Diagnostic.Kind.ERROR;
+        var message = (error ? "" : "warning: ") + diagnostic.getMessage(Locale.ENGLISH);
+        var source = diagnostic.getSource();
         return new Remark(
                 error,
                 source == null
                         ? message
-                        : place(Path.of(source.toUri())) + ":" + said.getLineNumber() + ": " + message);
+                        : place(Path.of(source.toUri())) + ":" + diagnostic.getLineNumber() + ": " + message);
     }
 
     /** Returns the path relative to the working directory, if the file is inside it. */

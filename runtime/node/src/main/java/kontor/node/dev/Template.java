@@ -21,9 +21,9 @@ public final class Template {
     private static final Set<String> HARMLESS = Set.of(".git", ".DS_Store");
 
     private final Installation installation;
-    private final Names names;
+    private final ProjectNames names;
 
-    private Template(Installation installation, Names names) {
+    private Template(Installation installation, ProjectNames names) {
         this.installation = installation;
         this.names = names;
     }
@@ -38,7 +38,7 @@ public final class Template {
         var project = folder.toAbsolutePath().normalize();
         var installation = Installation.find();
         var name = project.getFileName();
-        var names = Names.of(name == null ? "" : name.toString(), pack);
+        var names = ProjectNames.of(name == null ? "" : name.toString(), pack);
         refuseFiles(project);
         new Template(installation, names).writeTo(project);
         Installation.noteIn(project);

@@ -28,7 +28,7 @@ final class WatchedFiles {
     /** A write is considered finished when two scans this far apart agree. */
     private static final Duration SETTLING = Duration.ofMillis(40);
 
-    private static final int MOST_LOOKS = 50;
+    private static final int MAX_SCANS = 50;
 
     private final List<Path> roots;
     private Map<Path, Stamp> stamps;
@@ -39,13 +39,13 @@ final class WatchedFiles {
     /** Watches files and, recursively, folders. They need not exist yet. */
     WatchedFiles(List<Path> roots) {
         this.roots = List.copyOf(roots);
-        this.stamps = look();
+        this.stamps = scan();
         stamps.keySet().forEach(file -> contents.put(file, digest(file)));
     }
 
     /** Returns the files that were changed, added or deleted since the last call. */
     SortedSet<Path> changes() {
-        var now = look();
+        var now = scan();
         if (now.equals(stamps)) {
             return new TreeSet<>();
         }
@@ -63,9 +63,9 @@ final class WatchedFiles {
 
     private Map<Path, Stamp> settled(Map<Path, Stamp> first) {
         var before = first;
-        for (int i = 0; i < MOST_LOOKS; i++) {
+        for (int i = 0; i < MAX_SCANS; i++) {
             LockSupport.parkNanos(SETTLING.toNanos());
-            var now = look();
+            var now = scan();
             if (now.equals(before)) {
                 return now;
             }
@@ -99,7 +99,7 @@ final class WatchedFiles {
         }
     }
 
-    private Map<Path, Stamp> look() {
+    private Map<Path, Stamp> scan() {
         var found = new HashMap<Path, Stamp>();
         for (var root : roots) {
             try {
@@ -114,7 +114,7 @@ final class WatchedFiles {
     }
 
     /** Returns whether this is an editor's own file: a swap file, a backup, or a file about to be renamed. */
-    private static boolean isEditors(String name) {
+    private static boolean isEditorFile(String name) {
         return name.startsWith(".")
                 || name.startsWith("#")
                 || name.endsWith("~")
@@ -132,7 +132,7 @@ final class WatchedFiles {
 
         @Override
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            if (!isEditors(file.getFileName().toString())) {
+            if (!isEditorFile(file.getFileName().toString())) {
                 found.put(file, new Stamp(attributes.size(), attributes.lastModifiedTime()));
             }
             return FileVisitResult.CONTINUE;

@@ -49,8 +49,8 @@ public final class Candidate {
     }
 
     /** Checks what a deployment would do, replaying at most this many runs of each rule. */
-    public ChangeCheck check(Inventory store, long mostRuns, Consumer<String> progress) {
-        return new ChangeCheck(id, code, store, mostRuns, Candidate::replay, progress);
+    public ChangeCheck check(Inventory store, long maxRuns, Consumer<String> progress) {
+        return new ChangeCheck(id, code, store, maxRuns, Candidate::replay, progress);
     }
 
     private static Optional<String> replay(Model model, OpenRun open) {

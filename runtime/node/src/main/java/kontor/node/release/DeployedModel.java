@@ -20,8 +20,8 @@ public final class DeployedModel {
         var releases = new ReleaseStore(store.plain());
         var catalog = releases.read().catalog();
         var newest = catalog.newest().filter(release -> !release.jars().isEmpty());
-        // KeptReleases.get would close the jars once its own model is garbage-collected, and this is another model.
-        var businesses = newest.map(release -> Businesses.load(new KeptReleases(releases, scratch).jars(release.id())))
+        // ReleaseLoader.get would close the jars once its own model is garbage-collected, and this is another model.
+        var businesses = newest.map(release -> Businesses.load(new ReleaseLoader(releases, scratch).jars(release.id())))
                 .orElseGet(otherwise);
         var candidate = new Candidate(businesses);
         return releases.model(candidate.id, candidate.code, catalog);

@@ -38,7 +38,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
     private final JournalStore store;
     private final ReleaseStore releases;
     private final StoreInventory inventory;
-    private final KeptReleases kept;
+    private final ReleaseLoader loader;
     private final LiveModel live;
     private final ChangeReport firstReport;
     private final CompletableFuture<String> lost = new CompletableFuture<>();
@@ -47,7 +47,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
     private volatile Running running;
     private Consumer<Deployed> listener = _ -> {};
 
-    private record Running(KeptReleases.Loaded release, Instant since, Renderer templates) {}
+    private record Running(ReleaseLoader.Loaded release, Instant since, Renderer templates) {}
 
     /** Deploys a node's first release. Refused like {@link #deploy}. */
     public Deployments(NodeConfig config, JournalStore store, Candidate first) {
@@ -55,11 +55,11 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
         this.store = store;
         this.releases = new ReleaseStore(store.plain());
         this.inventory = new StoreInventory(store, releases, true);
-        this.kept = new KeptReleases(releases, config.data());
-        var result =
-                new Rollout(config, store, releases, new StoreInventory(store, releases, false)).of(first, () -> {});
+        this.loader = new ReleaseLoader(releases, config.data());
+        var result = new Rollout(config, store, releases, new StoreInventory(store, releases, false))
+                .deploy(first, () -> {});
         this.firstReport = result.report();
-        this.running = running(new KeptReleases.Loaded(first.businesses, first.code), result.catalog());
+        this.running = running(new ReleaseLoader.Loaded(first.businesses, first.code), result.catalog());
         this.live = new LiveModel(result.model(), this);
         LOG.info("release {} runs", first.id);
         every(IDLE, IDLE, this::unloadIdle);
@@ -119,11 +119,11 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
     public synchronized ChangeReport deploy(Candidate candidate) {
         var paused = new AtomicBoolean();
         try {
-            var result = new Rollout(config, store, releases, inventory).of(candidate, () -> {
+            var result = new Rollout(config, store, releases, inventory).deploy(candidate, () -> {
                 paused.set(true);
                 live.pause();
             });
-            run(new KeptReleases.Loaded(candidate.businesses, candidate.code), result.model(), result.catalog());
+            run(new ReleaseLoader.Loaded(candidate.businesses, candidate.code), result.model(), result.catalog());
             return result.report();
         } catch (RuntimeException e) {
             if (paused.get()) {
@@ -144,7 +144,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
         // Businesses on another node's own class path cannot be loaded here.
         var id = newest.jars().isEmpty() ? live.get().release() : newest.id();
         try {
-            var release = id.equals(live.get().release()) ? running.release() : kept.get(id);
+            var release = id.equals(live.get().release()) ? running.release() : loader.get(id);
             var model = releases.model(id, release.code, catalog);
             live.pause();
             store.adopt(model);
@@ -158,30 +158,30 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
         }
     }
 
-    private void run(KeptReleases.Loaded release, Model model, Catalog catalog) {
+    private void run(ReleaseLoader.Loaded release, Model model, Catalog catalog) {
         running = running(release, catalog);
         live.resume(model);
         listener.accept(deployed());
         LOG.info("release {} runs", model.release());
     }
 
-    private Running running(KeptReleases.Loaded release, Catalog catalog) {
+    private Running running(ReleaseLoader.Loaded release, Catalog catalog) {
         return new Running(
                 release,
                 catalog.newest().orElseThrow().deployedAt(),
-                new ReleaseTemplates(config.connectors().templates(), release.businesses.loader(), this::keptLoaders));
+                new ReleaseTemplates(config.connectors().templates(), release.businesses.loader(), this::olderLoaders));
     }
 
-    private Stream<ClassLoader> keptLoaders() {
+    private Stream<ClassLoader> olderLoaders() {
         return releases.read().catalog().releases().reversed().stream()
                 .skip(1)
                 .filter(release -> !release.jars().isEmpty())
-                .map(release -> kept.get(release.id()).businesses.loader());
+                .map(release -> loader.get(release.id()).businesses.loader());
     }
 
     @Override
     public Model load(String id, Model newest) {
-        return kept.model(id, newest);
+        return loader.model(id, newest);
     }
 
     @Override
@@ -197,7 +197,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
     }
 
     void unloadIdle() {
-        kept.unloadIdle();
+        loader.unloadIdle();
     }
 
     /** Deletes the releases that no run has needed since the previous sweep. */
@@ -211,7 +211,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
                 releases.delete(before.catalog(), after);
             }
         }
-        kept.deleteCopies(releases.read().catalog());
+        loader.deleteCopies(releases.read().catalog());
     }
 
     @Override

@@ -27,10 +27,10 @@ import kontor.store.journal.PlainJournal.Snapshot;
  */
 final class ReleaseStore {
     private static final String CATALOG = "kontor|releases";
-    private static final int PIECE = 512 * 1024;
+    private static final int CHUNK = 512 * 1024;
 
     /** This many versions of the catalog are retained, so that a slow node finds its sequence number taken. */
-    private static final int STATES = 16;
+    private static final int RETAINED_VERSIONS = 16;
 
     private static final Bounds ALL = new Bounds(0, Long.MAX_VALUE, 0, Long.MAX_VALUE);
 
@@ -68,8 +68,8 @@ final class ReleaseStore {
         if (!Journals.tryAppend(journal, CATALOG, before.sequence + 1, Wire.write(next, Catalog.class))) {
             return false;
         }
-        if (before.sequence > STATES) {
-            await(journal.delete(CATALOG, before.sequence - STATES));
+        if (before.sequence > RETAINED_VERSIONS) {
+            await(journal.delete(CATALOG, before.sequence - RETAINED_VERSIONS));
         }
         return true;
     }
@@ -153,21 +153,21 @@ final class ReleaseStore {
 
     // The last chunk is never full, which marks the end.
     private void save(String key, byte[] bytes) {
-        for (int from = 0; from <= bytes.length; from += PIECE) {
+        for (int from = 0; from <= bytes.length; from += CHUNK) {
             await(journal.save(new Snapshot(
                     key,
                     from,
                     0,
-                    Journals.packed(Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + PIECE))),
+                    Journals.packed(Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + CHUNK))),
                     null)));
         }
     }
 
     private byte[] load(String key) {
         var bytes = new ByteArrayOutputStream();
-        for (int from = 0; from == bytes.size(); from += PIECE) {
+        for (int from = 0; from == bytes.size(); from += CHUNK) {
             await(journal.load(key, new Bounds(from, from, 0, 0)))
-                    .ifPresent(piece -> bytes.writeBytes(piece.payload().bytes()));
+                    .ifPresent(chunk -> bytes.writeBytes(chunk.payload().bytes()));
         }
         return bytes.toByteArray();
     }

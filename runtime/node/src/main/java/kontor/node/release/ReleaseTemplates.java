@@ -22,12 +22,12 @@ final class ReleaseTemplates implements Renderer {
 
     private final @Nullable Path folder;
     private final Templates newest;
-    private final Supplier<Stream<ClassLoader>> kept;
+    private final Supplier<Stream<ClassLoader>> older;
 
-    ReleaseTemplates(@Nullable Path folder, ClassLoader newest, Supplier<Stream<ClassLoader>> kept) {
+    ReleaseTemplates(@Nullable Path folder, ClassLoader newest, Supplier<Stream<ClassLoader>> older) {
         this.folder = folder;
         this.newest = of(newest);
-        this.kept = kept;
+        this.older = older;
     }
 
     private Templates of(ClassLoader release) {
@@ -42,7 +42,7 @@ final class ReleaseTemplates implements Renderer {
             if (!MISFITS.contains(misfit.code())) {
                 throw misfit;
             }
-            return kept.get()
+            return older.get()
                     .flatMap(release -> attempt(release, template, data).stream())
                     .findFirst()
                     .orElseThrow(() -> misfit);

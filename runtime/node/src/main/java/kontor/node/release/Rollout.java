@@ -24,15 +24,15 @@ final class Rollout {
     private static final Logger LOG = LoggerFactory.getLogger(Rollout.class);
 
     /** At most this many runs of each rule are replayed, so that a start does not wait for a million. */
-    private static final int MOST_RUNS = 1_000;
+    private static final int MAX_RUNS = 1_000;
 
-    private static final Duration TOLD_EVERY = Duration.ofSeconds(5);
+    private static final Duration LOG_INTERVAL = Duration.ofSeconds(5);
 
     private final NodeConfig config;
     private final JournalStore store;
     private final ReleaseStore releases;
     private final Inventory inventory;
-    private long told = System.nanoTime();
+    private long loggedAt = System.nanoTime();
 
     /** The model to run, and the check's report, which is empty if the release was already the newest. */
     record Result(Model model, Catalog catalog, ChangeReport report) {}
@@ -49,14 +49,14 @@ final class Rollout {
      *
      * @param pause called before the tables change
      */
-    Result of(Candidate candidate, Runnable pause) {
+    Result deploy(Candidate candidate, Runnable pause) {
         while (true) {
             var before = releases.read();
             var catalog = before.catalog();
             if (catalog.isNewest(candidate.id)) {
-                return again(candidate, catalog, pause);
+                return redeploy(candidate, catalog, pause);
             }
-            var check = candidate.check(inventory, MOST_RUNS, this::progress);
+            var check = candidate.check(inventory, MAX_RUNS, this::progress);
             var report = check.report();
             LOG.info("release {} is checked against the store", candidate.id);
             report.lines().forEach(report.isSafe(List.of()) ? LOG::info : LOG::warn);
@@ -78,12 +78,12 @@ final class Rollout {
         }
     }
 
-    private Result again(Candidate candidate, Catalog catalog, Runnable pause) {
+    private Result redeploy(Candidate candidate, Catalog catalog, Runnable pause) {
         var model = releases.model(candidate.id, candidate.code, catalog);
         if (inventory.openRuns().entrySet().stream()
                 .anyMatch(rule -> rule.getValue() > 0 && model.rule(rule.getKey()) == null)) {
             refuseLosses(
-                    model, candidate.check(inventory, MOST_RUNS, this::progress).report());
+                    model, candidate.check(inventory, MAX_RUNS, this::progress).report());
         }
         pause.run();
         store.adopt(model);
@@ -124,8 +124,8 @@ final class Rollout {
     }
 
     private void progress(String state) {
-        if (System.nanoTime() - told > TOLD_EVERY.toNanos()) {
-            told = System.nanoTime();
+        if (System.nanoTime() - loggedAt > LOG_INTERVAL.toNanos()) {
+            loggedAt = System.nanoTime();
             LOG.info("deploying: {}", state);
         }
     }

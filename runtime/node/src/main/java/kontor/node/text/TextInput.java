@@ -83,7 +83,7 @@ public final class TextInput {
     public Reader open() throws IOException {
         var in = bytes.open();
         in.skipNBytes(encoding.mark);
-        return new Strict(reader(in, encoding.charset));
+        return new StrictReader(reader(in, encoding.charset));
     }
 
     /** Reads the whole text. */
@@ -113,11 +113,11 @@ public final class TextInput {
         if (isAll(StandardCharsets.UTF_8, _ -> true)) {
             return new Encoding(StandardCharsets.UTF_8, 0, false);
         }
-        var words = new Words();
-        if (isAll(WINDOWS, words::accept)) {
+        var detector = new MojibakeDetector();
+        if (isAll(WINDOWS, detector::accept)) {
             return new Encoding(WINDOWS, 0, true);
         }
-        throw refused("the encoding cannot be detected: it is not UTF-8, and in Windows-1252 " + words.trouble());
+        throw refused("the encoding cannot be detected: it is not UTF-8, and in Windows-1252 " + detector.problem());
     }
 
     private byte[] start() throws IOException {
@@ -128,16 +128,16 @@ public final class TextInput {
 
     /** Tests decoded characters; false stops the scan. */
     @FunctionalInterface
-    private interface Look {
-        boolean at(char character);
+    private interface CharPredicate {
+        boolean test(char character);
     }
 
-    private boolean isAll(Charset charset, Look look) throws IOException {
+    private boolean isAll(Charset charset, CharPredicate predicate) throws IOException {
         var buffer = new char[16 * 1024];
         try (var reader = reader(bytes.open(), charset)) {
             for (int count = reader.read(buffer); count >= 0; count = reader.read(buffer)) {
                 for (int i = 0; i < count; i++) {
-                    if (!look.at(buffer[i])) {
+                    if (!predicate.test(buffer[i])) {
                         return false;
                     }
                 }
@@ -162,11 +162,11 @@ public final class TextInput {
     }
 
     /** Reports the line of any bytes that are invalid in the encoding. */
-    private final class Strict extends Reader {
+    private final class StrictReader extends Reader {
         private final Reader in;
         private long line = 1;
 
-        Strict(Reader in) {
+        StrictReader(Reader in) {
             this.in = in;
         }
 

@@ -17,10 +17,10 @@ import kontor.node.transfer.NounFields.Field;
  */
 public final class CsvExport implements AutoCloseable {
     private final List<Field> fields;
-    private final CsvWriting out;
+    private final CsvOutput out;
     private final char decimal;
 
-    private CsvExport(NounFields fields, CsvWriting out, char decimal) {
+    private CsvExport(NounFields fields, CsvOutput out, char decimal) {
         this.fields = fields.leaves();
         this.out = out;
         this.decimal = decimal;
@@ -42,13 +42,13 @@ public final class CsvExport implements AutoCloseable {
 
     /** Starts an export to a byte stream. */
     public static CsvExport to(OutputStream target, NounFields fields, Form form) throws IOException {
-        var out = new CsvWriting(target, form.charset, form.mark, form.separator);
+        var out = new CsvOutput(target, form.charset, form.mark, form.separator);
         return new CsvExport(fields, out, form.decimal);
     }
 
     /** Starts an export to a writer, which must use the form's encoding. */
     public static CsvExport to(Writer target, NounFields fields, Form form) throws IOException {
-        var out = new CsvWriting(target, form.charset, form.mark, form.separator);
+        var out = new CsvOutput(target, form.charset, form.mark, form.separator);
         return new CsvExport(fields, out, form.decimal);
     }
 
@@ -67,7 +67,7 @@ public final class CsvExport implements AutoCloseable {
         }
         return switch (field.shape()) {
             case Shape.Whole _, Shape.Decimal _, Shape.Floating _ ->
-                NumberReading.written(value.decimalValue(), decimal);
+                NumberParser.written(value.decimalValue(), decimal);
             case Shape.Any _ -> any(value);
             default -> value.isTextual() ? Cells.escaped(value.textValue()) : Json.text(value);
         };
@@ -75,7 +75,7 @@ public final class CsvExport implements AutoCloseable {
 
     // Text that is also valid JSON must be quoted, or it would be imported as that JSON value.
     private static String any(JsonNode value) {
-        return value.isTextual() && PlainReading.parsed(value.textValue()) == null
+        return value.isTextual() && SimpleParser.parsed(value.textValue()) == null
                 ? Cells.escaped(value.textValue())
                 : Json.text(value);
     }

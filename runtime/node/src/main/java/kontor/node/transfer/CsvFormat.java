@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 record CsvFormat(char separator, char quote, int above, List<String> header) {
     /** The number of lines that are sampled to find the header and the separator. */
-    private static final int LOOKED_AT = 100;
+    private static final int SAMPLE_LINES = 100;
 
     private static final String SEPARATORS = ";,\t|";
     private static final Pattern NAMED = Pattern.compile("(?i)\"?sep=(.)\"?");
@@ -130,7 +130,7 @@ record CsvFormat(char separator, char quote, int above, List<String> header) {
     private static @Nullable Candidate candidate(String start, char separator, char quote, Predicate<String> known) {
         List<Record> records;
         try (var reader = reader(new StringReader(start), separator, quote, true)) {
-            records = reader.stream().limit(LOOKED_AT).toList();
+            records = reader.stream().limit(SAMPLE_LINES).toList();
         } catch (CsvParseException e) {
             return null;
         } catch (IOException e) {

@@ -88,7 +88,7 @@ final class CsvTable implements Table {
     }
 
     @Override
-    public String told() {
+    public String description() {
         var separator = format.separator() == '\t' ? "tab" : "'" + format.separator() + "'";
         var above = format.above() == 0 ? "" : ", header after " + format.above() + " other lines";
         return text.encoding().name() + (text.encoding().assumed() ? " (assumed)" : "") + ", separator " + separator
@@ -103,8 +103,8 @@ final class CsvTable implements Table {
     @Override
     public RefusedRows.Sink sink(Path file) throws IOException {
         var encoding = text.encoding();
-        var writer = new CsvWriting(
-                Files.newOutputStream(file), encoding.charset(), encoding.mark() > 0, format.separator());
+        var writer =
+                new CsvOutput(Files.newOutputStream(file), encoding.charset(), encoding.mark() > 0, format.separator());
         // A file of refused rows that is imported again already has the reason column.
         var columns = IntStream.range(0, format.header().size())
                 .filter(i -> !format.header().get(i).equals(RefusedRows.REASON))
@@ -114,8 +114,8 @@ final class CsvTable implements Table {
         return new RefusedRows.Sink() {
             @Override
             public void add(Row row, String reason) {
-                var told = encoder.canEncode(reason) ? reason : reason.replaceAll("[^\\x20-\\x7e]", "?");
-                writer.write(cells(columns, i -> row.cell(i).asText(""), Cells.escaped(told)));
+                var encodable = encoder.canEncode(reason) ? reason : reason.replaceAll("[^\\x20-\\x7e]", "?");
+                writer.write(cells(columns, i -> row.cell(i).asText(""), Cells.escaped(encodable)));
             }
 
             @Override

@@ -48,7 +48,7 @@ record DateParts(List<Integer> parts, List<Order> known, boolean shortYear, Stri
         }
 
         /** Returns the order in words, such as {@code day first}. */
-        String told() {
+        String description() {
             return name().toLowerCase(Locale.ROOT).replace('_', ' ');
         }
     }

@@ -29,11 +29,11 @@ public final class ImportFile {
 
     private final Path file;
     private final Table table;
-    private final Columns.Found columns;
+    private final ColumnMapper.Mapping columns;
     private final RepeatedIds ids = new RepeatedIds();
     private long rows;
 
-    private ImportFile(Path file, Table table, Columns.Found columns) {
+    private ImportFile(Path file, Table table, ColumnMapper.Mapping columns) {
         this.file = file;
         this.table = table;
         this.columns = columns;
@@ -73,7 +73,7 @@ public final class ImportFile {
         }
         refuseWorkbook(file);
         var text = TextInput.of(file, options.encoding());
-        var columns = new Columns(fields, options);
+        var columns = new ColumnMapper(fields, options);
         var table = isTable(file, text)
                 ? CsvTable.of(text, options.separator(), columns::isKnown)
                 : JsonTable.of(text, columns::isRecord);
@@ -114,10 +114,10 @@ public final class ImportFile {
             rows++;
             ids.see(id(row));
             for (var column : columns.taken()) {
-                column.see(row.cell(column.place()), table.isText());
+                column.inspect(row.cell(column.index()), table.isText());
             }
         });
-        columns.taken().forEach(column -> column.reading().settle(questions));
+        columns.taken().forEach(column -> column.parser().settle(questions));
     }
 
     private String id(Table.Row row) {
@@ -138,7 +138,7 @@ public final class ImportFile {
         if (row.cell(columns.id()).isNull() || id.isEmpty()) {
             return new Item(row, null, "it has no id");
         }
-        var strange = table.isText() ? strange(row, id) : null;
+        var strange = table.isText() ? whyNotData(row, id) : null;
         if (strange != null) {
             return new Item(row, null, strange);
         }
@@ -150,8 +150,8 @@ public final class ImportFile {
         var problems = new ArrayList<String>();
         for (var column : columns.taken()) {
             try {
-                put(entity, column, row.cell(column.place()));
-            } catch (Unreadable e) {
+                put(entity, column, row.cell(column.index()));
+            } catch (CellFormatException e) {
                 problems.add(column.name() + ": " + e.getMessage());
             }
         }
@@ -161,7 +161,7 @@ public final class ImportFile {
     /**
      * Returns why a line is not a data row, or null if it is one. Otherwise notes below a table would become entities.
      */
-    private @Nullable String strange(Table.Row row, String id) {
+    private @Nullable String whyNotData(Table.Row row, String id) {
         int columns = table.header().size();
         if (row.cells().stream().skip(columns).anyMatch(cell -> !cell.isNull())) {
             return "it has more cells than the header; is one with a separator in it not quoted?";
@@ -169,10 +169,10 @@ public final class ImportFile {
         if (row.cells().size() == 1 && columns > 2) {
             return "it has one cell, and the header " + columns;
         }
-        return TOTALS.contains(Names.plain(id)) ? "it looks like the sum of the others, not like a row" : null;
+        return TOTALS.contains(FuzzyNames.plain(id)) ? "it looks like the sum of the others, not like a row" : null;
     }
 
-    private void put(ObjectNode entity, Column column, JsonNode cell) {
+    private void put(ObjectNode entity, ImportColumn column, JsonNode cell) {
         if (cell.isMissingNode() || column.field().name().equals("id")) {
             return;
         }
@@ -194,14 +194,14 @@ public final class ImportFile {
 
     /** Describes the detected format: encoding and separator. */
     public String told() {
-        return table.told();
+        return table.description();
     }
 
     /** Describes how each mapped column is interpreted. */
     public List<Told> columns() {
         return columns.taken().stream()
                 .map(column -> new Told(
-                        column.name(), column.field().name(), column.reading().told()))
+                        column.name(), column.field().name(), column.parser().description()))
                 .toList();
     }
 
@@ -216,7 +216,7 @@ public final class ImportFile {
     public String columnOf(String field) {
         return columns.taken().stream()
                 .filter(column -> column.field().name().equals(field))
-                .map(Column::name)
+                .map(ImportColumn::name)
                 .findFirst()
                 .orElse(field);
     }

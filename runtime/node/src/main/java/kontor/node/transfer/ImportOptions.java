@@ -48,8 +48,8 @@ public record ImportOptions(
         }
     }
 
-    TimeReading.Known times() {
-        return new TimeReading.Known(dates == null ? null : Order.of(dates), firstYear, zone);
+    DateTimeParser.Hints times() {
+        return new DateTimeParser.Hints(dates == null ? null : Order.of(dates), firstYear, zone);
     }
 
     /** Returns the field that the user mapped to a column, or null. */
@@ -59,17 +59,17 @@ public record ImportOptions(
         return exact != null
                 ? exact
                 : fields.entrySet().stream()
-                        .filter(entry -> Names.match(entry.getKey(), column))
+                        .filter(entry -> FuzzyNames.match(entry.getKey(), column))
                         .map(Map.Entry::getValue)
                         .findFirst()
                         .orElse(null);
     }
 
     boolean skips(String column) {
-        return skipped.stream().anyMatch(name -> name.equals(column) || Names.match(name, column));
+        return skipped.stream().anyMatch(name -> name.equals(column) || FuzzyNames.match(name, column));
     }
 
     boolean isId(String column) {
-        return id != null && (id.equals(column) || Names.match(id, column));
+        return id != null && (id.equals(column) || FuzzyNames.match(id, column));
     }
 }

@@ -125,7 +125,7 @@ final class JsonTable implements Table {
     }
 
     @Override
-    public String told() {
+    public String description() {
         return "JSON, " + text.encoding().name();
     }
 

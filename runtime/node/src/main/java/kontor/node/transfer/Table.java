@@ -17,7 +17,7 @@ interface Table {
     void each(Consumer<Row> consumer) throws IOException;
 
     /** Describes the detected format: encoding, separator, lines above the header. */
-    String told();
+    String description();
 
     /** Returns whether all cells are text, in which a leading apostrophe escapes a formula. */
     boolean isText();

@@ -18,8 +18,8 @@ final class LogScan {
     /** Times increase with log positions only roughly: a sent message keeps its sender's time, and clocks differ. */
     private static final Duration DISORDER = Duration.ofHours(1);
 
-    private static final int MOST_EVENTS = 100;
-    private static final int MOST_READS = 10;
+    private static final int MAX_EVENTS = 100;
+    private static final int MAX_READS = 10;
     private static final int READ = 500;
 
     private LogScan() {}
@@ -31,7 +31,7 @@ final class LogScan {
         long after = Objects.requireNonNullElseGet(
                 scan.after(), () -> start(store, scan.since().minus(DISORDER), end));
         var events = new ArrayList<EventRef>();
-        for (int reads = 0; reads < MOST_READS && after < end; reads++) {
+        for (int reads = 0; reads < MAX_READS && after < end; reads++) {
             var read = await(store.messagesAfter(after, READ));
             if (read.isEmpty()) {
                 after = end;
@@ -44,7 +44,7 @@ final class LogScan {
                         && !message.accepted().isBefore(scan.since())) {
                     events.add(EventRef.of(message));
                 }
-                if (events.size() == MOST_EVENTS) {
+                if (events.size() == MAX_EVENTS) {
                     return new Page(events, after, end);
                 }
             }

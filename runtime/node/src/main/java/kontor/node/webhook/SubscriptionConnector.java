@@ -39,7 +39,7 @@ final class SubscriptionConnector implements Connector, Subscribers {
     private final LiveModel models;
     private final SubscriptionIndex index;
     private final Sender sender;
-    private final Secrets secrets;
+    private final SubscriptionSecrets secrets;
     private final InstantSource clock;
 
     SubscriptionConnector(
@@ -48,7 +48,7 @@ final class SubscriptionConnector implements Connector, Subscribers {
         this.models = models;
         this.index = index;
         this.sender = sender;
-        this.secrets = new Secrets(store.plain());
+        this.secrets = new SubscriptionSecrets(store.plain());
         this.clock = clock;
     }
 

@@ -36,7 +36,7 @@ final class SubscriptionIndex implements AutoCloseable {
     private static final String CHANGES = "kontor|subscriptions";
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final int POLLS_WAITED = 3;
-    private static final int CHANGES_KEPT = 16;
+    private static final int RETAINED_CHANGES = 16;
     private static final int PAGE = 1_000;
 
     private final JournalStore store;
@@ -97,8 +97,8 @@ final class SubscriptionIndex implements AutoCloseable {
         long next = changes() + 1;
         // If the number is taken, another node has just incremented the counter, which announces this change too.
         Journals.tryAppend(store.plain(), CHANGES, next, new byte[1]);
-        if (next > CHANGES_KEPT) {
-            await(store.plain().delete(CHANGES, next - CHANGES_KEPT));
+        if (next > RETAINED_CHANGES) {
+            await(store.plain().delete(CHANGES, next - RETAINED_CHANGES));
         }
         Thread.sleep(POLL.multipliedBy(POLLS_WAITED));
     }

@@ -24,7 +24,7 @@ import picocli.CommandLine;
 /** A caller with a key, or without one if it is empty. JSON is written with single quotes. */
 public record Caller(String url, String key) {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** An HTTP status or an exit code, with the text that came with it. */
     public record Answer(int status, String text) {
@@ -116,10 +116,10 @@ public record Caller(String url, String key) {
 
     /** Waits until something holds. */
     public static void await(BooleanSupplier condition) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > end) {
-                throw new AssertionError("it did not happen within " + PATIENCE);
+                throw new AssertionError("it did not happen within " + TIMEOUT);
             }
             LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
         }

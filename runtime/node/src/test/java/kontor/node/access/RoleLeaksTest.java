@@ -86,7 +86,7 @@ class RoleLeaksTest {
     }
 
     @Test
-    void aWriteTellsNothingOfAnEntityThatTheCallerMayNotRead() {
+    void aWriteRevealsNothingOfAnEntityThatTheCallerMayNotRead() {
         var writer = office.as("write:Account");
         var changed = writer.send("PATCH", "/db/Account/" + ADA, "{'credits':{'$inc':1}}");
         assertThat(changed.status()).isEqualTo(200);

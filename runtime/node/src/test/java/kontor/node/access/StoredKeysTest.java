@@ -23,7 +23,7 @@ class StoredKeysTest {
     Path folder;
 
     @Test
-    void theFirstAdministratorClosesANodeForGoodAndTheStoreGivesAWayBackIn() {
+    void theFirstAdministratorClosesANodePermanentlyAndTheStoreGivesAWayBackIn() {
         try (var node = TestNode.start(folder, Map.of())) {
             var local = new Caller(node.url(), "");
             var reader = local.with(

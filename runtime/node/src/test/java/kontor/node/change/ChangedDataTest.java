@@ -134,7 +134,7 @@ class ChangedDataTest extends OnStage {
     }
 
     @Test
-    void aForgottenWasIsToldAndCanBeAddedLater() throws Exception {
+    void aForgottenWasIsReportedAndCanBeAddedLater() throws Exception {
         var forgotten = begin(Choir.then("")).edit("int fee", "@Nullable Integer dues");
         assertThat(stage.deploy(forgotten).lines()).anyMatch(line -> line.contains("Singer.fee, 1 row: is gone"));
         operator.write("POST", "/db/Singer", "{'id':'bob','nick':'bob','voice':'bass','dues':5}");

@@ -201,7 +201,7 @@ class ChangedRulesTest extends OnStage {
     }
 
     @Test
-    void aWaitByAFieldThatThePayloadLacksIsToldAndRefused() throws Exception {
+    void aWaitByAFieldThatThePayloadLacksIsReportedAndRefused() throws Exception {
         begin(Choir.then(""));
         var jar = Choir.then("next($.Singer.answered, $.Singer.id.is(singer.id()), hours(2));")
                 .jar(folder);
@@ -213,7 +213,7 @@ class ChangedRulesTest extends OnStage {
     }
 
     @Test
-    void aStoredWaitIsHeardWhileOnlyKeptCodeWaitsAndIsToldWhenItsVerbGoes() throws Exception {
+    void aStoredWaitMatchesWhileOnlyOlderCodeWaitsAndIsReportedWhenItsVerbIsRemoved() throws Exception {
         begin(Choir.then(
                 "next($.Singer.updated, about(singer.id()), days(1), unless($.Singer.answered, about(singer.id())));"));
         operator.wake(run);

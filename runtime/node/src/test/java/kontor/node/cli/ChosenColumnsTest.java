@@ -22,13 +22,13 @@ class ChosenColumnsTest {
     }
 
     @Test
-    void aFieldThatThereIsNotIsNamedWithTheNearest() {
+    void anUnknownFieldIsNamedWithTheNearest() {
         assertThatThrownBy(() -> columns("nmae")).hasMessage("there is no field 'nmae'; did you mean name?");
         assertThatThrownBy(() -> columns("telephone")).hasMessageContaining("the fields are name, email");
     }
 
     @Test
-    void whatEveryRowHasIsAColumnToo() {
+    void theMetadataOfARowIsAColumnToo() {
         assertThat(columns("createdAt")).containsExactly("createdAt");
         assertThat(ChosenColumns.value(ROW, "createdAt").asText()).isEqualTo("2026-01-02T03:04:05Z");
         assertThat(ChosenColumns.value(ROW, "name").asText()).isEqualTo("Ada");

@@ -35,7 +35,7 @@ class CompletionTest {
 
     @BeforeEach
     void script() throws IOException {
-        var printed = Line.run("completion", "bash");
+        var printed = CommandRunner.run("completion", "bash");
         assertThat(printed.exit()).isZero();
         script = Files.writeString(folder.resolve("kontor.bash"), printed.out());
     }
@@ -87,15 +87,15 @@ class CompletionTest {
 
     @Test
     void theScriptForZshTurnsOnItsCompletionsForBash() {
-        assertThat(Line.run("completion", "zsh").out())
+        assertThat(CommandRunner.run("completion", "zsh").out())
                 .contains("bashcompinit")
                 .contains("complete -F _complete_kontor");
     }
 
     @Test
     void anotherShellIsWrongUsage() {
-        var outcome = Line.run("completion", "fish");
-        assertThat(outcome.exit()).isEqualTo(Exit.USAGE);
+        var outcome = CommandRunner.run("completion", "fish");
+        assertThat(outcome.exit()).isEqualTo(ExitCode.USAGE);
         assertThat(outcome.err()).contains("fish").contains("bash").contains("zsh");
     }
 }

@@ -31,7 +31,7 @@ class FolderCommandsTest {
     private void lived() {
         try (var node = TestNode.start(folder, Map.of(), AcmeAnalytics.class)) {
             var data = "{\"id\":\"c-1\",\"email\":\"ada@example.com\",\"name\":\"Ada\",\"company\":\"Engines\"}";
-            assertThat(new Line(node.url())
+            assertThat(new CommandRunner(node.url())
                             .call("send", "Customer.signup", data, "--wait", "20")
                             .exit())
                     .isZero();
@@ -39,9 +39,10 @@ class FolderCommandsTest {
     }
 
     @Test
-    void doctorFindsAStoreWhole() {
+    void doctorFindsAStoreIntact() {
         lived();
-        var checks = Line.run("doctor", "--data", folder.toString(), "--json").items();
+        var checks = CommandRunner.run("doctor", "--data", folder.toString(), "--json")
+                .items();
         assertThat(checks)
                 .filteredOn(check -> check.path("check").asText().equals("store"))
                 .singleElement()
@@ -53,7 +54,7 @@ class FolderCommandsTest {
 
     @Test
     void doctorMakesNoStoreWhereThereIsNone() throws IOException {
-        var outcome = Line.run("doctor", "--data", folder.toString());
+        var outcome = CommandRunner.run("doctor", "--data", folder.toString());
         assertThat(outcome.out()).contains("none yet; ./kontor run makes it");
         try (var files = Files.list(folder)) {
             assertThat(files).isEmpty();
@@ -63,15 +64,16 @@ class FolderCommandsTest {
     @Test
     void doctorFailsOnAStoreThatIsDamaged() throws IOException {
         Files.writeString(folder.resolve("kontor.db"), "this is no database".repeat(1000));
-        var outcome = Line.run("doctor", "--data", folder.toString());
-        assertThat(outcome.exit()).isEqualTo(Exit.REFUSED);
+        var outcome = CommandRunner.run("doctor", "--data", folder.toString());
+        assertThat(outcome.exit()).isEqualTo(ExitCode.REFUSED);
         assertThat(outcome.out()).contains("failed").contains("KON-3004");
     }
 
     @Test
     void doctorFailsOnAConfigurationThatIsNotThere() {
-        var outcome = Line.run("doctor", "--conf", folder.resolve("none.conf").toString());
-        assertThat(outcome.exit()).isEqualTo(Exit.REFUSED);
+        var outcome = CommandRunner.run(
+                "doctor", "--conf", folder.resolve("none.conf").toString());
+        assertThat(outcome.exit()).isEqualTo(ExitCode.REFUSED);
         assertThat(outcome.out()).contains("configuration").contains("KON-1001").contains("skipped");
     }
 
@@ -79,7 +81,7 @@ class FolderCommandsTest {
     void aPortThatAnotherProgramHasIsFound() throws IOException {
         try (var other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var check = PortCheck.of(IngressSettings.loopback(other.getLocalPort()));
-            assertThat(check.state()).isEqualTo(Check.State.FAILED);
+            assertThat(check.state()).isEqualTo(Diagnosis.State.FAILED);
             assertThat(check.advice()).contains("KONTOR_HTTP_PORT");
         }
     }
@@ -93,12 +95,13 @@ class FolderCommandsTest {
     }
 
     @Test
-    void rebuildMakesRowsAnew() {
+    void rebuildRecreatesTheRows() {
         lived();
-        var rebuilt = Line.run("rebuild", "Account", "--data", folder.toString());
+        var rebuilt = CommandRunner.run("rebuild", "Account", "--data", folder.toString());
         assertThat(rebuilt.exit()).isZero();
         assertThat(rebuilt.err()).endsWith("1 row of Account rebuilt\n");
-        assertThat(Line.run("rebuild", "Nobody", "--data", folder.toString()).err())
+        assertThat(CommandRunner.run("rebuild", "Nobody", "--data", folder.toString())
+                        .err())
                 .startsWith("KON-3404 ");
     }
 
@@ -115,11 +118,12 @@ class FolderCommandsTest {
         sql("DELETE FROM k_vector");
         sql("INSERT INTO k_vector(noun, entity, version, vector) SELECT noun, 1, 1, x'0000803f' FROM k_noun"
                 + " WHERE name = 'Content'");
-        var rebuilt = Line.run("rebuild", "Content", "--data", folder.toString());
+        var rebuilt = CommandRunner.run("rebuild", "Content", "--data", folder.toString());
         assertThat(rebuilt.err()).endsWith("3 rows of Content rebuilt, 2 texts embedded\n");
         assertThat(sql("SELECT count(*) FROM k_vector WHERE length(vector) = 384 * 4"))
                 .isEqualTo(2);
-        assertThat(Line.run("rebuild", "Content", "--data", folder.toString()).err())
+        assertThat(CommandRunner.run("rebuild", "Content", "--data", folder.toString())
+                        .err())
                 .endsWith("3 rows of Content rebuilt\n");
     }
 
@@ -146,14 +150,14 @@ class FolderCommandsTest {
     }
 
     @Test
-    void aBackupOfAStoppedNodeIsWhole() {
+    void aBackupOfAStoppedNodeIsIntact() {
         lived();
         var target = folder.resolve("copy.db");
-        assertThat(Line.run("backup", target.toString(), "--data", folder.toString())
+        assertThat(CommandRunner.run("backup", target.toString(), "--data", folder.toString())
                         .exit())
                 .isZero();
         assertThat(target).isNotEmptyFile();
-        assertThat(Line.run("backup", folder.resolve("no/copy.db").toString(), "--data", folder.toString())
+        assertThat(CommandRunner.run("backup", folder.resolve("no/copy.db").toString(), "--data", folder.toString())
                         .err())
                 .startsWith("KON-3006 ")
                 .contains("is the folder there");

@@ -15,7 +15,7 @@ import picocli.CommandLine.TypeConversionException;
 class FormatsTest {
     private static final Instant NOW = Instant.parse("2026-11-01T12:00:00Z");
 
-    private static String printed(Table table, int width) {
+    private static String printed(TextTable table, int width) {
         var text = new StringWriter();
         table.print(new PrintWriter(text), width);
         return text.toString();
@@ -23,8 +23,9 @@ class FormatsTest {
 
     @Test
     void columnsAreAlignedAndNumbersAreToTheRight() {
-        var table =
-                new Table("NAME", "ROWS", "NOTE").row("Account", "1,204", "-").row("Delivery", "7", "ok");
+        var table = new TextTable("NAME", "ROWS", "NOTE")
+                .row("Account", "1,204", "-")
+                .row("Delivery", "7", "ok");
         assertThat(printed(table, 80)).isEqualTo("""
                 NAME       ROWS  NOTE
                 Account   1,204  -
@@ -34,18 +35,18 @@ class FormatsTest {
 
     @Test
     void tooWideATableLosesTheEndsOfItsLongestCells() {
-        var table = new Table("ID", "TEXT").keep("ID").row("0123456789abcdef", "a".repeat(100));
+        var table = new TextTable("ID", "TEXT").neverTruncate("ID").row("0123456789abcdef", "a".repeat(100));
         assertThat(printed(table, 40).lines()).element(1).isEqualTo("0123456789abcdef  " + "a".repeat(21) + "…");
         assertThat(printed(table, 5).lines()).element(1).isEqualTo("0123456789abcdef  " + "a".repeat(11) + "…");
     }
 
     @Test
-    void characterPairsAreNotCutInTwo() {
+    void surrogatePairsAreNotSplit() {
         assertThat(Text.shortened("😀😀😀😀", 3)).isEqualTo("😀😀…");
     }
 
     @Test
-    void whatWouldSteerTheTerminalIsEscaped() {
+    void controlCharactersAreEscaped() {
         assertThat(Text.of(Json.of("\u001b[2Jgone\nx\u202eevil"))).isEqualTo("\\u001b[2Jgone\\nx\\u202eevil");
     }
 
@@ -61,23 +62,24 @@ class FormatsTest {
     }
 
     @Test
-    void timesAreTellingFromNow() {
-        assertThat(Times.relative(NOW, NOW)).isEqualTo("now");
-        assertThat(Times.relative(NOW.minusSeconds(5), NOW)).isEqualTo("5 s ago");
-        assertThat(Times.relative(NOW.minus(Duration.ofMinutes(12)), NOW)).isEqualTo("12 min ago");
-        assertThat(Times.relative(NOW.plus(Duration.ofHours(30)), NOW)).isEqualTo("in 30 h");
-        assertThat(Times.relative(NOW.plus(Duration.ofDays(14)).minusSeconds(3), NOW))
+    void timesAreShownRelativeToNow() {
+        assertThat(TimeFormat.relative(NOW, NOW)).isEqualTo("now");
+        assertThat(TimeFormat.relative(NOW.minusSeconds(5), NOW)).isEqualTo("5 s ago");
+        assertThat(TimeFormat.relative(NOW.minus(Duration.ofMinutes(12)), NOW)).isEqualTo("12 min ago");
+        assertThat(TimeFormat.relative(NOW.plus(Duration.ofHours(30)), NOW)).isEqualTo("in 30 h");
+        assertThat(TimeFormat.relative(NOW.plus(Duration.ofDays(14)).minusSeconds(3), NOW))
                 .isEqualTo("in 14 days");
-        assertThat(Times.relative(NOW.minus(Duration.ofDays(400)), NOW)).isEqualTo("2025-09-27");
-        assertThat(Times.both(Json.of("2026-11-01T11:59:50.123Z"), NOW)).isEqualTo("2026-11-01 11:59:50 (9 s ago)");
-        assertThat(Times.both(Json.of("no time"), NOW)).isEqualTo("no time");
-        assertThat(Times.took(Json.of("2026-11-01T11:59:50Z"), Json.of("2026-11-01T11:59:50.250Z")))
+        assertThat(TimeFormat.relative(NOW.minus(Duration.ofDays(400)), NOW)).isEqualTo("2025-09-27");
+        assertThat(TimeFormat.both(Json.of("2026-11-01T11:59:50.123Z"), NOW))
+                .isEqualTo("2026-11-01 11:59:50 (9 s ago)");
+        assertThat(TimeFormat.both(Json.of("no time"), NOW)).isEqualTo("no time");
+        assertThat(TimeFormat.took(Json.of("2026-11-01T11:59:50Z"), Json.of("2026-11-01T11:59:50.250Z")))
                 .isEqualTo("250 ms");
     }
 
     @Test
     void timesAreReadAsPointsDaysAndAges() {
-        var converter = new Times.Converter();
+        var converter = new TimeFormat.Converter();
         assertThat(converter.convert("2026-11-01T13:00:00+01:00")).isEqualTo(NOW);
         assertThat(converter.convert("2026-11-01")).isEqualTo("2026-11-01T00:00:00Z");
         assertThat(converter.convert("2h"))
@@ -89,9 +91,9 @@ class FormatsTest {
 
     @Test
     void addressesHoldAnyId() {
-        assertThat(Address.entity("Account", "a/b ü").toString()).isEqualTo("/db/Account/id/a%2Fb%20%C3%BC");
-        assertThat(Address.of("db", "..").toString()).isEqualTo("/db/%2E%2E");
-        assertThat(Address.of("events")
+        assertThat(ApiPath.entity("Account", "a/b ü").toString()).isEqualTo("/db/Account/id/a%2Fb%20%C3%BC");
+        assertThat(ApiPath.of("db", "..").toString()).isEqualTo("/db/%2E%2E");
+        assertThat(ApiPath.of("events")
                         .with("type", null)
                         .with("limit", 5)
                         .with("where", "{}")

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ImportCommandTest {
     private static TestNode node;
-    private static Line line;
+    private static CommandRunner line;
 
     @TempDir
     private Path folder = Path.of("");
@@ -38,7 +38,7 @@ class ImportCommandTest {
     @BeforeAll
     static void start() {
         node = TestNode.start(null, Map.of(), Clinic.class);
-        line = new Line(node.url());
+        line = new CommandRunner(node.url());
     }
 
     @AfterAll
@@ -74,7 +74,7 @@ class ImportCommandTest {
                         + "g-2;Greet;01.02.1990;;nein;waiting;;\r\n",
                 Charset.forName("windows-1252"));
         var first = line.call("import", "Patient", patients);
-        assertThat(first.exit()).isEqualTo(Exit.OK);
+        assertThat(first.exit()).isEqualTo(ExitCode.OK);
         assertThat(first.out()).isEqualTo("2 rows: 2 created, 0 changed, 0 unchanged, 0 refused\n");
         assertThat(state("g-1")).isEqualTo(Json.parse("""
                 {"id":"g-1","lastName":"Müller","firstName":null,"born":"1980-12-31","weight":1072.50,"visits":null,
@@ -125,7 +125,7 @@ class ImportCommandTest {
                 "id,lastName,born,email\nr-1,Ada,2000-01-01,a@r.c\nr-2,,2000-01-01,b@r.c\nr-3,Cy,never,c@r.c\nr-4,Di,2000-01-01,a@r.c\n");
         var refused = folder.resolve("refused.csv");
         var outcome = line.call("import", "Patient", rows, "--refused", refused.toString());
-        assertThat(outcome.exit()).isEqualTo(Exit.REFUSED);
+        assertThat(outcome.exit()).isEqualTo(ExitCode.REFUSED);
         assertThat(outcome.out())
                 .contains("4 rows: 1 created, 0 changed, 0 unchanged, 3 refused")
                 .contains(refused.toString());
@@ -139,34 +139,34 @@ class ImportCommandTest {
                 kept.replace("r-2,,", "r-2,Bo,").replace("never", "2001-01-01").replace("a@r.c,", "d@r.c,"));
         var fixed = line.call("import", "Patient", refused.toString());
         assertThat(fixed.out()).isEqualTo("3 rows: 3 created, 0 changed, 0 unchanged, 0 refused\n");
-        assertThat(fixed.exit()).isEqualTo(Exit.OK);
+        assertThat(fixed.exit()).isEqualTo(ExitCode.OK);
     }
 
     @Test
     void aDryRunShowsWhatWouldBeAndChangesNothing() throws IOException {
         var rows = file("d.csv", "id;lastName;born;Notiz\nd-1;Ada;31/12/2000;x\nd-2;;01/02/2000;y\n");
         var outcome = line.call("import", "Patient", rows, "--dry-run", "--skip", "notiz");
-        assertThat(outcome.exit()).isEqualTo(Exit.REFUSED);
+        assertThat(outcome.exit()).isEqualTo(ExitCode.REFUSED);
         assertThat(outcome.out())
                 .contains("UTF-8, separator ';'")
                 .containsPattern("born +born +date, day first +2000-12-31 +2000-02-01")
                 .contains("left out: Notiz")
                 .contains("2 rows: 1 would be created, 0 would be changed, 0 would be unchanged, 1 would be refused");
-        assertThat(line.call("get", "Patient", "d-1").exit()).isEqualTo(Exit.REFUSED);
+        assertThat(line.call("get", "Patient", "d-1").exit()).isEqualTo(ExitCode.REFUSED);
         assertThat(folder.resolve("d.refused.csv")).doesNotExist();
     }
 
     @Test
-    void whatIsNotClearIsWrongUsageAndChangesNothing() throws IOException {
+    void anAmbiguityIsWrongUsageAndChangesNothing() throws IOException {
         var dates = line.call("import", "Patient", file("u.csv", "id,lastName,born\nu-1,Ada,01/02/2000\n"));
-        assertThat(dates.exit()).isEqualTo(Exit.USAGE);
+        assertThat(dates.exit()).isEqualTo(ExitCode.USAGE);
         assertThat(dates.err()).contains("--dates d/M/yyyy");
         assertThat(line.call("import", "Patient", file("v.csv", "id,Nam\n1,a\n"))
                         .err())
                 .contains("--map");
         assertThat(line.call("import", "Patient", folder.resolve("none.csv").toString())
                         .exit())
-                .isEqualTo(Exit.USAGE);
+                .isEqualTo(ExitCode.USAGE);
         assertThat(line.call("import", "Patint", file("w.csv", "id\n1\n")).err())
                 .contains("did you mean Patient?");
         var bytes = file("x.csv", "id,lastName\nu-1,M\u00fcller\n", Charset.forName("IBM850"));
@@ -211,7 +211,7 @@ class ImportCommandTest {
                     form.get(1),
                     "--decimal",
                     form.get(2));
-            assertThat(exported.exit()).as(exported.err()).isEqualTo(Exit.OK);
+            assertThat(exported.exit()).as(exported.err()).isEqualTo(ExitCode.OK);
             var imported = tally(table);
             assertThat(imported.path("unchanged").asInt())
                     .as("seed %d: %s", seed, imported)
@@ -229,13 +229,13 @@ class ImportCommandTest {
         line.call("import", "Greeting", file("f2.ndjson", "{\"id\":\"f-1\",\"patient\":\"=1+1\"}\n"));
         var table = line.call("export", "Greeting", "--csv");
         assertThat(table.out()).startsWith("id,patient\r\n").contains("f-1,'=1+1\r\n");
-        assertThat(line.call("export", "--csv").exit()).isEqualTo(Exit.USAGE);
+        assertThat(line.call("export", "--csv").exit()).isEqualTo(ExitCode.USAGE);
         assertThat(line.call("export", "Greeting", "--separator", ";").err()).contains("add --csv");
         var narrow = folder.resolve("narrow.csv");
         line.call("import", "Greeting", file("f3.ndjson", "{\"id\":\"f-2\",\"patient\":\"Łódź\"}\n"));
         var lacking =
                 line.call("export", "Greeting", "--csv", "--encoding", "windows-1252", "--out", narrow.toString());
-        assertThat(lacking.exit()).isEqualTo(Exit.REFUSED);
+        assertThat(lacking.exit()).isEqualTo(ExitCode.REFUSED);
         assertThat(lacking.err()).contains("KON-1904");
         assertThat(narrow).doesNotExist();
     }

@@ -22,7 +22,7 @@ class NodeCommandsTest {
             "{\"id\":\"c-1\",\"email\":\"ada@example.com\",\"name\":\"Ada\",\"company\":\"Engines\"}";
 
     private static TestNode node;
-    private static Line line;
+    private static CommandRunner line;
 
     @TempDir
     private Path folder;
@@ -30,7 +30,7 @@ class NodeCommandsTest {
     @BeforeAll
     static void start() {
         node = TestNode.start();
-        line = new Line(node.url());
+        line = new CommandRunner(node.url());
         assertThat(line.call("send", "Customer.signup", ADA, "--id", "ada", "--wait", "20")
                         .exit())
                 .isZero();
@@ -51,7 +51,7 @@ class NodeCommandsTest {
     // --- send
 
     @Test
-    void sendTellsTheIdAndTheRuns() {
+    void sendPrintsTheIdAndTheRuns() {
         var sent = line.call("send", "Customer.signup", ADA.replace("ada@", "bob@"), "--id", "bob", "--wait", "20");
         assertThat(sent.exit()).isZero();
         assertThat(sent.out()).startsWith("accepted bob\n").contains("Lifecycle.signup  completed");
@@ -59,7 +59,7 @@ class NodeCommandsTest {
     }
 
     @Test
-    void theSameIdAgainIsToldToBeTheSame() {
+    void theSameIdAgainIsReportedAsADuplicate() {
         var sent = line.call("send", "Customer.signup", ADA, "--id", "ada");
         assertThat(sent.exit()).isZero();
         assertThat(sent.out()).startsWith("accepted ada, as it was before");
@@ -74,9 +74,9 @@ class NodeCommandsTest {
     }
 
     @Test
-    void whatDoesNotFitIsRefusedWithItsPlace() {
+    void invalidInputIsRefusedWithItsLocation() {
         var sent = line.call("send", "Customer.signup", "{\"id\":\"c-1\",\"email\":5}");
-        assertThat(sent.exit()).isEqualTo(Exit.REFUSED);
+        assertThat(sent.exit()).isEqualTo(ExitCode.REFUSED);
         assertThat(sent.out()).isEmpty();
         assertThat(sent.err()).startsWith("KON-1422 ").contains("  /data/email: expected text, got 5");
     }
@@ -84,14 +84,14 @@ class NodeCommandsTest {
     @Test
     void programsGetTheProblemAsItIs() {
         var sent = line.call("send", "Customer.signp", "{}", "--json");
-        assertThat(sent.exit()).isEqualTo(Exit.REFUSED);
+        assertThat(sent.exit()).isEqualTo(ExitCode.REFUSED);
         assertThat(sent.err()).startsWith("{").contains("\"code\":\"KON-1421\"");
     }
 
     @Test
-    void dataThatIsNoJsonIsWrongUsage() {
+    void invalidJsonIsWrongUsage() {
         var sent = line.call("send", "Customer.signup", "{\"id\":");
-        assertThat(sent.exit()).isEqualTo(Exit.USAGE);
+        assertThat(sent.exit()).isEqualTo(ExitCode.USAGE);
         assertThat(sent.err()).contains("not JSON at line 1").contains("'kontor send --help' shows the usage");
     }
 
@@ -103,7 +103,7 @@ class NodeCommandsTest {
         assertThat(line.call("cancel", run).out()).isEqualTo("run " + run + " is now cancelled\n");
         var again = line.call(
                 Stream.concat(Stream.of(mail), Stream.of("--wait", "20")).toArray(String[]::new));
-        assertThat(again.exit()).isEqualTo(Exit.REFUSED);
+        assertThat(again.exit()).isEqualTo(ExitCode.REFUSED);
         assertThat(again.out()).contains("cancelled");
     }
 
@@ -113,9 +113,9 @@ class NodeCommandsTest {
     void aNodeWithKeysAsksForOne() {
         var key = "0123456789abcdef-secret";
         try (var guarded = TestNode.start(folder, Map.of("KONTOR_HTTP_KEYS", "me=" + key), AcmeAnalytics.class)) {
-            var guard = new Line(guarded.url());
+            var guard = new CommandRunner(guarded.url());
             var without = guard.call("list");
-            assertThat(without.exit()).isEqualTo(Exit.REFUSED);
+            assertThat(without.exit()).isEqualTo(ExitCode.REFUSED);
             assertThat(without.err()).startsWith("KON-1401 ").contains("give the key with KONTOR_KEY or --key");
             assertThat(guard.call("list", "--key", "wrong-secret").err()).doesNotContain("secret");
             assertThat(guard.call("list", "--key", key).exit()).isZero();
@@ -157,7 +157,7 @@ class NodeCommandsTest {
     @Test
     void anUnknownFieldIsRefusedWithWhatWasMeant() {
         var rows = line.call("list", "Account", "--where", "{\"stats\":1}");
-        assertThat(rows.exit()).isEqualTo(Exit.REFUSED);
+        assertThat(rows.exit()).isEqualTo(ExitCode.REFUSED);
         assertThat(rows.err()).contains("did you mean status?").contains("  at /stats");
     }
 
@@ -171,18 +171,18 @@ class NodeCommandsTest {
                         .err())
                 .startsWith("KON-1404 ");
         assertThat(line.call("get", "Account", "ada@example.com", "--at", "now").exit())
-                .isEqualTo(Exit.USAGE);
+                .isEqualTo(ExitCode.USAGE);
     }
 
     @Test
     void idsMayHoldAnything() {
         var odd = line.call("get", "Account", "a/b?c#d %ü☃");
-        assertThat(odd.exit()).isEqualTo(Exit.REFUSED);
+        assertThat(odd.exit()).isEqualTo(ExitCode.REFUSED);
         assertThat(odd.err()).contains("there is no Account 'a/b?c#d %ü☃'");
     }
 
     @Test
-    void historyTellsTheChangesAndTheirCauses() {
+    void historyShowsTheChangesAndTheirCauses() {
         var history = line.call("history", "Account", "ada@example.com");
         assertThat(history.out())
                 .startsWith("VERSION  TIME (UTC)")
@@ -212,7 +212,7 @@ class NodeCommandsTest {
     @Test
     void anOperationThatTheStateDoesNotAllowIsRefused() {
         var retry = line.call("retry", runOf("AcmeAnalytics.Lifecycle.signup"));
-        assertThat(retry.exit()).isEqualTo(Exit.REFUSED);
+        assertThat(retry.exit()).isEqualTo(ExitCode.REFUSED);
         assertThat(retry.err()).startsWith("KON-1410 ");
         assertThat(line.call("wake", "nobody").err()).startsWith("KON-1404 ");
     }
@@ -225,7 +225,7 @@ class NodeCommandsTest {
         assertThat(line.call("schedules", "pause", rule).out()).isEqualTo(rule + ": paused\n");
         assertThat(line.call("schedules").out()).contains("paused");
         assertThat(line.call("schedules", "resume", rule).out()).startsWith(rule + ": runs next ");
-        assertThat(line.call("schedules", "pause").exit()).isEqualTo(Exit.USAGE);
+        assertThat(line.call("schedules", "pause").exit()).isEqualTo(ExitCode.USAGE);
     }
 
     // --- events and export
@@ -240,7 +240,7 @@ class NodeCommandsTest {
     }
 
     @Test
-    void followShowsWhatWasAndWhatComes() {
+    void followShowsPastAndNewMessages() {
         var followed =
                 line.call("events", "--follow", "--since", "1h", "--type", "Account.created", "--limit", "1", "--json");
         assertThat(followed.exit()).isZero();
@@ -274,11 +274,12 @@ class NodeCommandsTest {
     @Test
     void aBackupOfARunningNodeStartsAnotherNode() throws IOException {
         var copy = Files.createDirectory(folder.resolve("restored")).resolve("kontor.db");
-        var backup = Line.run("backup", copy.toString(), "--data", node.folder().toString());
+        var backup = CommandRunner.run(
+                "backup", copy.toString(), "--data", node.folder().toString());
         assertThat(backup.err()).isEmpty();
         assertThat(backup.exit()).isZero();
         try (var restored = TestNode.start(copy.getParent(), Map.of(), AcmeAnalytics.class)) {
-            assertThat(new Line(restored.url())
+            assertThat(new CommandRunner(restored.url())
                             .call("get", "Account", "ada@example.com", "--json")
                             .exit())
                     .isZero();
@@ -288,8 +289,9 @@ class NodeCommandsTest {
     @Test
     void aBackupNeverWritesOverAFile() throws IOException {
         var file = Files.writeString(folder.resolve("precious"), "mine");
-        var backup = Line.run("backup", file.toString(), "--data", node.folder().toString());
-        assertThat(backup.exit()).isEqualTo(Exit.REFUSED);
+        var backup = CommandRunner.run(
+                "backup", file.toString(), "--data", node.folder().toString());
+        assertThat(backup.exit()).isEqualTo(ExitCode.REFUSED);
         assertThat(backup.err()).startsWith("KON-3006 ").contains("exists already");
         assertThat(file).hasContent("mine");
     }

@@ -17,9 +17,9 @@ class RunFollowerTest {
     private static final int JARS = 150;
 
     @Test
-    void anEachTellsHowFarItIsUntilItIsDone() throws Exception {
+    void anEachShowsItsProgressUntilItIsDone() throws Exception {
         try (var node = TestNode.start(null, Map.of(), Shelves.class)) {
-            var line = new Line(node.url());
+            var line = new CommandRunner(node.url());
             for (int i = 0; i < JARS; i++) {
                 var jar = "{\"id\":\"top-%04d\",\"shelf\":\"top\",\"number\":%d,\"visits\":0}".formatted(i, i);
                 assertThat(line.call("send", "Jar.stored", jar, "--wait", "20").exit())
@@ -47,7 +47,7 @@ class RunFollowerTest {
     }
 
     @Test
-    void progressIsToldWithWhatIsKnown() {
+    void progressIsShownWithOrWithoutATotal() {
         var each = Json.object().put("noun", "Account").put("completed", 1197).put("failed", 3);
         assertThat(RunFollower.done(each, 5000L))
                 .isEqualTo("1,200 of about 5,000 rows of Account done, 3 of them failed");
@@ -57,9 +57,9 @@ class RunFollowerTest {
     }
 
     @Test
-    void whatIsFollowedIsNamed() {
-        var outcome = new Line("http://127.0.0.1:1").call("runs", "--follow");
-        assertThat(outcome.exit()).isEqualTo(Exit.USAGE);
+    void followingNeedsARun() {
+        var outcome = new CommandRunner("http://127.0.0.1:1").call("runs", "--follow");
+        assertThat(outcome.exit()).isEqualTo(ExitCode.USAGE);
         assertThat(outcome.err()).contains("which run?");
     }
 }

@@ -25,7 +25,7 @@ class UsageTest {
     @ParameterizedTest
     @MethodSource("commands")
     void everyCommandTeachesByExample(String command) {
-        var help = Line.run(command, "--help");
+        var help = CommandRunner.run(command, "--help");
         assertThat(help.exit()).isZero();
         assertThat(help.out())
                 .startsWith("Usage: kontor " + command)
@@ -35,16 +35,16 @@ class UsageTest {
 
     @Test
     void aMisspeltCommandIsAnsweredWithWhatWasMeant() {
-        var outcome = Line.run("histry", "Account", "1");
-        assertThat(outcome.exit()).isEqualTo(Exit.USAGE);
+        var outcome = CommandRunner.run("histry", "Account", "1");
+        assertThat(outcome.exit()).isEqualTo(ExitCode.USAGE);
         assertThat(outcome.err()).contains("Did you mean").contains("kontor history");
     }
 
     @Test
     void noNodeIsExitThree() {
         for (var command : List.of("list", "schedules", "runs", "events")) {
-            var outcome = new Line(NOBODY).call(command);
-            assertThat(outcome.exit()).isEqualTo(Exit.UNREACHABLE);
+            var outcome = new CommandRunner(NOBODY).call(command);
+            assertThat(outcome.exit()).isEqualTo(ExitCode.UNREACHABLE);
             assertThat(outcome.err())
                     .isEqualTo("kontor: no node answers at " + NOBODY
                             + "; start one with ./kontor run, or name another with --url or KONTOR_URL\n");
@@ -52,7 +52,7 @@ class UsageTest {
     }
 
     @Test
-    void somethingThatIsNoNodeIsExitThree() throws Exception {
+    void aServerThatIsNotANodeIsExitThree() throws Exception {
         try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Thread.startVirtualThread(() -> {
                 try (var socket = server.accept()) {
@@ -66,23 +66,23 @@ class UsageTest {
                     throw new java.io.UncheckedIOException(e);
                 }
             });
-            var outcome = new Line("http://127.0.0.1:" + server.getLocalPort()).call("list");
-            assertThat(outcome.exit()).isEqualTo(Exit.UNREACHABLE);
+            var outcome = new CommandRunner("http://127.0.0.1:" + server.getLocalPort()).call("list");
+            assertThat(outcome.exit()).isEqualTo(ExitCode.UNREACHABLE);
             assertThat(outcome.err()).contains("is not a Kontor node: 404 with text/html");
         }
     }
 
     @Test
-    void aUrlThatIsNoneIsWrongUsage() {
+    void anInvalidUrlIsWrongUsage() {
         for (var url : List.of("ftp://x", "http://", "http://user:secret@x", "http://x?y=1")) {
-            assertThat(new Line(url).call("list").exit()).as(url).isEqualTo(Exit.USAGE);
+            assertThat(new CommandRunner(url).call("list").exit()).as(url).isEqualTo(ExitCode.USAGE);
         }
     }
 
     @Test
     void aKeyIsNeverPrinted() {
-        var outcome = new Line(NOBODY).call("list", "--key", "very secret\nkey");
-        assertThat(outcome.exit()).isEqualTo(Exit.USAGE);
+        var outcome = new CommandRunner(NOBODY).call("list", "--key", "very secret\nkey");
+        assertThat(outcome.exit()).isEqualTo(ExitCode.USAGE);
         assertThat(outcome.out() + outcome.err()).doesNotContain("secret");
     }
 

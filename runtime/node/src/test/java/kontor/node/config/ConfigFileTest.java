@@ -51,7 +51,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void includedFilesAreReadLikewiseFromBesideTheFile() throws IOException {
+    void includedFilesAreReadLikewiseFromTheSameFolder() throws IOException {
         Files.createDirectories(folder.resolve("parts"));
         Files.writeString(folder.resolve("parts/http.conf"), "kontor.http.port = 1", StandardCharsets.UTF_16);
         Files.writeString(folder.resolve("parts/all.conf"), "include \"http\"\ninclude \"not-there\"");
@@ -79,7 +79,7 @@ class ConfigFileTest {
                 "kontor.ai.providers.mine.uri = \"\" | expected key-file, kind",
                 "kontor.fetch.credentials.\"a.example\".value = x | expected file, header, prefix, variable",
             })
-    void aKeyThatNoNodeHasIsNamedWithWhatWasMeant(String line, String meant) {
+    void anUnknownKeyIsNamedWithASuggestion(String line, String meant) {
         refused(line).hasMessageContaining("kontor.conf: 1").hasMessageContaining(meant);
     }
 
@@ -106,7 +106,7 @@ class ConfigFileTest {
                 "kontor.data = \"$HOME/kontor\"   | only a shell expands",
                 "kontor.templates = \"/no/such\"  | there is no folder /no/such",
             })
-    void aValueThatCannotBeMeantIsRefusedWithWhatWouldBeRight(String line, String right) {
+    void anInvalidValueIsRefusedWithAnExample(String line, String right) {
         refused(line).hasMessageContaining(right);
     }
 
@@ -117,7 +117,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void allProblemsAreToldAtOneTime() {
+    void allProblemsAreReportedTogether() {
         refused("kontor { retension = 1 day, shutdown = 5 }")
                 .hasMessageContaining("retension")
                 .hasMessageContaining("5 without a unit");

@@ -52,7 +52,7 @@ class EnvironmentTest {
     }
 
     @Test
-    void whatAnEditorOrShellLeavesAtTheEndIsNoPartOfAVariable() {
+    void trailingWhitespaceIsNotPartOfAVariable() {
         var config = with("KONTOR_HTTP_HOST", "127.0.0.1 ", "KONTOR_HTTP_PORT", "81\r", "KONTOR_DATA", "here\r\n");
         assertThat(config.http().host()).isEqualTo("127.0.0.1");
         assertThat(config.http().port()).isEqualTo(81);
@@ -60,7 +60,7 @@ class EnvironmentTest {
     }
 
     @Test
-    void aVariableThatIsReadByNobodyIsToldWithWhatWasMeant() {
+    void anUnknownVariableIsReportedWithASuggestion() {
         assertThat(with("KONTOR_HTTP_PROT", "1", "KONTOR_RETENTION", "60")
                         .report()
                         .remarks())
@@ -174,7 +174,7 @@ class EnvironmentTest {
     }
 
     @Test
-    void whatIsSetIsToldWithWhereItComesFromAndWithoutSecrets() throws IOException {
+    void settingsAreReportedWithTheirOriginAndWithoutSecrets() throws IOException {
         var conf = Files.writeString(folder.resolve("k.conf"), "kontor {\n  shutdown = 5 s\n  http.port = 1\n}");
         var settings = NodeConfig.load(conf, Map.of("KONTOR_HTTP_PORT", "2", "KONTOR_HTTP_KEYS", "alice=" + KEY))
                 .report()

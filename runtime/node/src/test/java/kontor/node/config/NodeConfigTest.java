@@ -129,7 +129,7 @@ class NodeConfigTest {
     }
 
     @Test
-    void whatCannotBeUsedIsRefusedWithWhatWouldBeRight() {
+    void invalidSettingsAreRefusedWithWhatIsExpected() {
         assertThatThrownBy(() -> NodeConfig.load(null, Map.of("KONTOR_HTTP_PORT", "eighty")))
                 .hasMessageContaining("KONTOR_HTTP_PORT is 'eighty'; expected a number");
         assertThatThrownBy(() -> NodeConfig.load(null, Map.of("KONTOR_ENV", "staging")))

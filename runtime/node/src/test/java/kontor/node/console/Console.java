@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /** A node with the SaaS business and the {@link Desk}, and a browser: one of each for all tests of the console. */
 final class Console implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final AtomicLong COUNTER = new AtomicLong();
 
     private final TestNode node = TestNode.start(null, Map.of(), AcmeAnalytics.class, Desk.class);
@@ -131,7 +131,7 @@ final class Console implements AutoCloseable {
 
     /** Waits until the response has this text at a JSON pointer. */
     JsonNode await(String path, String pointer, String wanted) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         var answer = get(path);
         while (!answer.at(pointer).asText().equals(wanted)) {
             if (System.nanoTime() > end) {

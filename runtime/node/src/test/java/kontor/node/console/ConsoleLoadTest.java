@@ -94,7 +94,7 @@ class ConsoleLoadTest {
     }
 
     @Test
-    void whatIsNoLongerLookedAtIsGivenUp() {
+    void requestsOfAPageThatWasLeftAreAborted() {
         var failed = run(console.signup(fresh("given-up"), "Ada", "print"), "Desk.print");
         console.await("/runs/" + failed, "/state", "failed");
         console.signup(fresh("sleeper"), "Ada", "");

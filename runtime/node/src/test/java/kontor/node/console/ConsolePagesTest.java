@@ -118,7 +118,7 @@ class ConsolePagesTest {
     }
 
     @Test
-    void theNodeTellsOfItselfAndItsShards() {
+    void theNodePageShowsTheNodeAndItsShards() {
         try (var window = console.open()) {
             var page = window.go("node");
             assertThat(page.getByRole(AriaRole.ROW).filter(hasText("this one"))).containsText("128");

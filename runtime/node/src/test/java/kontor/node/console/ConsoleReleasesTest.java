@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(Console.Shared.class)
 class ConsoleReleasesTest {
     @Test
-    void itTellsWhichRunsFollowWhichReleaseAndWhatIsWrongWithAnEdit(Console console, @TempDir Path folder)
+    void itShowsWhichRunsFollowWhichReleaseAndWhatIsWrongWithAnEdit(Console console, @TempDir Path folder)
             throws Exception {
         var first = Choir.then("sleep(days(1));");
         try (var stage = new Stage(folder, first);

@@ -120,7 +120,7 @@ class ConsoleStoryTest {
     }
 
     @Test
-    void aFailedRunIsRetriedOnceItsCauseIsMended() {
+    void aFailedRunIsRetriedOnceItsCauseIsFixed() {
         var id = fresh("print");
         var run = run(console.signup(id, "Ada", "print"), "Desk.print");
         console.await("/runs/" + run, "/state", "failed");

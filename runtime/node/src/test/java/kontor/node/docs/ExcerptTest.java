@@ -20,7 +20,7 @@ class ExcerptTest {
     }
 
     @Test
-    void aDotsStandForAnythingWithinALineAndALineOfTheirOwnForAnyLines() {
+    void anEllipsisMatchesAnythingWithinALineAndOnItsOwnAnyLines() {
         assertThat(new Excerpt("Tests…: 0").isIn(OUTPUT)).isTrue();
         assertThat(new Excerpt("Tests…SUCCESS").isIn(OUTPUT)).isFalse();
         assertThat(new Excerpt("Tests run\n…\nBUILD SUCCESS").isIn(OUTPUT)).isTrue();

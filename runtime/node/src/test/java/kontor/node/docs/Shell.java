@@ -18,7 +18,7 @@ final class Shell implements AutoCloseable {
     private static final Pattern COLOURS = Pattern.compile("\u001b\\[[0-9;]*m");
     private static final String DONE = "-- done with the block --";
     /** Guards against a command that never ends. */
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final Process bash;
     private final Writer in;
@@ -46,7 +46,7 @@ final class Shell implements AutoCloseable {
 
     private void guard() {
         try {
-            if (!bash.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+            if (!bash.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 kill();
             }
         } catch (InterruptedException e) {

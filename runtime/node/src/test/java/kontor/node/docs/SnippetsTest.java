@@ -33,7 +33,7 @@ class SnippetsTest {
     }
 
     @Test
-    void whatDoesNotCompileIsToldWithItsLine() {
+    void aCompileErrorIsReportedWithItsLine() {
         var page = Document.parse("page.md", """
                 # Page
 

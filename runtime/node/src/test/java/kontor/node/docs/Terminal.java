@@ -10,7 +10,7 @@ import kontor.node.LowPriority;
 
 /** A second terminal, in which one command keeps running while the reader continues in the first. */
 final class Terminal implements AutoCloseable {
-    private static final int MOST_SECONDS_TO_STOP = 60;
+    private static final int STOP_TIMEOUT_SECONDS = 60;
 
     private final Process process;
     private final StringBuffer said = new StringBuffer();
@@ -48,7 +48,7 @@ final class Terminal implements AutoCloseable {
     /** As Ctrl-C does; the command must end by itself. */
     void interrupt() throws InterruptedException {
         process.destroy();
-        if (!process.waitFor(MOST_SECONDS_TO_STOP, TimeUnit.SECONDS)) {
+        if (!process.waitFor(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw new AssertionError("the command does not stop; it said:\n" + said);
         }
         reader.join();

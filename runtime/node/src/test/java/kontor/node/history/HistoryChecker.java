@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HistoryChecker {
     /** The number of faults of one kind that are reported. */
-    private static final int TOLD = 10;
+    private static final int MAX_REPORTED = 10;
 
     private final Map<String, Entry> sent = new LinkedHashMap<>();
     private final Map<String, Boolean> acknowledged = new HashMap<>();
@@ -184,7 +184,7 @@ public final class HistoryChecker {
     private void tell(String fault, List<String> which) {
         if (!which.isEmpty()) {
             faults.add(fault + " (" + which.size() + "): "
-                    + String.join(", ", which.subList(0, Math.min(TOLD, which.size()))));
+                    + String.join(", ", which.subList(0, Math.min(MAX_REPORTED, which.size()))));
         }
     }
 

@@ -63,7 +63,7 @@ class HistoryCheckerTest {
         return HistoryChecker.check(sent, seen, START, START.plusSeconds(10));
     }
 
-    private void isTold(String... beginnings) {
+    private void isReported(String... beginnings) {
         assertThat(faults()).hasSameSizeAs(beginnings);
         for (int i = 0; i < beginnings.length; i++) {
             assertThat(faults().get(i)).startsWith(beginnings[i]);
@@ -84,25 +84,25 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void anAcknowledgedEntryThatIsNotInTheLogIsTold() {
+    void anAcknowledgedEntryThatIsNotInTheLogIsReported() {
         sent.add(sent("e-5", "ada", null, Errand.NOTHING, true));
-        isTold("acknowledged, but not in the log (1): e-5");
+        isReported("acknowledged, but not in the log (1): e-5");
     }
 
     @Test
-    void anEntryThatIsTwiceInTheLogIsTold() {
+    void anEntryThatIsTwiceInTheLogIsReported() {
         filled.add("e-1");
-        isTold("more than once in the log (1): e-1 x 2");
+        isReported("more than once in the log (1): e-1 x 2");
     }
 
     @Test
-    void aMessageThatNobodySentIsTold() {
+    void aMessageThatNobodySentIsReported() {
         filled.add("e-9");
-        isTold("in the log, but never sent (1): e-9");
+        isReported("in the log, but never sent (1): e-9");
     }
 
     @Test
-    void anEffectThatIsMissingTwiceThereOrNotAskedForIsTold() {
+    void aMissingDuplicateOrUnrequestedEffectIsReported() {
         for (var effect : Map.of("gift", given, "mail", mailed, "waking", woken).entrySet()) {
             var there = effect.getValue();
             var good = List.copyOf(there);
@@ -115,25 +115,25 @@ class HistoryCheckerTest {
 
     private void each(List<String> there, List<String> good, Consumer<List<String>> spoil, String told) {
         spoil.accept(there);
-        isTold(told);
+        isReported(told);
         there.clear();
         there.addAll(good);
     }
 
     @Test
-    void aCounterThatIsNotTheSumOfItsEntriesIsTold() {
+    void aCounterThatIsNotTheSumOfItsEntriesIsReported() {
         bob(life(3, 2, 1, event(1, 0L, 1L), event(2, 1L, null), event(3, 2L, null)));
-        isTold("coins do not add up (1): bob has 2; its entries are 1");
+        isReported("coins do not add up (1): bob has 2; its entries are 1");
         bob(life(1, 1, 0, event(1, 1L, 0L)));
-        isTold("gifts do not add up (1): bob has 0; its entries are 1");
+        isReported("gifts do not add up (1): bob has 0; its entries are 1");
         purses.remove("bob");
-        isTold("coins do not add up (1): bob is not there", "gifts do not add up (1): bob is not there");
+        isReported("coins do not add up (1): bob is not there", "gifts do not add up (1): bob is not there");
     }
 
     @Test
-    void aGapADoubleOrAWrongOrderInAHistoryIsTold() {
+    void aGapADuplicateOrAWrongOrderInAHistoryIsReported() {
         bob(life(3, 1, 1, event(1, 0L, 1L), event(3, 1L, null)));
-        isTold("history of bob (1): version 3 stands where 2 should");
+        isReported("history of bob (1): version 3 stands where 2 should");
         bob(life(2, 1, 1, event(2, 0L, 1L), event(2, 1L, null)));
         assertThat(faults()).singleElement().asString().contains("version 2 stands where 1 should");
         bob(life(2, 1, 1, event(2, 0L, 1L), event(1, 1L, null)));
@@ -141,53 +141,53 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void aChangeThatDoesNotAddOneIsTold() {
+    void aChangeThatDoesNotAddOneIsReported() {
         bob(life(2, 1, 1, event(1, 1L, 1L), event(2, 1L, null)));
-        isTold("history of bob (1): coins go from 1 to 1 at version 2");
+        isReported("history of bob (1): coins go from 1 to 1 at version 2");
         bob(life(3, 1, 1, event(1, 0L, 0L), event(2, 2L, 1L), event(3, 1L, null)));
-        isTold("history of bob (2): coins go from 0 to 2 at version 2, coins go from 2 to 1 at version 3");
+        isReported("history of bob (2): coins go from 0 to 2 at version 2, coins go from 2 to 1 at version 3");
     }
 
     @Test
-    void aRowThatIsNotWhatItsHistoryEndsWithIsTold() {
+    void aRowThatIsNotWhatItsHistoryEndsWithIsReported() {
         bob(life(3, 1, 1, event(1, 0L, 1L), event(2, 1L, null)));
-        isTold("history of bob (1): the row 3 (1, 1) is not what the history ends with, 2 (1, 1)");
+        isReported("history of bob (1): the row 3 (1, 1) is not what the history ends with, 2 (1, 1)");
         bob(new Life(2, 1, 1, List.of(event(1, 0L, 1L), event(2, 1L, null)), false, "[coins]"));
-        isTold("history of bob (1): its replay differs: [coins]");
+        isReported("history of bob (1): its replay differs: [coins]");
     }
 
     @Test
-    void aStepThatTookEffectTwiceIsTold() {
+    void aStepThatTookEffectTwiceIsReported() {
         bob(life(2, 1, 1, event(1, 0L, 1L), new Event(2, 1L, null, "r1/0", "hash-2")));
-        isTold("history of bob (1): a step took effect twice: r1/0 x 2");
+        isReported("history of bob (1): a step took effect twice: r1/0 x 2");
         bob(life(2, 1, 1, event(1, 0L, 1L), new Event(2, 1L, null, "r2/0", "hash-1")));
-        isTold("history of bob (1): hash twice: hash-1 x 2");
+        isReported("history of bob (1): hash twice: hash-1 x 2");
     }
 
     @Test
-    void aTickThatIsMissingTwiceThereOrBesideTheScheduleIsTold() {
+    void aMissingDuplicateOrUnscheduledTickIsReported() {
         ticks.remove(START.plusSeconds(3));
-        isTold("a tick did not run (1): 2026-11-01T00:00:03Z");
+        isReported("a tick did not run (1): 2026-11-01T00:00:03Z");
         ticks.add(START.plusSeconds(3));
         ticks.add(START.plusSeconds(4));
-        isTold("a tick ran twice (1): 2026-11-01T00:00:04Z x 2");
+        isReported("a tick ran twice (1): 2026-11-01T00:00:04Z x 2");
         ticks.removeLast();
         ticks.add(START.plusMillis(4_500));
-        isTold("no tick of the schedule (1): 2026-11-01T00:00:04.500Z");
+        isReported("no tick of the schedule (1): 2026-11-01T00:00:04.500Z");
     }
 
     @Test
     void aPulseMayPassOverWhatWasMissedButNeverBeatsTwiceOrStops() {
         pulses.add(START.plusSeconds(4));
-        isTold("a pulse ran twice (1): 2026-11-01T00:00:04Z x 2");
+        isReported("a pulse ran twice (1): 2026-11-01T00:00:04Z x 2");
         pulses.removeLast();
         pulses.remove(START.plusSeconds(10));
-        isTold("the pulse has stopped before 2026-11-01T00:00:10Z");
+        isReported("the pulse has stopped before 2026-11-01T00:00:10Z");
     }
 
     @Test
-    void aRunThatDoesNotEndIsTold() {
+    void aRunThatDoesNotEndIsReported() {
         openRuns.add("r-1 is running");
-        isTold("a run is not done (1): r-1 is running");
+        isReported("a run is not done (1): r-1 is running");
     }
 }

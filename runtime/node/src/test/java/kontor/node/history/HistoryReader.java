@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class HistoryReader {
     private static final List<String> OPEN = List.of("running", "retrying", "waiting", "blocked", "sleeping");
     private static final Set<String> SCHEDULES = Set.of("Ledger.tick", "Ledger.pulse");
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private final Nodes nodes;
 
@@ -38,7 +38,7 @@ public final class HistoryReader {
      */
     public List<String> check(Collection<Sent> sent, String era, Instant from) {
         var until = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-        var end = System.nanoTime() + PATIENCE.toNanos();
+        var end = System.nanoTime() + TIMEOUT.toNanos();
         var faults = List.of("not looked at yet");
         do {
             if (isQuiet() || System.nanoTime() > end) {

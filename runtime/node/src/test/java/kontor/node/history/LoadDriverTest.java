@@ -68,7 +68,7 @@ class LoadDriverTest {
     }
 
     @Test
-    void whatIsRefusedForNowOrNotAnsweredIsSentAgainUnderTheSameId() {
+    void aTemporarilyRefusedOrUnansweredEntryIsRetriedUnderTheSameId() {
         answers.addAll(List.of(503, 0, 500, 202));
         assertThat(load.send(ENTRY)).isTrue();
         assertThat(bodies).hasSize(4).containsOnly(ENTRY.json());
@@ -102,7 +102,7 @@ class LoadDriverTest {
     }
 
     @Test
-    void aProbeTellsHowLongEachSubjectTook() {
+    void aProbeReportsHowLongEachSubjectTook() {
         answers.addAll(List.of(503, 503));
         assertThat(load.probe(5)).hasSize(5).isSorted();
         assertThat(load.sent()).hasSize(5).allMatch(Sent::acknowledged);

@@ -24,7 +24,7 @@ public final class Nodes implements AutoCloseable {
     /** How long an unresponsive node is skipped. */
     private static final Duration AVOIDED = Duration.ofSeconds(2);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private final List<URI> urls;
     private final AtomicLongArray avoidedUntil;
@@ -76,7 +76,7 @@ public final class Nodes implements AutoCloseable {
     }
 
     JsonNode ask(String method, String path, @Nullable String body) {
-        var until = System.nanoTime() + PATIENCE.toNanos();
+        var until = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             var node = next();
             String said;

@@ -20,7 +20,7 @@ import kontor.kernel.model.Json;
 
 /** A client that knows a node only through HTTP. */
 final class Client {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final AtomicLong COUNTER = new AtomicLong();
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -106,7 +106,7 @@ final class Client {
 
     /** Polls until the response matches; on a timeout, returns the last one. */
     static Answer eventually(Supplier<Answer> ask, Predicate<Answer> wanted) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         var answer = ask.get();
         while (!wanted.test(answer) && System.nanoTime() < end) {
             LockSupport.parkNanos(Duration.ofMillis(20).toNanos());

@@ -81,7 +81,7 @@ class ConsoleTest {
     }
 
     @Test
-    void rulesTellWhatTheyListenToAndDo() {
+    void rulesReportWhatTheyListenToAndDo() {
         var rules = node.get("/rules");
         assertThat(rules.status()).isEqualTo(200);
         var signup = rule(rules, "AcmeAnalytics.Lifecycle.signup");

@@ -84,7 +84,7 @@ class DbTest {
     }
 
     @Test
-    void whatIsNotThereIsNotFound() {
+    void aMissingEntityIsNotFound() {
         assertThat(node.get("/db/Account/" + fresh("nobody")).status()).isEqualTo(404);
     }
 
@@ -206,7 +206,7 @@ class DbTest {
     }
 
     @Test
-    void rowsArePagedWithoutAGapOrADouble() {
+    void rowsArePagedWithoutGapsOrDuplicates() {
         var customer = fresh("customer");
         var mine = "\"status\":\"trial\",\"customer\":\"" + customer + "\"";
         var made = List.of(node.account(mine), node.account(mine), node.account(mine));
@@ -224,7 +224,7 @@ class DbTest {
     }
 
     @Test
-    void aCursorThatIsNoneIsRefused() {
+    void anInvalidCursorIsRefused() {
         assertThat(node.get("/db/Account?cursor=nonsense").status()).isEqualTo(422);
     }
 
@@ -246,7 +246,7 @@ class DbTest {
     }
 
     @Test
-    void whoeverHasAnEntitysVersionIsNotSentItAgain() {
+    void aCallerWithTheCurrentVersionIsNotSentTheEntityAgain() {
         var path = "/db/Account/" + node.account("\"status\":\"trial\"");
         var tag = node.get(path).header("etag");
         var again = node.get(path, "If-None-Match: " + tag);

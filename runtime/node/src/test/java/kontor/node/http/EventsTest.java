@@ -93,7 +93,7 @@ class EventsTest {
     // --- waiting
 
     @Test
-    void whoPrefersToWaitIsToldWhatBecameOfTheRuns() {
+    void aCallerThatPrefersToWaitGetsTheOutcomesOfTheRuns() {
         var id = fresh("e");
         var answer = node.post("/events", signup(id, id + "@example.com"), "Prefer: wait=30");
         assertThat(answer.status()).isEqualTo(200);
@@ -134,7 +134,7 @@ class EventsTest {
     // --- refusing; nothing is stored then
 
     @Test
-    void whatIsNoJsonIsMalformed() {
+    void invalidJsonIsMalformed() {
         for (var body : List.of("", "{", "{\"type\":\"a\",\"type\":\"b\"}", "nonsense")) {
             var answer = node.post("/events", body);
             assertThat(answer.status()).as(body).isEqualTo(400);
@@ -196,7 +196,7 @@ class EventsTest {
     }
 
     @Test
-    void anEntitysOwnEventsAreNotSentByHand() {
+    void anEntitysOwnEventsCannotBeSentManually() {
         assertThat(node.post("/events", "{\"type\":\"Account.created\",\"data\":{}}")
                         .at("/code"))
                 .isEqualTo("KON-1424");

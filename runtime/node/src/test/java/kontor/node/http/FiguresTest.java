@@ -28,7 +28,7 @@ class FiguresTest {
     }
 
     @Test
-    void figuresGoOnAfterARestartWithoutASpike() {
+    void metricsContinueAfterARestartWithoutASpike() {
         List<Long> before;
         try (var node = node()) {
             var client = new Client(node.url());

@@ -79,7 +79,7 @@ class HistoryTest {
     }
 
     @Test
-    void historyComesAsLinesToWhoAsksForThem() {
+    void historyComesAsLinesOnRequest() {
         var answer = node.get("/db/Account/" + accountWithThreeVersions() + "/history", "Accept: application/x-ndjson");
         assertThat(answer.header("content-type")).startsWith("application/x-ndjson");
         assertThat(answer.text()
@@ -89,7 +89,7 @@ class HistoryTest {
     }
 
     @Test
-    void whatNeverWasHasNoHistory() {
+    void anEntityThatNeverExistedHasNoHistory() {
         assertThat(node.get("/db/Account/" + fresh("nobody") + "/history").status())
                 .isEqualTo(404);
         assertThat(node.post("/db/Account/" + fresh("nobody") + "/replay", "").status())

@@ -49,7 +49,7 @@ class ImportTest {
     }
 
     @Test
-    void whatIsNoListOfRowsIsRefusedAsAWhole() {
+    void aBodyThatIsNotAListOfRowsIsRefusedAsAWhole() {
         assertThat(node.post("/import/Account", "[]").at("/code")).isEqualTo("KON-1422");
         assertThat(node.post("/import/Acount", "{\"rows\":[]}").at("/detail")).contains("did you mean Account");
         assertThat(rows("\"dryRun\":\"yes\",", "").at("/errors/0/pointer")).isEqualTo("/dryRun");

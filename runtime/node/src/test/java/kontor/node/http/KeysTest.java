@@ -55,7 +55,7 @@ class KeysTest {
     }
 
     @Test
-    void aWriteIsByWhoeverHoldsTheKey() {
+    void aWriteIsAttributedToTheHolderOfTheKey() {
         try (var running = TestNode.start(null, Map.of("KONTOR_HTTP_KEYS", "ops=" + KEY), AcmeAnalytics.class)) {
             var node = new Client(running.url());
             var key = "Authorization: Bearer " + KEY;
@@ -98,7 +98,7 @@ class KeysTest {
     }
 
     @Test
-    void whoCancelsARunOrPausesAScheduleIsNamed() {
+    void theCallerThatCancelsARunOrPausesAScheduleIsNamed() {
         try (var running = TestNode.start(null, Map.of("KONTOR_HTTP_KEYS", "ops=" + KEY), AcmeAnalytics.class)) {
             var node = new Client(running.url());
             var key = "Authorization: Bearer " + KEY;

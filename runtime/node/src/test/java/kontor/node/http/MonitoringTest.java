@@ -206,7 +206,7 @@ class MonitoringTest {
     // --- documentation
 
     @Test
-    void everyFigureIsDocumentedAndEveryDocumentedFigureIsThere() {
+    void everyMetricIsDocumentedAndEveryDocumentedMetricIsExported() {
         var page = read("docs/monitoring.md");
         var section = page.substring(page.indexOf("\n## Metrics\n"));
         section = section.substring(0, section.indexOf("\n## ", 1));

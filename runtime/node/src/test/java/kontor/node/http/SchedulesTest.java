@@ -57,7 +57,7 @@ class SchedulesTest {
     }
 
     @Test
-    void aScheduleIsRunByHandAndThatTickIsShown() {
+    void aScheduleIsRunManuallyAndThatTickIsShown() {
         var answer = node.post("/schedules/" + DAILY + "/run", "");
         assertThat(answer.status()).isEqualTo(202);
         var run = answer.at("/runs/0/id");

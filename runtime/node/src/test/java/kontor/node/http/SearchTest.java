@@ -101,7 +101,7 @@ class SearchTest {
     }
 
     @Test
-    void whatDoesNotFitIsRefusedWithItsPlace() {
+    void invalidInputIsRefusedWithItsLocation() {
         refused("{}", "KON-1422", "");
         refused("{\"text\":\"a\",\"where\":{\"colour\":\"red\"}}", "KON-1430", "/where/colour");
         refused("{\"text\":\"a\",\"limit\":1001}", "KON-1422", "/limit");

@@ -37,7 +37,7 @@ class ServiceTest {
     }
 
     @Test
-    void figuresAreInPrometheusFormat() {
+    void metricsAreInPrometheusFormat() {
         node.get("/db");
         var metrics = node.get("/metrics");
         assertThat(metrics.header("content-type")).startsWith("text/plain");
@@ -100,7 +100,7 @@ class ServiceTest {
     }
 
     @Test
-    void optionsTellsTheMethods() {
+    void optionsListsTheMethods() {
         var answer = node.send("OPTIONS", "/events", null);
         assertThat(answer.status()).isEqualTo(204);
         assertThat(answer.header("allow")).contains("POST");

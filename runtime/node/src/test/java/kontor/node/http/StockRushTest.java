@@ -20,7 +20,7 @@ class StockRushTest {
     private static final int BUYERS = 50;
 
     @Test
-    void theStockEndsAtZeroAndWhoGotNothingIsPaidBack() {
+    void theStockEndsAtZeroAndUnservedCustomersAreRefunded() {
         try (var running = TestNode.start(null, Map.of(), EcommerceBusiness.class)) {
             var node = new Client(running.url());
             var lamp = fresh("lamp");

@@ -122,7 +122,7 @@ class StreamTest {
     }
 
     @Test
-    void whoeverOnlyWatchesGetsTheNewestAndIsToldOfAGap() throws Exception {
+    void aWatcherGetsTheNewestAndIsNotifiedOfAGap() throws Exception {
         var last = posted();
         var passedOver = List.of(posted(), posted());
         var newest = List.of(posted(), posted());

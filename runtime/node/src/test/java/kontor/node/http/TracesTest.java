@@ -62,7 +62,7 @@ class TracesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"nonsense", "00-00000000000000000000000000000000-b7ad6b7169203331-01", "ff" + "-x"})
-    void whatIsNoTraceparentIsIgnored(String given) {
+    void anInvalidTraceparentIsIgnored(String given) {
         var id = fresh("t");
         var answer = node.post("/events", signup(id, id + "@example.com"), "traceparent: " + given);
         assertThat(answer.status()).isEqualTo(202);
@@ -104,7 +104,7 @@ class TracesTest {
     }
 
     @Test
-    void aWriteOverHttpIsInTheTraceOfWhoAsked() {
+    void aWriteOverHttpIsInTheCallersTrace() {
         var id = fresh("a");
         var made = node.post(
                 "/db/Account",

@@ -280,7 +280,7 @@ class WebhooksInTest {
     }
 
     @Test
-    void aCallOfTheApiHasItsExactBytesBesideTheParsedBody() throws Exception {
+    void aCallOfTheApiHasItsExactBytesAndTheParsedBody() throws Exception {
         var token = "Bearer anybody";
         var large = "[" + "\"wool socks\", ".repeat(15_000) + "1]";
         for (var json : new String[] {"{ \"b\": 1.10,\n \"a\": 2 }", large}) {

@@ -50,7 +50,7 @@ class WritesTest {
     }
 
     @Test
-    void whatExistsIsNotCreatedAgain() {
+    void anExistingEntityIsNotCreatedAgain() {
         var id = node.account(TRIAL);
         var answer = node.post("/db/Account", "{\"id\":\"" + id + "\"," + TRIAL + "}");
         assertThat(answer.status()).isEqualTo(409);
@@ -112,7 +112,7 @@ class WritesTest {
     }
 
     @Test
-    void whatIsNotThereCannotBeChanged() {
+    void aMissingEntityCannotBeChanged() {
         assertThat(node.patch("/db/Account/" + fresh("nobody"), "{\"status\":\"active\"}")
                         .status())
                 .isEqualTo(404);
@@ -170,7 +170,7 @@ class WritesTest {
     }
 
     @Test
-    void whatIsNotThereCannotBeDeleted() {
+    void aMissingEntityCannotBeDeleted() {
         assertThat(node.delete("/db/Account/" + fresh("nobody")).status()).isEqualTo(404);
     }
 }

@@ -40,7 +40,7 @@ class EntitiesTest {
     }
 
     @Test
-    void updateAnswersTheEntityAsItIsThen() {
+    void updateReturnsTheUpdatedEntity() {
         lodge.operate(lamp, "create");
         assertThat(lodge.operate(lamp, "update")).isEqualTo("60 W in null");
         assertThat(lodge.operate(lamp, "find")).isEqualTo("60 W in null");
@@ -57,7 +57,7 @@ class EntitiesTest {
     }
 
     @Test
-    void whatIsDeletedIsGoneUntilItIsCreatedAnew() {
+    void aDeletedEntityIsGoneUntilItIsCreatedAgain() {
         lodge.operate(lamp, "create");
         assertThat(lodge.operate(lamp, "delete")).isEqualTo("deleted");
         assertThat(lodge.operate(lamp, "find")).isEqualTo("nothing");

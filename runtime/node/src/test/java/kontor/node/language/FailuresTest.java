@@ -24,7 +24,7 @@ class FailuresTest {
     }
 
     @Test
-    void aRunThatIsNeverTriedAgainIsParkedUntilSomebodyRetriesIt() {
+    void aRunWithoutRetriesStaysFailedUntilItIsRetriedManually() {
         var id = house.ask("broken", customer);
         var run = house.run(id, "failed");
         assertThat(run.path("state").asText()).isEqualTo("failed");

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A node that runs {@link Chores}, with helpers to drive it. */
 final class House implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final AtomicLong COUNTER = new AtomicLong();
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -146,7 +146,7 @@ final class House implements AutoCloseable {
 
     /** Polls until the result matches; on a timeout, returns the last one. */
     static <T> T eventually(Supplier<T> ask, Predicate<T> wanted) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         var answer = ask.get();
         while (!wanted.test(answer) && System.nanoTime() < end) {
             LockSupport.parkNanos(Duration.ofMillis(20).toNanos());

@@ -63,7 +63,7 @@ class LaboursTest {
     // --- retrying
 
     @Test
-    void aSecondTrySeesTheSameTimeIdsAndChanceAndRepeatsNoStep() {
+    void aSecondAttemptSeesTheSameTimeIdsAndRandomValuesAndRepeatsNoStep() {
         var run = lodge.run(lodge.touched("flickered", lamp), "completed");
         assertThat(run.path("attempts").asInt()).isEqualTo(2);
         assertThat(World.seen(lamp)).hasSize(2);
@@ -72,7 +72,7 @@ class LaboursTest {
     }
 
     @Test
-    void aFailingRunIsTriedAgainWithPausesThenFailsAndCanBeRetried() {
+    void aFailingRunIsRetriedWithPausesThenFailsAndCanBeRetriedManually() {
         var id = lodge.touched("failed", lamp);
         var run = lodge.run(id, "failed");
         assertThat(run.path("state").asText()).isEqualTo("failed");
@@ -88,7 +88,7 @@ class LaboursTest {
     }
 
     @Test
-    void aTryThatIsAtWorkForTooLongFails() {
+    void anAttemptThatRunsTooLongFails() {
         var run = lodge.run(lodge.touched("stalled", lamp), "failed");
         assertThat(run.at("/error/code").asText()).isEqualTo("KON-5201");
         assertThat(Duration.between(time(run, "startedAt"), time(run, "endedAt")))
@@ -101,7 +101,7 @@ class LaboursTest {
     // --- operating
 
     @Test
-    void aRunAtWorkIsCancelledAtItsNextStep() {
+    void anExecutingRunIsCancelledAtItsNextStep() {
         var id = lodge.touched("held", lamp);
         assertThat(lodge.notes(lamp, 1)).containsExactly("begun");
         lodge.house().operate("/runs/" + id + "/cancel");

@@ -50,7 +50,7 @@ class MessagesTest {
     }
 
     @Test
-    void aRefusalReachesWhoeverAsked() {
+    void aRefusalReachesTheCaller() {
         lodge.touched("checked", lamp, other, -1);
         assertThat(lodge.notes(lamp, 1)).containsExactly("KON-2500 too dark to measure");
         var answering = lodge.house().items("/runs?state=refused&rule=Messages.measure").stream()
@@ -61,7 +61,7 @@ class MessagesTest {
     }
 
     @Test
-    void aSecretIsShownOnceToWhoeverWaitsAndNeverKept() {
+    void aSecretIsShownOnceToTheWaitingCallerAndNeverStored() {
         var id = fresh("m");
         var body =
                 "{\"id\":\"%s\",\"type\":\"Lamp.measure\",\"data\":{\"lamp\":\"%s\",\"number\":3}}".formatted(id, lamp);

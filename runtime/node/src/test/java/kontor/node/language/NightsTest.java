@@ -61,7 +61,7 @@ class NightsTest {
     }
 
     @Test
-    void aTickWaitsForTheOneBeforeItAndAScheduleCanBeRunByHand() {
+    void aTickWaitsForThePreviousOneAndAScheduleCanBeRunManually() {
         try (var lodge = Lodge.open(folder, Nights.class)) {
             lodge.house().operate("/schedules/Nights.rare/run");
             assertThat(lodge.notes("rare", 1)).hasSize(1);

@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** The outside world of the rules under test. No run records its state, so each attempt may find it changed. */
 public final class World {
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final Map<String, List<String>> SEEN = new ConcurrentHashMap<>();
     private static final Set<String> OPEN = ConcurrentHashMap.newKeySet();
 
@@ -38,7 +38,7 @@ public final class World {
 
     /** Keeps the run busy until the gate opens. */
     static void workUntilOpen(String gate) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!isOpen(gate) && System.nanoTime() < end) {
             work(Duration.ofMillis(5));
         }

@@ -24,7 +24,7 @@ class TextInputTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-    void aByteOrderMarkTellsTheEncodingAndIsNoText(String encoding) throws IOException {
+    void aByteOrderMarkGivesTheEncodingAndIsNotText(String encoding) throws IOException {
         var text = of(("\ufeff" + TEXT).getBytes(encoding), null);
         assertThat(text.read()).isEqualTo(TEXT);
         assertThat(text.encoding().name()).isEqualTo(encoding + " with byte-order mark");

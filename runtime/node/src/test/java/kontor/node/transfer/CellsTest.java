@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CellsTest {
     @ParameterizedTest
     @ValueSource(strings = {"=1+1", "+49 30 1", "-2", "@here", "\tx", "\rx", "", "'", "'=1", "''", "''-"})
-    void whatASpreadsheetWouldTakeForAFormulaStandsBehindAnApostrophe(String text) {
+    void textThatLooksLikeAFormulaGetsAnApostrophe(String text) {
         assertThat(Cells.escaped(text)).isEqualTo("'" + text);
         assertThat(Cells.plain("'" + text)).isEqualTo(text);
     }

@@ -136,12 +136,12 @@ class ImportFileTest {
 
     @Test
     void umlautsMayBeSpelledOutOrNot() {
-        assertThat(Names.match("Größe", "groesse")).isTrue();
-        assertThat(Names.match("Größe", "grosse")).isTrue();
-        assertThat(Names.match("Groesse", "größe")).isTrue();
-        assertThat(Names.match("PRÉNOM", "prenom")).isTrue();
-        assertThat(Names.match("first_name", "firstName")).isTrue();
-        assertThat(Names.match("???", "!!!")).isFalse();
+        assertThat(FuzzyNames.match("Größe", "groesse")).isTrue();
+        assertThat(FuzzyNames.match("Größe", "grosse")).isTrue();
+        assertThat(FuzzyNames.match("Groesse", "größe")).isTrue();
+        assertThat(FuzzyNames.match("PRÉNOM", "prenom")).isTrue();
+        assertThat(FuzzyNames.match("first_name", "firstName")).isTrue();
+        assertThat(FuzzyNames.match("???", "!!!")).isFalse();
     }
 
     @Test
@@ -157,7 +157,7 @@ class ImportFileTest {
     }
 
     @Test
-    void whatCannotBeReadIsToldByColumn() throws IOException {
+    void unreadableCellsAreReportedByColumn() throws IOException {
         var items = items(
                 "a.csv",
                 "id,lastName,born,status\n1,Ada,gestern,weg\n2,Bob,2024-01-01,IN-TREATMENT\n1,a,b,c,d\n",
@@ -172,7 +172,7 @@ class ImportFileTest {
     }
 
     @Test
-    void whatPeopleWriteBelowATableIsNoRow() throws IOException {
+    void notesBelowATableAreNotRows() throws IOException {
         var items = items("a.csv", "id;lastName;weight\n1;Ada;5\nTotal;;5\nStand: heute\n", ImportOptions.NONE);
         assertThat(items)
                 .extracting(Item::reason)

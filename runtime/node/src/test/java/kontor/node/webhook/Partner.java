@@ -29,7 +29,7 @@ public final class Partner implements AutoCloseable {
     /** The configuration that lets a node reach it. */
     public static final String ALLOWED = "kontor.shards = 8\nkontor.subscriptions.allow = [\"127.0.0.1\"]\n";
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private final HttpServer server;
     private final List<Request> taken = new CopyOnWriteArrayList<>();
@@ -107,7 +107,7 @@ public final class Partner implements AutoCloseable {
     }
 
     public void await(BooleanSupplier condition) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > end) {
                 throw new AssertionError("the partner has taken " + taken.size() + " and refused " + refused.size());

@@ -63,7 +63,7 @@ class SenderTest {
     }
 
     @Test
-    void whatIsNoAddressOrHasAPasswordIsRefused() {
+    void anInvalidAddressOrOneWithAPasswordIsRefused() {
         for (var url : List.of("partner", "file:///hooks", partner.url().replace("//", "//user:password@"))) {
             assertThatThrownBy(() -> allowing("127.0.0.1").check(url), url)
                     .hasFieldOrPropertyWithValue("code", "KON-4501");

@@ -1,0 +1,27 @@
+package kontor.node.config;
+
+import java.util.List;
+import kontor.sdk.KontorException;
+import kontor.store.personal.PersonalSettings;
+
+/** Reads {@code personal}: the folder of the keys for personal data, and the master keys that encrypt them. */
+final class PersonalSection {
+    private static final String KEYS = "KONTOR_PERSONAL_KEYS";
+    private static final String MASTER_KEY = "KONTOR_PERSONAL_MASTER_KEY";
+    private static final int MIN_KEY_LENGTH = 32;
+
+    private PersonalSection() {}
+
+    static PersonalSettings read(ConfigSource source) {
+        var folder = ConfigSource.pathOrNull(source.text(KEYS, "personal.keys"), KEYS + " or kontor.personal.keys");
+        var secret = source.secretText(MASTER_KEY, source.config().getString("personal.master-key-file"));
+        var masterKeys = secret == null ? List.<String>of() : List.of(secret.split("[\\s,]+"));
+        if (masterKeys.stream().anyMatch(key -> key.length() < MIN_KEY_LENGTH)) {
+            throw new KontorException(
+                    "KON-1001",
+                    MASTER_KEY + " or personal.master-key-file has a key of fewer than " + MIN_KEY_LENGTH
+                            + " characters; make one with: openssl rand -hex 32");
+        }
+        return new PersonalSettings(folder, masterKeys);
+    }
+}

@@ -1,0 +1,50 @@
+package kontor.node.config;
+
+import kontor.connectors.shippo.ShippoSettings;
+import kontor.connectors.stripe.StripeSettings;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/** Reads {@code stripe} and {@code shippo}: the vendor accounts. */
+final class VendorSections {
+    private VendorSections() {}
+
+    static @Nullable StripeSettings stripe(ConfigSource source) {
+        var key = source.secret("KONTOR_STRIPE_KEY", "stripe.key-file");
+        return key == null
+                ? null
+                : new StripeSettings(
+                        key,
+                        source.text("KONTOR_STRIPE_URL", "stripe.url"),
+                        source.config().getDuration("stripe.timeout"));
+    }
+
+    static @Nullable ShippoSettings shippo(ConfigSource source) {
+        var key = source.secret("KONTOR_SHIPPO_KEY", "shippo.key-file");
+        return key == null
+                ? null
+                : new ShippoSettings(
+                        key,
+                        source.text("KONTOR_SHIPPO_URL", "shippo.url"),
+                        source.config().getDuration("shippo.timeout"));
+    }
+
+    /**
+     * Refuses (KON-1232) to ship real parcels while payments are simulated, which one forgotten variable could cause.
+     */
+    static void refuseUnpaid(
+            @Nullable StripeSettings stripe, @Nullable ShippoSettings shippo, Environment environment) {
+        var ships = shippo != null && shippo.key().startsWith("shippo_live_");
+        var madeUp = stripe == null
+                ? environment == Environment.DEVELOPMENT
+                : stripe.key().matches("[a-z]+_test_.*");
+        if (ships && madeUp) {
+            throw new KontorException(
+                    "KON-1232",
+                    "the key for Shippo is a live one, but payments are made up ("
+                            + (stripe == null ? "there is no key for Stripe" : "the key for Stripe is a test key")
+                            + "): unpaid parcels would be shipped; give KONTOR_STRIPE_KEY a live key, or"
+                            + " KONTOR_SHIPPO_KEY a test key");
+        }
+    }
+}

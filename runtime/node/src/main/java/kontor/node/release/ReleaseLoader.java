@@ -1,0 +1,156 @@
+package kontor.node.release;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.ref.Cleaner;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import kontor.kernel.lint.BusinessCode;
+import kontor.kernel.model.Model;
+import kontor.kernel.release.Catalog;
+import kontor.node.Businesses;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Loads retained releases from the store on demand, each in its own class loader on top of this node's SDK, and unloads
+ * idle ones.
+ */
+final class ReleaseLoader {
+    private static final Logger LOG = LoggerFactory.getLogger(ReleaseLoader.class);
+    private static final Cleaner CLEANER = Cleaner.create();
+
+    private final ReleaseStore store;
+    private final Map<String, Loaded> loaded = new ConcurrentHashMap<>();
+    private final Path data;
+    private @Nullable Path folder;
+
+    /** A release in memory. */
+    static final class Loaded {
+        final Businesses businesses;
+        final BusinessCode code;
+        private volatile boolean used = true;
+        private volatile @Nullable Model model;
+
+        Loaded(Businesses businesses, BusinessCode code) {
+            this.businesses = businesses;
+            this.code = code;
+        }
+    }
+
+    ReleaseLoader(ReleaseStore store, Path data) {
+        this.store = store;
+        this.data = data;
+    }
+
+    /** Refused with KON-1035 if the release cannot be loaded, or KON-3xxx if the failure may be temporary. */
+    Loaded get(String id) {
+        var release = loaded.get(id);
+        release = release == null ? load(id) : release;
+        release.used = true;
+        return release;
+    }
+
+    /** Returns a release's model for use alongside the newest one. Refused like {@link #get}. */
+    Model model(String id, Model newest) {
+        var release = get(id);
+        var model = release.model;
+        if (model == null || model.deployment().number() != newest.deployment().number()) {
+            model = release.code.model().beside(id, entry(id).lineage(), newest);
+            release.model = model;
+        }
+        return model;
+    }
+
+    private synchronized Loaded load(String id) {
+        var existing = loaded.get(id);
+        if (existing != null) {
+            return existing;
+        }
+        var jars = jars(id);
+        try {
+            var businesses = Businesses.load(jars);
+            var one = new Loaded(businesses, businesses.code());
+            // A run may still be executing in an unloaded release. It holds a model, and all models of a release share
+            // their rules, so the jars are closed only when a rule becomes unreachable.
+            CLEANER.register(one.code.model().rules().iterator().next(), businesses::unload);
+            loaded.put(id, one);
+            LOG.info("release {} is loaded from the store", id);
+            return one;
+        } catch (RuntimeException | LinkageError e) {
+            throw new KontorException(
+                    "KON-1035", "the release " + id + " cannot be loaded by this version of Kontor: " + e, e);
+        }
+    }
+
+    /** Returns a release's jars as local files. */
+    List<Path> jars(String id) {
+        return entry(id).jars().stream().map(this::file).toList();
+    }
+
+    private Catalog.Release entry(String id) {
+        return store.read()
+                .catalog()
+                .release(id)
+                .orElseThrow(() -> new KontorException("KON-1035", "the release " + id + " is not kept any more"));
+    }
+
+    private Path file(Catalog.Jar jar) {
+        try {
+            var file = folder().resolve(jar.hash() + ".jar");
+            if (!Files.exists(file)
+                    || !JarContent.hash(Files.readAllBytes(file)).equals(jar.hash())) {
+                var bytes = store.bytes(jar);
+                Files.move(
+                        Files.write(Files.createTempFile(folder(), jar.hash(), ".part"), bytes),
+                        file,
+                        StandardCopyOption.ATOMIC_MOVE);
+            }
+            return file;
+        } catch (IOException e) {
+            throw new KontorException(
+                    "KON-3005",
+                    "the jar " + jar.name() + " of a kept release cannot be written: " + e
+                            + "; is there room in the data folder?",
+                    e);
+        }
+    }
+
+    private Path folder() throws IOException {
+        if (folder == null) {
+            // A node of a cluster may have no data folder.
+            folder = Files.isWritable(data) ? data.resolve("releases") : Files.createTempDirectory("kontor-releases");
+        }
+        return Files.createDirectories(folder);
+    }
+
+    /** Unloads the releases that have not been used since the last call. */
+    void unloadIdle() {
+        loaded.values().removeIf(release -> !release.used);
+        loaded.values().forEach(release -> release.used = false);
+    }
+
+    /** Deletes the local copies of jars that are no longer in the store. */
+    synchronized void deleteCopies(Catalog catalog) {
+        var copies = folder == null ? data.resolve("releases") : folder;
+        if (!Files.isDirectory(copies)) {
+            return;
+        }
+        try (var files = Files.newDirectoryStream(copies, "?".repeat(64) + "*.{jar,part}")) {
+            for (var file : files) {
+                if (catalog.jars().stream()
+                        .noneMatch(jar -> file.getFileName().toString().startsWith(jar.hash()))) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

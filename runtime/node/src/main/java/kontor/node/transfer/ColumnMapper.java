@@ -1,0 +1,170 @@
+package kontor.node.transfer;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import kontor.kernel.model.Nearest;
+import kontor.node.transfer.NounFields.Field;
+import org.jspecify.annotations.Nullable;
+
+/** Maps each column of a file to a field, by name or as the options specify. */
+final class ColumnMapper {
+    private final NounFields fields;
+    private final ImportOptions options;
+    private final List<NamedField> names;
+
+    /** A field with its normalized names. */
+    private record NamedField(Field field, String plain, String spelledOut) {
+        static NamedField of(Field field) {
+            return new NamedField(field, FuzzyNames.plain(field.name()), FuzzyNames.spelledOut(field.name()));
+        }
+    }
+
+    ColumnMapper(NounFields fields, ImportOptions options) {
+        this.fields = fields;
+        this.options = options;
+        this.names = fields.all().stream().map(NamedField::of).toList();
+    }
+
+    /**
+     * The mapping of a file's columns.
+     *
+     * @param taken the columns that map to a field
+     * @param left the names of the other columns
+     * @param id the index of the id column
+     */
+    record Mapping(List<ImportColumn> taken, List<String> left, int id) {}
+
+    /** Returns whether a column name matches a field or an option. */
+    boolean isKnown(String name) {
+        return !name.isEmpty()
+                && (name.equals(RefusedRows.REASON)
+                        || options.skips(name)
+                        || options.isId(name)
+                        || field(name) != null);
+    }
+
+    /** Returns whether a column name matches a record, whose components may have their own columns. */
+    boolean isRecord(String name) {
+        var field = field(name);
+        return field != null && field.isRecord();
+    }
+
+    /** Maps the columns. Throws {@link Unclear} if one matches nothing, or two match the same field. */
+    Mapping of(List<String> header) {
+        var taken = new ArrayList<ImportColumn>();
+        var left = new ArrayList<String>();
+        var unknown = new ArrayList<String>();
+        for (int i = 0; i < header.size(); i++) {
+            var name = header.get(i);
+            var field = options.skips(name) || name.equals(RefusedRows.REASON) ? null : field(name);
+            if (field != null) {
+                taken.add(ImportColumn.of(i, name, field, options));
+            } else {
+                left.add(name);
+                if (!isKnown(name) && !options.skipUnknown()) {
+                    unknown.add(name);
+                }
+            }
+        }
+        refuse(unknown);
+        refuseRepeated(taken);
+        return new Mapping(taken, left, id(header, taken));
+    }
+
+    private @Nullable Field field(String column) {
+        var named = options.fieldOf(column);
+        if (named != null) {
+            var field = fields.named(named);
+            if (field == null) {
+                throw new Unclear("--map '" + column + "=" + named + "': " + fields.noun() + " has no such field; "
+                        + hint(named));
+            }
+            return field;
+        }
+        var exact = fields.named(column);
+        return exact != null ? exact : matching(column);
+    }
+
+    private @Nullable Field matching(String column) {
+        var plain = FuzzyNames.plain(column);
+        var spelledOut = FuzzyNames.spelledOut(column);
+        var found = names.stream()
+                .filter(name ->
+                        plain.equals(name.plain) || spelledOut.equals(name.plain) || plain.equals(name.spelledOut))
+                .map(NamedField::field)
+                .toList();
+        if (found.size() > 1) {
+            throw new Unclear("column '" + column + "' may be " + found.get(0).name() + " or "
+                    + found.get(1).name() + "; say which, as in --map '" + column + "="
+                    + found.get(0).name() + "'");
+        }
+        return found.isEmpty() ? null : found.getFirst();
+    }
+
+    private void refuse(List<String> unknown) {
+        if (unknown.isEmpty()) {
+            return;
+        }
+        var problems = new ArrayList<String>();
+        for (var name : unknown) {
+            problems.add(
+                    name.isEmpty()
+                            ? "a column has no name"
+                            : "column '" + name + "' matches no field of " + fields.noun() + "; " + hint(name));
+        }
+        var first = unknown.getFirst();
+        throw new Unclear(String.join("\n  ", problems) + "\n  say which field it is, as in --map '" + first
+                + "=FIELD', or leave it out: --skip '" + first + "'"
+                + (unknown.size() > 1 ? ", or all of them: --skip-unknown" : ""));
+    }
+
+    private String hint(String given) {
+        var names = fields.leaves().stream().map(Field::name).toList();
+        // The last part of a dotted name is what people remember.
+        var parts = names.stream()
+                .filter(name ->
+                        name.contains(".") && FuzzyNames.match(given, name.substring(name.lastIndexOf('.') + 1)))
+                .toList();
+        return parts.isEmpty()
+                ? Nearest.hint(given, names, "the fields are " + String.join(", ", names))
+                : "did you mean " + String.join(", ", parts) + "?";
+    }
+
+    private static void refuseRepeated(List<ImportColumn> taken) {
+        Map<String, String> columns = new HashMap<>();
+        for (var column : taken) {
+            var other = columns.put(column.field().name(), column.name());
+            if (other != null) {
+                throw new Unclear("columns '" + other + "' and '" + column.name() + "' are both the field "
+                        + column.field().name() + "; leave one out, as in --skip '" + column.name() + "'");
+            }
+        }
+    }
+
+    private int id(List<String> header, List<ImportColumn> taken) {
+        for (int i = 0; i < header.size(); i++) {
+            if (options.id() != null && (options.id().equals(header.get(i)))) {
+                return i;
+            }
+        }
+        for (int i = 0; i < header.size(); i++) {
+            if (options.isId(header.get(i))) {
+                return i;
+            }
+        }
+        var given = options.id();
+        if (given != null) {
+            throw new Unclear(
+                    "--id '" + given + "': there is no such column; the columns are " + SimpleParser.listed(header));
+        }
+        return taken.stream()
+                .filter(column -> column.field().name().equals("id"))
+                .findFirst()
+                .orElseThrow(() -> new Unclear("no column is the id of the " + fields.noun()
+                        + ", which identifies a row when it is imported again; name a column with unique values: --id '"
+                        + header.getFirst() + "'. The columns are " + SimpleParser.listed(header)))
+                .index();
+    }
+}
