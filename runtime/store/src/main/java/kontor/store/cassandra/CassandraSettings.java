@@ -123,7 +123,7 @@ public record CassandraSettings(
                 authority);
     }
 
-    static KontorException refused(String message) {
+    private static KontorException refused(String message) {
         return new KontorException("KON-3007", message);
     }
 

@@ -87,7 +87,7 @@ public final class CassandraStore implements JournalStore {
         this.figures = figures;
         this.nouns = nouns;
         this.owners = new Owners(
-                new CassandraLog(cql, new Tables(cql), figures),
+                new CassandraLog(cql, new Tables(cql, ShardTables.ALL), figures),
                 shard -> new ShardPlans(shard, cql, new EntityPlans(shard, cql, nouns)),
                 BATCH,
                 figures);

@@ -36,11 +36,6 @@ sealed interface KeyRange {
         return ints(column, 0, Integer.MAX_VALUE);
     }
 
-    /** The positions of a bucket between two, both included. */
-    static KeyRange positions(long bucket, long from, long to) {
-        return longs("position", Math.max(from, Position.firstOf(bucket)), Math.min(to, Position.lastOf(bucket)));
-    }
-
     /** All values of a text column, which must be the last one of the key. */
     static KeyRange texts(String column) {
         return new Texts(column, "", null, true);

@@ -1,5 +1,6 @@
 package kontor.store.cassandra;
 
+import kontor.store.cassandra.ShardTables.Partition;
 import com.datastax.oss.driver.api.core.cql.Row;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,9 +28,6 @@ final class Lists {
     Lists(Cql cql) {
         this.cql = cql;
     }
-
-    /** A partition. */
-    record Partition(long bucket, int slot) {}
 
     /**
      * What is read.

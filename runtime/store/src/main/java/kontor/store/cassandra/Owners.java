@@ -20,11 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The logs of the shards that this node has owned. A shard that is written to before it was owned is owned first. */
-final class Owners implements Pruning.Logs {
+final class Owners {
     private static final Logger LOG = LoggerFactory.getLogger(Owners.class);
     private static final int LOUD = 20;
-    // Of a message that goes with its runs, what is planned for it.
-    private static final int PRUNED_BYTES = 1_000;
 
     private final LogStorage storage;
     private final IntFunction<ShardRows> planner;
@@ -64,8 +62,8 @@ final class Owners implements Pruning.Logs {
         return shard(shard).write(new First(write, epoch, bytes, new CompletableFuture<>()));
     }
 
-    @Override
-    public List<Integer> owned() {
+    /** Returns the shards that this node owns, as far as it knows. */
+    List<Integer> owned() {
         return shards.entrySet().stream()
                 .filter(shard -> shard.getValue().log.owns(shard.getValue().epoch))
                 .map(Map.Entry::getKey)
@@ -73,11 +71,10 @@ final class Owners implements Pruning.Logs {
                 .toList();
     }
 
-    @Override
-    public CompletionStage<Void> write(int shard, Pruned pruned) {
+    /** Writes under the epoch that this node claimed last. */
+    CompletionStage<Void> writeAsOwner(int shard, Write write, long bytes) {
         var known = shard(shard);
-        return known.log.write(
-                pruned, known.epoch, (long) PRUNED_BYTES * pruned.old().size());
+        return known.log.write(write, known.epoch, bytes);
     }
 
     /** Takes no more writes; those that wait fail. */

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import kontor.kernel.message.Message;
-import kontor.store.cassandra.Lists.Partition;
+import kontor.store.cassandra.ShardTables.Partition;
 import kontor.store.cassandra.MessagePlans.Place;
 import kontor.store.cassandra.Pruned.Old;
 
@@ -25,27 +25,19 @@ import kontor.store.cassandra.Pruned.Old;
  */
 final class Pruning {
     private static final int AT_ONCE = 200;
-    private static final String FENCED = "KON-3020";
+    // The estimated size of the changes that delete one message and its runs.
+    private static final int PRUNED_BYTES = 1_000;
     private static final String NOTHING =
             "DELETE FROM " + ShardTables.HAS + " WHERE what = ? AND bucket = ? AND slot = ?";
     private static final String NOTES = "SELECT DISTINCT what FROM " + ShardTables.HAS;
 
     private final Cql cql;
-    private final Logs logs;
+    private final Owners logs;
     private final Lists lists;
     private final MessageReads messages;
     private final Map<Partition, Swept> swept = new ConcurrentHashMap<>();
 
-    /** The logs of the shards that this node owns. */
-    interface Logs {
-        /** The shards. */
-        Collection<Integer> owned();
-
-        /** Writes to a shard's log, as {@link kontor.kernel.port.Store#write} does. */
-        CompletionStage<Void> write(int shard, Pruned pruned);
-    }
-
-    Pruning(Cql cql, Logs logs) {
+    Pruning(Cql cql, Owners logs) {
         this.cql = cql;
         this.logs = logs;
         this.lists = new Lists(cql);
@@ -142,8 +134,8 @@ final class Pruning {
     }
 
     private CompletionStage<Void> write(int shard, List<Old> old, Instant before, AtomicLong gone) {
-        return logs.write(shard, new Pruned(shard, List.copyOf(old), before, gone))
-                .exceptionallyCompose(failure -> Cql.failure(failure).code().equals(FENCED)
+        return logs.writeAsOwner(shard, new Pruned(shard, List.copyOf(old), before, gone), (long) PRUNED_BYTES * old.size())
+                .exceptionallyCompose(failure -> Cql.failure(failure).code().equals(ShardLog.FENCED)
                         // The shard has gone to another node meanwhile, which prunes it too.
                         ? CompletableFuture.completedStage(null)
                         : CompletableFuture.failedStage(failure));

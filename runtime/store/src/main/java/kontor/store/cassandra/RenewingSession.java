@@ -1,5 +1,6 @@
 package kontor.store.cassandra;
 
+import kontor.sdk.KontorException;
 import com.datastax.oss.driver.api.core.CqlIdentifier;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.context.DriverContext;
@@ -81,7 +82,7 @@ final class RenewingSession implements CqlSession {
         var cluster = fresh.getMetadata().getClusterName();
         if (!cluster.equals(getMetadata().getClusterName())) {
             fresh.close();
-            throw CassandraSettings.refused(found + " belong to the cluster '" + cluster.orElse("") + "', expected '"
+            throw new KontorException("KON-3007", found + " belong to the cluster '" + cluster.orElse("") + "', expected '"
                     + getMetadata().getClusterName().orElse("") + "'. Check the contact points, or restart this node");
         }
         if (replace(fresh)) {

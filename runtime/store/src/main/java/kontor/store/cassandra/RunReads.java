@@ -192,7 +192,7 @@ final class RunReads {
     }
 
     private CompletionStage<List<Row>> listed(
-            Lists.Partition partition, Before before, @Nullable String state, @Nullable String rule, int most) {
+            ShardTables.Partition partition, Before before, @Nullable String state, @Nullable String rule, int most) {
         var values = new ArrayList<Object>(List.of(partition.bucket(), partition.slot()));
         if (state != null) {
             values.add(state);
@@ -202,7 +202,7 @@ final class RunReads {
         }
         var select = OLDER + (state == null ? "" : " AND state = ?") + (rule == null ? "" : " AND rule = ?");
         var earlier = Slice.of(
-                cql, select, List.copyOf(values), KeyRange.positions(partition.bucket(), 0, before.position() - 1));
+                cql, select, List.copyOf(values), ShardSlices.positions(partition.bucket(), 0, before.position() - 1));
         if (partition.bucket() != Position.bucket(before.position())
                 || partition.slot() != ShardTables.ofFeed(Position.shard(before.position()))) {
             return earlier.first(most, true, FILTERED);

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * after the first of the next epoch, where it counts or not, and its changes are not carried out by it.
  */
 final class ShardLog {
-    private static final String FENCED = "KON-3020";
+    /** The code of a write that is refused because its epoch is over. */
+    static final String FENCED = "KON-3020";
 
     private final int shard;
     private final LogStorage storage;

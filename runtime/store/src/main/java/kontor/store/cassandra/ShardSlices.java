@@ -4,7 +4,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import kontor.store.cassandra.Lists.Partition;
+import kontor.store.cassandra.ShardTables.Partition;
 
 /** The reads of {@link ShardTables} that may pass any number of deleted rows. */
 final class ShardSlices {
@@ -58,7 +58,7 @@ final class ShardSlices {
                 cql,
                 FEED,
                 List.of(partition.bucket(), partition.slot()),
-                KeyRange.positions(partition.bucket(), from, to));
+                positions(partition.bucket(), from, to));
     }
 
     /** Positions and bodies of a partition's messages of a type between two positions, both included. */
@@ -67,6 +67,12 @@ final class ShardSlices {
                 cql,
                 OF_TYPE,
                 List.of(type, partition.bucket(), partition.slot()),
-                KeyRange.positions(partition.bucket(), from, to));
+                positions(partition.bucket(), from, to));
+    }
+
+    /** Returns the positions of a bucket between two positions, both included. */
+    static KeyRange positions(long bucket, long from, long to) {
+        return KeyRange.longs(
+                "position", Math.max(from, Position.firstOf(bucket)), Math.min(to, Position.lastOf(bucket)));
     }
 }

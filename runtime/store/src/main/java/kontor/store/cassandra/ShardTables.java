@@ -32,6 +32,9 @@ final class ShardTables {
 
     private ShardTables() {}
 
+    /** One of the partitions over which a list spreads a time bucket. */
+    record Partition(long bucket, int slot) {}
+
     /** The tables and indexes. */
     static List<String> ddl() {
         return List.of(

@@ -47,6 +47,7 @@ final class Tables {
     private static final int SHARED_PARTITIONS = 10;
 
     private final Cql cql;
+    private final Set<String> shardTables;
     private final ConcurrentHashMap<Shape, Set<String>> columns = new ConcurrentHashMap<>();
 
     /** Changes that one statement can carry out. */
@@ -59,8 +60,10 @@ final class Tables {
     /** A statement, and where its columns are; 0 is the first. */
     private record Prepared(PreparedStatement statement, Map<String, Integer> places, int stamp) {}
 
-    Tables(Cql cql) {
+    /** The changes of {@code shardTables} are applied after all others. */
+    Tables(Cql cql, Set<String> shardTables) {
         this.cql = cql;
+        this.shardTables = shardTables;
     }
 
     /** Carries an entry out; at a quorum when it completes. Failures are those of {@link Cql}. */
@@ -204,12 +207,12 @@ final class Tables {
         }
     }
 
-    private static List<Statement<?>> batches(Entry entry, Map<Shape, Prepared> prepared, boolean ofShard) {
+    private List<Statement<?>> batches(Entry entry, Map<Shape, Prepared> prepared, boolean ofShard) {
         var partitions = new LinkedHashMap<@Nullable ByteBuffer, ArrayList<Batch>>();
         long stamp = entry.stamp();
         for (var change : entry.changes()) {
             long own = stamp++;
-            if (ShardTables.ALL.contains(change.table()) != ofShard) {
+            if (shardTables.contains(change.table()) != ofShard) {
                 continue;
             }
             var statement = java.util.Objects.requireNonNull(prepared.get(Shape.of(change)), "prepared before");

@@ -1,5 +1,6 @@
 package kontor.store.cassandra;
 
+import kontor.sdk.KontorException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ final class TrustedAuthority {
                 store.setCertificateEntry("authority-" + number++, certificate);
             }
             if (number == 0) {
-                throw CassandraSettings.refused("the file " + file.toAbsolutePath() + " has no certificate");
+                throw new KontorException("KON-3007", "the file " + file.toAbsolutePath() + " has no certificate");
             }
             var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(store);
@@ -31,7 +32,7 @@ final class TrustedAuthority {
             context.init(null, trust.getTrustManagers(), null);
             return context;
         } catch (IOException | GeneralSecurityException e) {
-            throw CassandraSettings.refused("the certificates of Cassandra's authority cannot be read from "
+            throw new KontorException("KON-3007", "the certificates of Cassandra's authority cannot be read from "
                     + file.toAbsolutePath() + ": " + e + "; expected a PEM file");
         }
     }

@@ -20,7 +20,7 @@ final class CassandraLogTest {
     private static final int SHARD = 3;
     private final Cql cql = new Cql(Keyspace.emptied());
     private final Figures figures = new Figures(Meters.NONE, 1_000_000);
-    private final CassandraLog log = new CassandraLog(cql, new Tables(cql), figures);
+    private final CassandraLog log = new CassandraLog(cql, new Tables(cql, ShardTables.ALL), figures);
 
     private static <T> T got(CompletionStage<T> stage) {
         return stage.toCompletableFuture().join();
@@ -68,7 +68,7 @@ final class CassandraLogTest {
 
     @Test
     void ofTwoNodesThatWereGrantedOneEpochOnlyOneKeepsIt() {
-        var other = new CassandraLog(cql, new Tables(cql), figures);
+        var other = new CassandraLog(cql, new Tables(cql, ShardTables.ALL), figures);
         assertThat(got(log.claim(SHARD, Owner.NOBODY))).isTrue();
         // As replicas that have taken the row over without hearing of the claim.
         got(cql.runIf("DELETE FROM k_owner WHERE shard = ? IF EXISTS", SHARD));

@@ -67,7 +67,7 @@ final class EntityPartsTest {
             changes.addAll(plan.plan(one, false));
         }
         stamp += changes.size();
-        got(new Tables(cql).apply(new Entry(0, 1, 1, stamp - changes.size(), changes)));
+        got(new Tables(cql, ShardTables.ALL).apply(new Entry(0, 1, 1, stamp - changes.size(), changes)));
         return writes[writes.length - 1].after();
     }
 

@@ -56,7 +56,7 @@ final class IndexesTest {
 
     // Rows alone, without their histories, which would take ten times as long.
     private void fill(String noun, int rows) {
-        var tables = new Tables(new Cql(session));
+        var tables = new Tables(new Cql(session), ShardTables.ALL);
         var kept = EntityPlans.kept(created("t", "{'id':'t'}", 1).after(), 1);
         for (var chunk : Together.chunks(IntStream.range(0, rows).boxed().toList(), 4_000)) {
             var changes = chunk.stream()

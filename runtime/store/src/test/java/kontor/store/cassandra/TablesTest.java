@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class TablesTest {
     private final CqlSession session = Keyspace.emptied();
-    private final Tables tables = new Tables(new Cql(session));
+    private final Tables tables = new Tables(new Cql(session), ShardTables.ALL);
     private long stamp = 1_000_000;
 
     @BeforeEach

@@ -27,7 +27,7 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.sdk.KontorException;
-import kontor.store.cassandra.Lists.Partition;
+import kontor.store.cassandra.ShardTables.Partition;
 import kontor.testkit.cassandra.CassandraServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
