@@ -209,9 +209,9 @@ public final class CassandraStore implements JournalStore {
     public CompletionStage<Void> write(Write write) {
         return switch (write) {
             case Stored stored ->
-                refusing(() ->
+                Cql.catching(() ->
                         lastWrites.add(stored.noun(), stored.id(), written(stored.shard(), stored.epoch(), stored)));
-            case ShardRecord record -> refusing(() -> written(record.shard(), record.epoch(), record));
+            case ShardRecord record -> Cql.catching(() -> written(record.shard(), record.epoch(), record));
             default -> throw new IllegalArgumentException("not a write of this store: " + write.getClass());
         };
     }
@@ -233,17 +233,8 @@ public final class CassandraStore implements JournalStore {
         return inFlight.settled();
     }
 
-    // What refuses at once refuses like what refuses later.
-    private static <T> CompletionStage<T> refusing(Supplier<CompletionStage<T>> question) {
-        try {
-            return question.get();
-        } catch (KontorException e) {
-            return CompletableFuture.failedStage(e);
-        }
-    }
-
     private <T> CompletionStage<T> read(Supplier<CompletionStage<T>> question) {
-        return refusing(() -> figures.read(question.get()));
+        return Cql.catching(() -> figures.read(question.get()));
     }
 
     // --- recovery
@@ -255,7 +246,7 @@ public final class CassandraStore implements JournalStore {
 
     @Override
     public CompletionStage<Optional<ActiveRun>> parked(String run) {
-        return read(() -> shardReads.parked(run));
+        return read(() -> runReads.parked(run));
     }
 
     @Override
@@ -275,7 +266,7 @@ public final class CassandraStore implements JournalStore {
 
     @Override
     public CompletionStage<Map<String, Long>> openRuns() {
-        return read(shardReads::openRuns);
+        return read(runReads::openRuns);
     }
 
     // --- entities
@@ -325,12 +316,12 @@ public final class CassandraStore implements JournalStore {
 
     @Override
     public CompletionStage<Optional<String>> claim(Claim claim) {
-        return refusing(() -> inFlight.add(unique.claim(nouns.get(claim.noun()).stored(claim))));
+        return Cql.catching(() -> inFlight.add(unique.claim(nouns.get(claim.noun()).stored(claim))));
     }
 
     @Override
     public CompletionStage<Void> release(Claim claim) {
-        return refusing(
+        return Cql.catching(
                 () -> inFlight.add(unique.release(nouns.get(claim.noun()).stored(claim))));
     }
 
@@ -338,7 +329,7 @@ public final class CassandraStore implements JournalStore {
 
     @Override
     public CompletionStage<Void> embed(String noun, String id, long version, float[] vector) {
-        return refusing(() ->
+        return Cql.catching(() ->
                 inFlight.add(lastWrites.of(noun, id).thenCompose(_ -> meanings.embed(noun, id, version, vector))));
     }
 
@@ -448,17 +439,17 @@ public final class CassandraStore implements JournalStore {
     /** Deletes what is old in the shards that are this node's; the others' owners do the same. */
     @Override
     public CompletionStage<Long> prune(Instant before) {
-        return refusing(() -> pruning.prune(before));
+        return Cql.catching(() -> pruning.prune(before));
     }
 
     @Override
     public CompletionStage<Long> rebuild(String noun, LongConsumer progress) {
-        return refusing(() -> rebuild.rebuild(noun, progress));
+        return Cql.catching(() -> rebuild.rebuild(noun, progress));
     }
 
     @Override
     public CompletionStage<List<String>> verify(LongConsumer progress) {
-        return refusing(() -> verifying.verify(progress));
+        return Cql.catching(() -> verifying.verify(progress));
     }
 
     /** Refused with KON-3006: the copies of a cluster's store are made where it is kept. */

@@ -1,5 +1,6 @@
 package kontor.store.cassandra;
 
+import java.util.function.Supplier;
 import com.datastax.oss.driver.api.core.AllNodesFailedException;
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
@@ -140,7 +141,8 @@ final class Cql {
         return aside(page.fetchNextPage());
     }
 
-    private static CompletionStage<List<Row>> rest(AsyncResultSet page, List<Row> found) {
+    /** Adds the rows of a page and of all later pages to a list. A page can be short although more rows follow. */
+    static CompletionStage<List<Row>> rest(AsyncResultSet page, List<Row> found) {
         return each(page, found::add).thenApply(_ -> found);
     }
 
@@ -192,6 +194,20 @@ final class Cql {
             }
         });
         return asked;
+    }
+
+    /** Quotes the name of a table or column, which Cassandra might otherwise fold to lower case or refuse. */
+    static String quoted(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
+    }
+
+    /** Starts a request, and turns a refusal that it throws into a failed stage. */
+    static <T> CompletionStage<T> catching(Supplier<CompletionStage<T>> request) {
+        try {
+            return request.get();
+        } catch (KontorException e) {
+            return CompletableFuture.failedStage(e);
+        }
     }
 
     /** What a failure of the driver is for whoever asked. */

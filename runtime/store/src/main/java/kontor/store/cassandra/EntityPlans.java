@@ -64,7 +64,7 @@ final class EntityPlans {
     private CompletionStage<Void> read(Key key) {
         var table = nouns.get(key.noun());
         return cql.first(
-                        "SELECT \"" + NounTable.VERSION + "\" FROM " + Field.quoted(table.relation()) + " WHERE \""
+                        "SELECT \"" + NounTable.VERSION + "\" FROM " + Cql.quoted(table.relation()) + " WHERE \""
                                 + NounTable.SLOT + "\" = ? AND id = ?",
                         NounTable.slot(key.id()),
                         key.id())

@@ -51,19 +51,10 @@ final class EntityReads {
         this.most = most;
     }
 
-    // A refusal is an answer, too.
-    private static <T> CompletionStage<T> asked(Supplier<CompletionStage<T>> question) {
-        try {
-            return question.get();
-        } catch (KontorException e) {
-            return CompletableFuture.failedStage(e);
-        }
-    }
-
     // --- one entity
 
     CompletionStage<Optional<EntityState>> entity(String noun, String id) {
-        return asked(() -> {
+        return Cql.catching(() -> {
             var table = nouns.get(noun);
             var all = table.all();
             return Question.one(cql, all, id).thenApply(row -> row.map(found -> table.entity(all, found)));
@@ -71,7 +62,7 @@ final class EntityReads {
     }
 
     CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit) {
-        return asked(() -> {
+        return Cql.catching(() -> {
             var stored = nouns.get(noun).storedName();
             var page = new PageItems<EntityEvent>(limit, event -> Sizes.of(event.change()));
             long first = Math.max(0, after);
@@ -97,7 +88,7 @@ final class EntityReads {
     }
 
     CompletionStage<Optional<EntityEvent>> applied(String noun, String id, StepKey key, Instant since) {
-        return asked(() -> Question.one(cql, nouns.get(noun).some(List.of()), id)
+        return Cql.catching(() -> Question.one(cql, nouns.get(noun).some(List.of()), id)
                 .thenCompose(row -> row.isEmpty()
                         ? CompletableFuture.completedStage(Optional.empty())
                         : applied(
@@ -134,7 +125,7 @@ final class EntityReads {
 
     CompletionStage<Page<EntityRow>> rows(
             String noun, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
-        return asked(() -> {
+        return Cql.catching(() -> {
             var table = nouns.get(noun);
             var order = new Order(table.noun(), sort);
             var from = cursor == null ? null : order.place(cursor);
@@ -226,21 +217,21 @@ final class EntityReads {
     }
 
     CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit) {
-        return asked(() -> {
+        return Cql.catching(() -> {
             var table = nouns.get(noun);
             return new Question(cql, table, where, table.some(Where.fields(where)), most).ids(after, limit);
         });
     }
 
     CompletionStage<Long> count(String noun, Filter where) {
-        return asked(() -> {
+        return Cql.catching(() -> {
             var table = nouns.get(noun);
             return new Question(cql, table, where, table.some(Where.fields(where)), most).count();
         });
     }
 
     CompletionStage<List<Figure>> aggregate(String noun, Filter where, Aggregation what, int limit) {
-        return asked(() -> {
+        return Cql.catching(() -> {
             var table = nouns.get(noun);
             var tally = new Tally(table.noun(), what);
             var by = what.by();

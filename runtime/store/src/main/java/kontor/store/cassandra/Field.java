@@ -81,11 +81,6 @@ record Field(
         return key == null || key.own() ? column : "_k_" + column;
     }
 
-    /** A column's name in a statement. */
-    static String quoted(String column) {
-        return "\"" + column.replace("\"", "\"\"") + "\"";
-    }
-
     /** The value for the column. What does not fit (written when the field had another type) is left out. */
     @Nullable
     Object value(@Nullable JsonNode node) {

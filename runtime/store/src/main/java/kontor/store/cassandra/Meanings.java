@@ -58,7 +58,7 @@ final class Meanings {
 
     /** See {@link kontor.kernel.port.Store#embed}. */
     CompletionStage<Void> embed(String noun, String id, long version, float[] vector) {
-        try {
+        return Cql.catching(() -> {
             Vectors.check(vector);
             var table = nouns.get(noun);
             boolean says = Vectors.says(vector);
@@ -71,9 +71,7 @@ final class Meanings {
                                 .thenCompose(_ -> write(table, id, version, Vectors.unit(vector)))
                         : write(table, id, version, new float[0]);
             });
-        } catch (KontorException e) {
-            return CompletableFuture.failedStage(e);
-        }
+        });
     }
 
     /** Forgets what an entity meant up to a version. */
@@ -83,7 +81,7 @@ final class Meanings {
 
     private CompletionStage<Void> write(NounTable table, String id, long version, float[] vector) {
         var values = new ArrayList<@Nullable Object>();
-        var sql = new StringBuilder("UPDATE " + Field.quoted(table.relation()) + " USING TIMESTAMP ? SET \""
+        var sql = new StringBuilder("UPDATE " + Cql.quoted(table.relation()) + " USING TIMESTAMP ? SET \""
                 + NounTable.MEANT + "\" = ?, \"" + NounTable.LENGTH + "\" = ?");
         values.add(stamp(version));
         values.add(version);
@@ -93,7 +91,7 @@ final class Meanings {
             lengths.add(vector.length);
         }
         for (int length : lengths) {
-            sql.append(", ").append(Field.quoted(VectorColumns.name(length))).append(" = ?");
+            sql.append(", ").append(Cql.quoted(VectorColumns.name(length))).append(" = ?");
             values.add(length == vector.length ? cqlVector(vector) : null);
         }
         values.add(NounTable.slot(id));
@@ -138,20 +136,18 @@ final class Meanings {
 
     /** See {@link kontor.kernel.port.Store#nearest}. */
     CompletionStage<List<Scored>> nearest(String noun, float[] vector, Filter where, int limit) {
-        try {
+        return Cql.catching(() -> {
             Vectors.check(vector);
             var table = nouns.get(noun);
             return !Vectors.says(vector) || limit <= 0
                     ? CompletableFuture.completedStage(List.of())
                     : new NearestRows(this, table, Vectors.unit(vector), where, limit, limits).find();
-        } catch (KontorException e) {
-            return CompletableFuture.failedStage(e);
-        }
+        });
     }
 
     /** Ids of entities after an id whose meaning was never kept, or as a vector of another length than this. */
     CompletionStage<List<String>> notEmbedded(String noun, int length, @Nullable String after, int limit) {
-        try {
+        return Cql.catching(() -> {
             var table = nouns.get(noun);
             var selection = table.with(table.some(List.of()), NounTable.MEANT, NounTable.LENGTH);
             int first = NounTable.extra(selection, 0);
@@ -164,8 +160,6 @@ final class Meanings {
                                             || row.getLong(first) < NounTable.born(row)
                                             || (row.getInt(first + 1) != 0 && row.getInt(first + 1) != length)))
                     .thenApply(rows -> rows.stream().map(NounTable::id).toList());
-        } catch (KontorException e) {
-            return CompletableFuture.failedStage(e);
-        }
+        });
     }
 }

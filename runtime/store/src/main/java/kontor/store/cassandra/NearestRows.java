@@ -185,17 +185,17 @@ final class NearestRows {
     }
 
     private CompletionStage<List<Candidate>> candidates(int length, List<Where.Part> branch, int count) {
-        var column = Field.quoted(VectorColumns.name(length));
+        var column = Cql.quoted(VectorColumns.name(length));
         var vector = Meanings.cqlVector(length == wanted.length ? wanted : any(length));
         var values = new ArrayList<Object>();
         values.add(vector);
         branch.forEach(part -> values.add(part.value()));
         values.add(vector);
         values.add(count);
-        var sql = "SELECT id, similarity_dot_product(" + column + ", ?) FROM " + Field.quoted(table.relation())
+        var sql = "SELECT id, similarity_dot_product(" + column + ", ?) FROM " + Cql.quoted(table.relation())
                 + (branch.isEmpty() ? "" : " WHERE ")
                 + branch.stream()
-                        .map(part -> Field.quoted(part.column()) + " " + part.operator() + " ?")
+                        .map(part -> Cql.quoted(part.column()) + " " + part.operator() + " ?")
                         .collect(Collectors.joining(" AND "))
                 + " ORDER BY " + column + " ANN OF ? LIMIT ?";
         return cql.nearest(sql, count, values)

@@ -160,8 +160,8 @@ final class NounTable {
         columns.addAll(more);
         return new Selection(
                 selected,
-                "SELECT " + columns.stream().map(Field::quoted).collect(Collectors.joining(", ")) + " FROM "
-                        + Field.quoted(relation));
+                "SELECT " + columns.stream().map(Cql::quoted).collect(Collectors.joining(", ")) + " FROM "
+                        + Cql.quoted(relation));
     }
 
     /** The id of a selected row. */

@@ -288,7 +288,7 @@ final class NounTables {
     }
 
     private void create(String relation, List<Field> fields) {
-        var sql = new StringBuilder("CREATE TABLE IF NOT EXISTS " + Field.quoted(relation) + "(\"" + NounTable.SLOT
+        var sql = new StringBuilder("CREATE TABLE IF NOT EXISTS " + Cql.quoted(relation) + "(\"" + NounTable.SLOT
                 + "\" int, id text, \"" + NounTable.VERSION + "\" bigint, \"" + NounTable.BORN + "\" bigint, \""
                 + NounTable.CREATED + "\" text, \"" + NounTable.CREATED_KEY + "\" bigint, \"" + NounTable.UPDATED
                 + "\" text, \"" + NounTable.HASH + "\" text, \"" + NounTable.GONE + "\" text, \"" + NounTable.MEANT
@@ -303,16 +303,16 @@ final class NounTables {
     private void alter(String relation, List<Field> added) {
         typed(added)
                 .forEach((column, type) -> statements.add(
-                        "ALTER TABLE " + Field.quoted(relation) + " ADD IF NOT EXISTS " + column + " " + type));
+                        "ALTER TABLE " + Cql.quoted(relation) + " ADD IF NOT EXISTS " + column + " " + type));
     }
 
     private static Map<String, String> typed(List<Field> fields) {
         var types = new java.util.LinkedHashMap<String, String>();
         for (var field : fields) {
-            types.put(Field.quoted(field.column()), field.kind().type());
+            types.put(Cql.quoted(field.column()), field.kind().type());
             var key = field.key();
             if (key != null && !key.own()) {
-                types.put(Field.quoted(field.keyColumn()), key.type());
+                types.put(Cql.quoted(field.keyColumn()), key.type());
             }
         }
         return types;
@@ -330,8 +330,8 @@ final class NounTables {
     }
 
     private static String index(String relation, String column) {
-        return "CREATE INDEX IF NOT EXISTS " + indexName(relation, column) + " ON " + Field.quoted(relation) + "("
-                + Field.quoted(column) + ") USING 'sai'";
+        return "CREATE INDEX IF NOT EXISTS " + indexName(relation, column) + " ON " + Cql.quoted(relation) + "("
+                + Cql.quoted(column) + ") USING 'sai'";
     }
 
     /** The name of an index: a keyspace has no two of the same. */

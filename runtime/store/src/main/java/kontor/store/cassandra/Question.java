@@ -194,7 +194,7 @@ final class Question {
             values.add(last);
             values.add(asked);
             return cql.composed(sql, asked, values)
-                    .thenCompose(page -> rest(page, new ArrayList<>(asked)))
+                    .thenCompose(page -> Cql.rest(page, new ArrayList<>(asked)))
                     .thenAccept(rows -> {
                         looked.at(rows.size());
                         waiting.addAll(rows);
@@ -203,14 +203,6 @@ final class Question {
                         size = Math.min(most, size * 2);
                     });
         }
-    }
-
-    // A page may be shorter than asked for though there is more.
-    private static CompletionStage<List<Row>> rest(AsyncResultSet page, List<Row> rows) {
-        page.currentPage().forEach(rows::add);
-        return page.hasMorePages()
-                ? Cql.next(page).thenCompose(next -> rest(next, rows))
-                : CompletableFuture.completedStage(rows);
     }
 
     /** Puts sources together. */
@@ -314,7 +306,7 @@ final class Question {
         branch.forEach(part -> values.add(part.value()));
         return " WHERE \"" + NounTable.SLOT + "\" = ?"
                 + branch.stream()
-                        .map(part -> " AND " + Field.quoted(part.column()) + " " + part.operator() + " ?")
+                        .map(part -> " AND " + Cql.quoted(part.column()) + " " + part.operator() + " ?")
                         .collect(Collectors.joining());
     }
 
@@ -347,7 +339,7 @@ final class Question {
         var found = new AtomicLong();
         var indexed = Together.each(where.branches(), AT_ONCE, branch -> {
             var values = new ArrayList<Object>();
-            var sql = "SELECT id FROM " + Field.quoted(table.relation()) + condition(slot, branch, values);
+            var sql = "SELECT id FROM " + Cql.quoted(table.relation()) + condition(slot, branch, values);
             return cql.composed(sql, PAGE, values).thenCompose(page -> Cql.each(page, _ -> found.incrementAndGet()));
         });
         return orWithoutIndex(

@@ -49,13 +49,11 @@ final class Rebuild {
 
     /** See {@link kontor.kernel.port.Store#rebuild}. */
     CompletionStage<Long> rebuild(String noun, LongConsumer progress) {
-        try {
+        return Cql.catching(() -> {
             var table = nouns.get(noun);
             return from(table, null, new AtomicLong(), progress)
                     .thenCompose(count -> nouns.rebuilt(cql, table).thenApply(_ -> count));
-        } catch (KontorException e) {
-            return CompletableFuture.failedStage(e);
-        }
+        });
     }
 
     private CompletionStage<Long> from(
@@ -113,9 +111,9 @@ final class Rebuild {
     }
 
     private CompletionStage<Void> one(NounTable table, String id) {
-        var version = Field.quoted(NounTable.VERSION);
+        var version = Cql.quoted(NounTable.VERSION);
         return cql.first(
-                        "SELECT " + version + ", writetime(" + version + ") FROM " + Field.quoted(table.relation())
+                        "SELECT " + version + ", writetime(" + version + ") FROM " + Cql.quoted(table.relation())
                                 + " WHERE \"" + NounTable.SLOT + "\" = ? AND id = ?",
                         NounTable.slot(id),
                         id)
@@ -177,12 +175,12 @@ final class Rebuild {
         var entity = life.entity();
         cells.addAll(EntityPlans.kept(entity, life.born()));
         cells.addAll(NounTable.cells(table.fields(), entity.deleted() ? null : entity.state()));
-        var sql = new StringBuilder("UPDATE " + Field.quoted(table.relation()) + " USING TIMESTAMP ? SET ");
+        var sql = new StringBuilder("UPDATE " + Cql.quoted(table.relation()) + " USING TIMESTAMP ? SET ");
         var values = new ArrayList<@Nullable Object>();
         values.add(stamp);
         for (var cell : cells) {
             sql.append(values.size() == 1 ? "" : ", ")
-                    .append(Field.quoted(cell.column()))
+                    .append(Cql.quoted(cell.column()))
                     .append(" = ?");
             values.add(cell.value());
         }

@@ -383,7 +383,7 @@ final class ShardLog {
                     world.unanswered(shard, times + 1);
                     var retried = new CompletableFuture<T>();
                     world.later(
-                            pause(times),
+                            Retries.pause(times),
                             () -> again(question, times + 1).whenComplete((answer, problem) -> {
                                 if (problem == null) {
                                     retried.complete(answer);
@@ -393,10 +393,6 @@ final class ShardLog {
                             }));
                     return retried;
                 });
-    }
-
-    private static Duration pause(int times) {
-        return Duration.ofMillis(Math.min(2_000, 50L << Math.min(times, 10)));
     }
 
     private KontorException fenced(String why) {

@@ -255,14 +255,6 @@ final class ShardReads {
                         .toList());
     }
 
-    CompletionStage<Optional<ActiveRun>> parked(String run) {
-        return runs.parked(run);
-    }
-
-    CompletionStage<Map<String, Long>> openRuns() {
-        return runs.openRuns();
-    }
-
     /** The number of a shard's last record, 0 when there is none. */
     CompletionStage<Long> sequence(int shard) {
         return ShardSlices.own(cql, shard, Kind.HEAD)

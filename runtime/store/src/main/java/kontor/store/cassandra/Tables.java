@@ -125,18 +125,18 @@ final class Tables {
 
     private static String statement(Shape shape, List<String> cells) {
         var table = shape.table();
-        var where = shape.key().stream().map(name -> quoted(name) + " = ?").collect(Collectors.joining(" AND "));
+        var where = shape.key().stream().map(name -> Cql.quoted(name) + " = ?").collect(Collectors.joining(" AND "));
         return switch (shape.kind()) {
             case INSERT -> {
                 var names = new ArrayList<>(shape.key());
                 names.addAll(cells);
                 yield "INSERT INTO " + table + " ("
-                        + names.stream().map(Tables::quoted).collect(Collectors.joining(", ")) + ") VALUES ("
+                        + names.stream().map(Cql::quoted).collect(Collectors.joining(", ")) + ") VALUES ("
                         + String.join(", ", java.util.Collections.nCopies(names.size(), "?")) + ") USING TIMESTAMP ?";
             }
             case UPDATE ->
                 "UPDATE " + table + " USING TIMESTAMP ? SET "
-                        + cells.stream().map(name -> quoted(name) + " = ?").collect(Collectors.joining(", "))
+                        + cells.stream().map(name -> Cql.quoted(name) + " = ?").collect(Collectors.joining(", "))
                         + " WHERE " + where;
             case DELETE -> "DELETE FROM " + table + " USING TIMESTAMP ? WHERE " + where;
         };
@@ -162,11 +162,6 @@ final class Tables {
 
     private static int stamp(Shape shape, Set<String> cells) {
         return shape.kind() == Kind.INSERT ? shape.key().size() + cells.size() : 0;
-    }
-
-    // Names that are not plain, as of columns of nouns, would be folded or refused.
-    private static String quoted(String name) {
-        return '"' + name.replace("\"", "\"\"") + '"';
     }
 
     private static List<String> names(List<Cell> cells) {

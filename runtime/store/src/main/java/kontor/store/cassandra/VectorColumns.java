@@ -85,8 +85,8 @@ final class VectorColumns {
     }
 
     private CompletionStage<Void> make(NounTable table, int length) {
-        var relation = Field.quoted(table.relation());
-        var column = Field.quoted(name(length));
+        var relation = Cql.quoted(table.relation());
+        var column = Cql.quoted(name(length));
         return new SchemaLock(cql)
                 .with(() -> cql.define("ALTER TABLE " + relation + " ADD IF NOT EXISTS " + column + " vector<float, "
                                 + length + ">")
