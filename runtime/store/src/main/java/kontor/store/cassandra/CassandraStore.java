@@ -316,7 +316,8 @@ public final class CassandraStore implements JournalStore {
 
     @Override
     public CompletionStage<Optional<String>> claim(Claim claim) {
-        return Cql.catching(() -> inFlight.add(unique.claim(nouns.get(claim.noun()).stored(claim))));
+        return Cql.catching(
+                () -> inFlight.add(unique.claim(nouns.get(claim.noun()).stored(claim))));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package kontor.store.cassandra;
 
-import java.util.function.Supplier;
 import com.datastax.oss.driver.api.core.AllNodesFailedException;
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
@@ -31,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.StepKey;
+import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.PageItems;
 import kontor.kernel.port.Store.Aggregation;
@@ -21,11 +21,13 @@ import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.port.Store.Figure;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.where.Filter;
+import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
+import kontor.kernel.where.RowOrder;
+import kontor.kernel.where.RowOrder.Place;
 import kontor.kernel.where.Tally;
 import kontor.sdk.KontorException;
 import kontor.sdk.words.Sort;
-import kontor.store.cassandra.Order.Place;
 import kontor.store.journal.JournalStore.EntityId;
 import org.jspecify.annotations.Nullable;
 
@@ -127,16 +129,25 @@ final class EntityReads {
             String noun, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
         return Cql.catching(() -> {
             var table = nouns.get(noun);
-            var order = new Order(table.noun(), sort);
-            var from = cursor == null ? null : order.place(cursor);
+            var order = order(table.noun(), sort);
+            var from = cursor == null ? null : RowCursors.parse(order, cursor);
             return sort.isEmpty()
                     ? byId(table, order, where, limit, from)
                     : sorted(table, order, where, sort, limit, from);
         });
     }
 
+    private static RowOrder order(NounModel noun, List<Sort<?>> sorts) {
+        for (var sort : sorts) {
+            if (Filters.shape(noun, sort.field()) == null) {
+                throw new KontorException("KON-3430", noun.name() + " has no field '" + sort.field() + "'");
+            }
+        }
+        return new RowOrder(noun, sorts);
+    }
+
     private CompletionStage<Page<EntityRow>> byId(
-            NounTable table, Order order, Filter where, int limit, @Nullable Place from) {
+            NounTable table, RowOrder order, Filter where, int limit, @Nullable Place from) {
         return new Question(cql, table, where, table.all(), most)
                 .rows(from == null ? null : from.id(), limit)
                 .thenApply(page -> {
@@ -144,17 +155,16 @@ final class EntityReads {
                     return new Page<>(
                             items,
                             page.isFull() && !items.isEmpty()
-                                    ? order.place(
-                                                    items.getLast().id(),
-                                                    items.getLast().entity())
-                                            .cursor()
+                                    ? RowCursors.of(order.place(
+                                            items.getLast().id(),
+                                            items.getLast().entity()))
                                     : null);
                 });
     }
 
     // All that match are looked at, the first ones are kept.
     private CompletionStage<Page<EntityRow>> sorted(
-            NounTable table, Order order, Filter where, List<Sort<?>> sort, int limit, @Nullable Place from) {
+            NounTable table, RowOrder order, Filter where, List<Sort<?>> sort, int limit, @Nullable Place from) {
         var paths = Where.fields(where);
         sort.forEach(one -> paths.add(one.field()));
         var some = table.some(paths);
@@ -180,7 +190,7 @@ final class EntityReads {
             NounTable table, List<Place> places, Filter where, int from, PageItems<EntityRow> page, boolean more) {
         if (from == places.size()) {
             // All are on the page, or have gone meanwhile.
-            var next = more ? places.getLast().cursor() : null;
+            var next = more ? RowCursors.of(places.getLast()) : null;
             return CompletableFuture.completedStage(new Page<>(page.items(), next));
         }
         var some = places.subList(from, Math.min(places.size(), from + page.room()));
@@ -188,7 +198,7 @@ final class EntityReads {
             for (int i = 0; i < some.size(); i++) {
                 var row = rows.get(some.get(i).id());
                 if (row != null && !page.add(row)) {
-                    var next = from + i == 0 ? null : places.get(from + i - 1).cursor();
+                    var next = from + i == 0 ? null : RowCursors.of(places.get(from + i - 1));
                     return CompletableFuture.completedStage(new Page<>(page.items(), next));
                 }
             }

@@ -1,6 +1,5 @@
 package kontor.store.cassandra;
 
-import kontor.store.cassandra.ShardTables.Partition;
 import com.datastax.oss.driver.api.core.cql.Row;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import kontor.store.cassandra.ShardTables.Partition;
 
 /**
  * Reads lists that lie in many partitions, of which each holds a part of a bucket of time: only partitions of which {@code k_has}

@@ -11,7 +11,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import kontor.kernel.port.Store.Scored;
 import kontor.kernel.port.Vectors;
 import kontor.kernel.where.Filter;
-import kontor.sdk.KontorException;
 import kontor.store.cassandra.NounTable.Selection;
 import org.jspecify.annotations.Nullable;
 

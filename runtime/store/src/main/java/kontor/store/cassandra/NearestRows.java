@@ -16,6 +16,7 @@ import kontor.kernel.port.Store.Scored;
 import kontor.kernel.port.Vectors;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Matching;
+import kontor.kernel.where.RowOrder;
 import kontor.sdk.KontorException;
 import kontor.store.SearchSize;
 import kontor.store.cassandra.NounTable.Selection;
@@ -103,7 +104,7 @@ final class NearestRows {
         return found.values().stream()
                 .sorted(Comparator.comparingDouble(Scored::score)
                         .reversed()
-                        .thenComparing(one -> one.row().id(), Order::codePoints))
+                        .thenComparing(one -> one.row().id(), RowOrder::compareIds))
                 .limit(limit)
                 .toList();
     }

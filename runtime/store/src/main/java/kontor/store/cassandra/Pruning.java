@@ -3,7 +3,6 @@ package kontor.store.cassandra;
 import com.datastax.oss.driver.api.core.cql.Row;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,9 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import kontor.kernel.message.Message;
-import kontor.store.cassandra.ShardTables.Partition;
 import kontor.store.cassandra.MessagePlans.Place;
 import kontor.store.cassandra.Pruned.Old;
+import kontor.store.cassandra.ShardTables.Partition;
 
 /**
  * Finds old messages and lets them go. Each node does so for the shards that it owns, through their logs: what is open is known
@@ -134,7 +133,8 @@ final class Pruning {
     }
 
     private CompletionStage<Void> write(int shard, List<Old> old, Instant before, AtomicLong gone) {
-        return logs.writeAsOwner(shard, new Pruned(shard, List.copyOf(old), before, gone), (long) PRUNED_BYTES * old.size())
+        return logs.writeAsOwner(
+                        shard, new Pruned(shard, List.copyOf(old), before, gone), (long) PRUNED_BYTES * old.size())
                 .exceptionallyCompose(failure -> Cql.failure(failure).code().equals(ShardLog.FENCED)
                         // The shard has gone to another node meanwhile, which prunes it too.
                         ? CompletableFuture.completedStage(null)

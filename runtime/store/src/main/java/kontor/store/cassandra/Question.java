@@ -20,6 +20,7 @@ import kontor.kernel.port.PageItems;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Matching;
+import kontor.kernel.where.RowOrder;
 import kontor.store.cassandra.NounTable.Selection;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +96,7 @@ final class Question {
                                     }
                                 })))
                 .thenApply(_ -> {
-                    rows.sort(Comparator.comparing(NounTable::id, Order::codePoints));
+                    rows.sort(Comparator.comparing(NounTable::id, RowOrder::compareIds));
                     return rows;
                 });
     }
@@ -142,7 +143,7 @@ final class Question {
         if (where.ids() != null) {
             return byId(where.ids())
                     .thenAccept(rows -> rows.stream()
-                            .filter(row -> after == null || Order.codePoints(NounTable.id(row), after) > 0)
+                            .filter(row -> after == null || RowOrder.compareIds(NounTable.id(row), after) > 0)
                             .filter(test)
                             .limit(limit)
                             .takeWhile(taker)
@@ -243,7 +244,7 @@ final class Question {
         }
 
         private static boolean before(Source a, Source b) {
-            return Order.codePoints(NounTable.id(a.waiting.element()), NounTable.id(b.waiting.element())) < 0;
+            return RowOrder.compareIds(NounTable.id(a.waiting.element()), NounTable.id(b.waiting.element())) < 0;
         }
 
         // Several branches may find the same row.

@@ -1,6 +1,5 @@
 package kontor.store.cassandra;
 
-import kontor.sdk.KontorException;
 import com.datastax.oss.driver.api.core.CqlIdentifier;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.context.DriverContext;
@@ -18,6 +17,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,8 +82,11 @@ final class RenewingSession implements CqlSession {
         var cluster = fresh.getMetadata().getClusterName();
         if (!cluster.equals(getMetadata().getClusterName())) {
             fresh.close();
-            throw new KontorException("KON-3007", found + " belong to the cluster '" + cluster.orElse("") + "', expected '"
-                    + getMetadata().getClusterName().orElse("") + "'. Check the contact points, or restart this node");
+            throw new KontorException(
+                    "KON-3007",
+                    found + " belong to the cluster '" + cluster.orElse("") + "', expected '"
+                            + getMetadata().getClusterName().orElse("")
+                            + "'. Check the contact points, or restart this node");
         }
         if (replace(fresh)) {
             LOG.info("Cassandra has moved from {} to {}", known, found);

@@ -68,10 +68,12 @@ final class Sessions {
     private static CqlSession connect(
             CassandraSettings settings, @Nullable String keyspace, List<InetSocketAddress> addresses) {
         if (addresses.isEmpty()) {
-            throw new KontorException("KON-3007", "Cassandra is not reached: no address is known for "
-                    + settings.contactPoints().stream()
-                            .map(InetSocketAddress::getHostString)
-                            .toList() + ". Check that it runs, and the names of the contact points");
+            throw new KontorException(
+                    "KON-3007",
+                    "Cassandra is not reached: no address is known for "
+                            + settings.contactPoints().stream()
+                                    .map(InetSocketAddress::getHostString)
+                                    .toList() + ". Check that it runs, and the names of the contact points");
         }
         var builder = CqlSession.builder()
                 .withConfigLoader(config(settings))

@@ -55,10 +55,7 @@ final class ShardSlices {
     /** Positions and types of a partition's messages between two positions, both included. */
     static Slice feed(Cql cql, Partition partition, long from, long to) {
         return Slice.of(
-                cql,
-                FEED,
-                List.of(partition.bucket(), partition.slot()),
-                positions(partition.bucket(), from, to));
+                cql, FEED, List.of(partition.bucket(), partition.slot()), positions(partition.bucket(), from, to));
     }
 
     /** Positions and bodies of a partition's messages of a type between two positions, both included. */

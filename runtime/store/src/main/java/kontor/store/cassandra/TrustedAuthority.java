@@ -1,6 +1,5 @@
 package kontor.store.cassandra;
 
-import kontor.sdk.KontorException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +8,7 @@ import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import kontor.sdk.KontorException;
 
 /** TLS that trusts the certificates of one file and no others. */
 final class TrustedAuthority {
@@ -32,8 +32,10 @@ final class TrustedAuthority {
             context.init(null, trust.getTrustManagers(), null);
             return context;
         } catch (IOException | GeneralSecurityException e) {
-            throw new KontorException("KON-3007", "the certificates of Cassandra's authority cannot be read from "
-                    + file.toAbsolutePath() + ": " + e + "; expected a PEM file");
+            throw new KontorException(
+                    "KON-3007",
+                    "the certificates of Cassandra's authority cannot be read from " + file.toAbsolutePath() + ": " + e
+                            + "; expected a PEM file");
         }
     }
 }

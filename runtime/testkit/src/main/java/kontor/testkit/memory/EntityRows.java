@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.where.RowOrder;
 import org.jspecify.annotations.Nullable;
 
 /** Entities: their rows and histories, by noun and id. */
@@ -27,7 +28,7 @@ final class EntityRows {
 
     /** A noun's rows in the order of their ids. */
     Map<String, Row> of(String noun) {
-        return nouns.computeIfAbsent(noun, _ -> new TreeMap<>(Order::codePoints));
+        return nouns.computeIfAbsent(noun, _ -> new TreeMap<>(RowOrder::compareIds));
     }
 
     void apply(Stored stored) {

@@ -32,6 +32,7 @@ import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Matching;
+import kontor.kernel.where.RowOrder;
 import kontor.kernel.where.Tally;
 import kontor.sdk.KontorException;
 import kontor.sdk.words.Sort;
@@ -193,8 +194,8 @@ public final class MemoryStore implements Store {
     public CompletionStage<Page<EntityRow>> rows(
             String noun, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
         return now(() -> {
-            var order = new Order(noun(noun), sort);
-            var from = cursor == null ? null : order.place(cursor);
+            var order = new RowOrder(noun(noun), sort);
+            var from = cursor == null ? null : order.parse(cursor).orElseThrow(() -> Conflicts.cursor(cursor));
             var found = matching(noun, where).stream()
                     .map(row -> Map.entry(order.place(row.id(), row.entity()), row))
                     .filter(entry -> from == null || order.comparator().compare(entry.getKey(), from) > 0)
@@ -205,7 +206,7 @@ public final class MemoryStore implements Store {
             int size = page.items().size();
             return new Page<>(
                     page.items(),
-                    all || size == 0 ? null : found.get(size - 1).getKey().cursor());
+                    all || size == 0 ? null : found.get(size - 1).getKey().json());
         });
     }
 
@@ -224,7 +225,7 @@ public final class MemoryStore implements Store {
     public CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit) {
         return now(() -> matching(noun, where).stream()
                 .map(EntityRow::id)
-                .filter(id -> after == null || Order.codePoints(id, after) > 0)
+                .filter(id -> after == null || RowOrder.compareIds(id, after) > 0)
                 .limit(limit)
                 .toList());
     }
