@@ -31,14 +31,14 @@ final class CassandraJournal implements PlainJournal {
 
     private final Cql cql;
     private final Retries retries;
-    private final InFlight inFlight;
+    private final PendingWrites pendingWrites;
     private final Set<String> listed = ConcurrentHashMap.newKeySet();
-    private final ConcurrentHashMap<String, CompletableFuture<Void>> turns = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<String, CompletableFuture<Void>> lastWrites = new ConcurrentHashMap<>();
 
-    CassandraJournal(Cql cql, Retries retries, InFlight inFlight) {
+    CassandraJournal(Cql cql, Retries retries, PendingWrites pendingWrites) {
         this.cql = cql;
         this.retries = retries;
-        this.inFlight = inFlight;
+        this.pendingWrites = pendingWrites;
     }
 
     static List<String> ddl() {
@@ -60,36 +60,36 @@ final class CassandraJournal implements PlainJournal {
             return CompletableFuture.completedStage(null);
         }
         var actor = entries.getFirst().actor();
-        return inOrder(actor, () -> listed(actor).thenCompose(_ -> retries.again(() -> appended(entries))));
+        return inOrder(actor, () -> listed(actor).thenCompose(_ -> retries.retry(() -> insertAll(entries))));
     }
 
     // One after the other for each actor: the last one says which sequence is the highest.
     private CompletionStage<Void> inOrder(String actor, Supplier<CompletionStage<Void>> write) {
-        var next = turns.compute(
+        var next = lastWrites.compute(
                 actor,
                 (_, before) -> before == null
                         ? write.get().toCompletableFuture()
                         : before.exceptionally(_ -> null).thenCompose(_ -> write.get()));
-        next.whenComplete((_, _) -> turns.remove(actor, next));
-        return inFlight.add(next);
+        next.whenComplete((_, _) -> lastWrites.remove(actor, next));
+        return pendingWrites.add(next);
     }
 
     private CompletionStage<Void> listed(String actor) {
         if (listed.contains(actor)) {
             return CompletableFuture.completedStage(null);
         }
-        return retries.again(() -> cql.run("INSERT INTO k_actor (slot, actor) VALUES (0, ?)", actor))
+        return retries.retry(() -> cql.run("INSERT INTO k_actor (slot, actor) VALUES (0, ?)", actor))
                 .thenAccept(_ -> listed.add(actor));
     }
 
-    private CompletionStage<Void> appended(List<Entry> entries) {
+    private CompletionStage<Void> insertAll(List<Entry> entries) {
         var last = entries.getLast();
         var stages = new ArrayList<CompletionStage<BoundStatement>>();
         for (var entry : entries) {
             stages.add(insert(entry));
         }
         stages.add(cql.bound("UPDATE k_journal SET highest = ? WHERE actor = ?", last.sequence(), last.actor()));
-        return Together.all(stages)
+        return Parallel.all(stages)
                 .thenCompose(this::conditional)
                 .thenCompose(
                         answer -> answer.wasApplied() ? CompletableFuture.completedStage(null) : conflict(entries));
@@ -99,24 +99,24 @@ final class CassandraJournal implements PlainJournal {
     private CompletionStage<Void> conflict(List<Entry> entries) {
         var first = entries.getFirst();
         return read(first.actor(), first.sequence(), entries.getLast().sequence(), entries.size())
-                .thenCompose(there -> same(there, entries)
+                .thenCompose(stored -> same(stored, entries)
                         ? CompletableFuture.completedStage(null)
                         : CompletableFuture.failedStage(new KontorException(
                                 "KON-3009",
                                 "event " + first.sequence() + " of '" + first.actor() + "' is in the store already")));
     }
 
-    private static boolean same(List<Entry> there, List<Entry> written) {
-        if (there.size() != written.size()) {
+    private static boolean same(List<Entry> stored, List<Entry> written) {
+        if (stored.size() != written.size()) {
             return false;
         }
-        for (int i = 0; i < there.size(); i++) {
-            var kept = there.get(i);
+        for (int i = 0; i < stored.size(); i++) {
+            var found = stored.get(i);
             var entry = written.get(i);
             if (entry.writer().isEmpty()
-                    || !kept.writer().equals(entry.writer())
-                    || kept.time() != entry.time()
-                    || !Arrays.equals(kept.payload().bytes(), entry.payload().bytes())) {
+                    || !found.writer().equals(entry.writer())
+                    || found.time() != entry.time()
+                    || !Arrays.equals(found.payload().bytes(), entry.payload().bytes())) {
                 return false;
             }
         }
@@ -188,21 +188,21 @@ final class CassandraJournal implements PlainJournal {
     // Conditionally, like the additions: a plain deletion could be dated before them by another clock.
     @Override
     public CompletionStage<Void> delete(String actor, long upTo) {
-        return inOrder(actor, () -> deleted(actor, upTo));
+        return inOrder(actor, () -> deleteUpTo(actor, upTo));
     }
 
-    private CompletionStage<Void> deleted(String actor, long upTo) {
+    private CompletionStage<Void> deleteUpTo(String actor, long upTo) {
         return highest(actor)
                 .thenCompose(highest -> highest == 0
                         ? CompletableFuture.completedStage(null)
-                        : retries.again(() -> deleted(actor, upTo, highest))
+                        : retries.retry(() -> deleteUpTo(actor, upTo, highest))
                                 // Another node has added something meanwhile.
                                 .thenCompose(applied ->
-                                        applied ? CompletableFuture.completedStage(null) : deleted(actor, upTo)));
+                                        applied ? CompletableFuture.completedStage(null) : deleteUpTo(actor, upTo)));
     }
 
-    private CompletionStage<Boolean> deleted(String actor, long upTo, long highest) {
-        return Together.all(List.of(
+    private CompletionStage<Boolean> deleteUpTo(String actor, long upTo, long highest) {
+        return Parallel.all(List.of(
                         cql.bound(
                                 "UPDATE k_journal SET highest = ? WHERE actor = ? IF highest = ?",
                                 highest,
@@ -242,7 +242,7 @@ final class CassandraJournal implements PlainJournal {
     @Override
     public CompletionStage<Void> save(Snapshot snapshot) {
         var meta = snapshot.meta();
-        return inFlight.add(retries.again(() -> cql.run(
+        return pendingWrites.add(retries.retry(() -> cql.run(
                 "INSERT INTO k_snapshot (actor, " + COLUMNS + ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 snapshot.actor(),
                 snapshot.sequence(),
@@ -291,11 +291,11 @@ final class CassandraJournal implements PlainJournal {
 
     @Override
     public CompletionStage<Void> deleteSnapshots(String actor, Bounds bounds) {
-        return inFlight.add(within("sequence, time", actor, bounds)
-                .thenCompose(rows -> Together.each(
+        return pendingWrites.add(within("sequence, time", actor, bounds)
+                .thenCompose(rows -> Parallel.each(
                         rows,
                         8,
-                        row -> retries.again(() -> cql.run(
+                        row -> retries.retry(() -> cql.run(
                                 "DELETE FROM k_snapshot WHERE actor = ? AND sequence = ?",
                                 actor,
                                 row.getLong("sequence"))))));

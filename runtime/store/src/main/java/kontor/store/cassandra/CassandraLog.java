@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import kontor.sdk.KontorException;
-import kontor.store.cassandra.LogStorage.Mark;
+import kontor.store.cassandra.LogStorage.Checkpoint;
 import kontor.store.cassandra.LogStorage.Owner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,30 +29,30 @@ final class CassandraLog implements LogStorage {
     /** Entries in a partition of the log. */
     static final int BUCKET = 64;
     /** Bytes that an entry may have. Cassandra takes 8 MiB even where its commit log has segments of 16. */
-    static final int MOST_BYTES = 6 * 1024 * 1024;
+    static final int MAX_BYTES = 6 * 1024 * 1024;
     // Entries may be a megabyte each.
     private static final int PAGE = 8;
     private static final Logger LOG = LoggerFactory.getLogger(CassandraLog.class);
     private static final SecureRandom IDS = new SecureRandom();
 
     private final Cql cql;
-    private final Tables tables;
-    private final Figures figures;
-    private final Map<Integer, Claimed> claims = new ConcurrentHashMap<>();
+    private final EntryApplier applier;
+    private final CassandraMetrics metrics;
+    private final Map<Integer, EpochClaim> claims = new ConcurrentHashMap<>();
 
     /** This node's last claim of a shard, and the first entries that it found. */
-    private record Claimed(long epoch, long id, Map<Long, Long> found) {
-        Map<Long, Long> withId(Map<Long, Long> firsts) {
-            var stored = new HashMap<>(firsts);
+    private record EpochClaim(long epoch, long id, Map<Long, Long> startsFound) {
+        Map<Long, Long> withId(Map<Long, Long> epochStarts) {
+            var stored = new HashMap<>(epochStarts);
             stored.put(id, Long.MAX_VALUE);
             return stored;
         }
     }
 
-    CassandraLog(Cql cql, Tables tables, Figures figures) {
+    CassandraLog(Cql cql, EntryApplier applier, CassandraMetrics metrics) {
         this.cql = cql;
-        this.tables = tables;
-        this.figures = figures;
+        this.applier = applier;
+        this.metrics = metrics;
     }
 
     static List<String> ddl() {
@@ -72,11 +72,11 @@ final class CassandraLog implements LogStorage {
         return sequence / BUCKET;
     }
 
-    private <T> CompletionStage<T> timed(int shard, CompletionStage<T> asked) {
-        figures.asked(shard);
-        return asked.whenComplete((_, failure) -> {
+    private <T> CompletionStage<T> tracked(int shard, CompletionStage<T> response) {
+        metrics.requestSent(shard);
+        return response.whenComplete((_, failure) -> {
             if (failure == null || !Cql.failure(failure).code().equals(Cql.UNREACHABLE)) {
-                figures.answered(shard);
+                metrics.responseReceived(shard);
             }
         });
     }
@@ -85,33 +85,33 @@ final class CassandraLog implements LogStorage {
 
     @Override
     public CompletionStage<Owner> owner(int shard) {
-        return timed(shard, stored(shard).thenApply(CassandraLog::withoutId));
+        return tracked(shard, stored(shard).thenApply(CassandraLog::withoutId));
     }
 
     private CompletionStage<Owner> stored(int shard) {
         return cql.first("SELECT epoch, firsts FROM k_owner WHERE shard = ?", shard)
-                .thenApply(row -> row.map(CassandraLog::owner).orElse(Owner.NOBODY));
+                .thenApply(row -> row.map(CassandraLog::owner).orElse(Owner.NONE));
     }
 
     private static Owner withoutId(Owner stored) {
-        var firsts = new HashMap<>(stored.firsts());
-        firsts.keySet().removeIf(epoch -> epoch < 0);
-        return new Owner(stored.epoch(), Map.copyOf(firsts));
+        var epochStarts = new HashMap<>(stored.epochStarts());
+        epochStarts.keySet().removeIf(epoch -> epoch < 0);
+        return new Owner(stored.epoch(), Map.copyOf(epochStarts));
     }
 
     private static Owner owner(Row row) {
-        var firsts = row.getMap("firsts", Long.class, Long.class);
-        return new Owner(row.getLong("epoch"), firsts == null ? Map.of() : Map.copyOf(firsts));
+        var epochStarts = row.getMap("firsts", Long.class, Long.class);
+        return new Owner(row.getLong("epoch"), epochStarts == null ? Map.of() : Map.copyOf(epochStarts));
     }
 
     @Override
     public CompletionStage<Boolean> claim(int shard, Owner seen) {
-        var claim = new Claimed(seen.epoch() + 1, IDS.nextLong() | Long.MIN_VALUE, seen.firsts());
-        var asked = stored(shard)
+        var claim = new EpochClaim(seen.epoch() + 1, IDS.nextLong() | Long.MIN_VALUE, seen.epochStarts());
+        var response = stored(shard)
                 .thenCompose(stored -> withoutId(stored).equals(seen)
                         ? replace(shard, stored, claim)
                         : CompletableFuture.completedStage(false));
-        return timed(shard, asked).thenApply(ours -> {
+        return tracked(shard, response).thenApply(ours -> {
             if (ours) {
                 claims.put(shard, claim);
             }
@@ -119,50 +119,50 @@ final class CassandraLog implements LogStorage {
         });
     }
 
-    private CompletionStage<Boolean> replace(int shard, Owner stored, Claimed claim) {
-        var firsts = claim.withId(claim.found());
+    private CompletionStage<Boolean> replace(int shard, Owner stored, EpochClaim claim) {
+        var epochStarts = claim.withId(claim.startsFound());
         return stored.epoch() == 0
                 ? cql.runIf(
                         "INSERT INTO k_owner (shard, epoch, firsts) VALUES (?, ?, ?) IF NOT EXISTS",
                         shard,
                         claim.epoch(),
-                        firsts)
+                        epochStarts)
                 : cql.runIf(
                         "UPDATE k_owner SET epoch = ?, firsts = ? WHERE shard = ? IF epoch = ? AND firsts = ?",
                         claim.epoch(),
-                        firsts,
+                        epochStarts,
                         shard,
                         stored.epoch(),
                         // An epoch that was claimed without an id and never opened has none.
-                        stored.firsts().isEmpty() ? null : stored.firsts());
+                        stored.epochStarts().isEmpty() ? null : stored.epochStarts());
     }
 
     @Override
-    public CompletionStage<Boolean> open(int shard, long epoch, Map<Long, Long> firsts) {
+    public CompletionStage<Boolean> open(int shard, long epoch, Map<Long, Long> epochStarts) {
         var claim = claims.get(shard);
         if (claim == null || claim.epoch() != epoch) {
             return CompletableFuture.completedStage(false);
         }
         // As the claim left it, or as an earlier try did whose answer was lost.
-        var opened = claim.withId(firsts);
-        return timed(
+        var opened = claim.withId(epochStarts);
+        return tracked(
                 shard,
                 cql.runIf(
                         "UPDATE k_owner SET firsts = ? WHERE shard = ? IF epoch = ? AND firsts IN (?, ?)",
                         opened,
                         shard,
                         epoch,
-                        claim.withId(claim.found()),
+                        claim.withId(claim.startsFound()),
                         opened));
     }
 
     @Override
     public CompletionStage<Long> epoch(int shard) {
-        return timed(shard, stored(shard)).thenApply(stored -> {
+        return tracked(shard, stored(shard)).thenApply(stored -> {
             var claim = claims.get(shard);
             if (claim == null
                     || claim.epoch() != stored.epoch()
-                    || stored.firsts().containsKey(claim.id())) {
+                    || stored.epochStarts().containsKey(claim.id())) {
                 return stored.epoch();
             }
             LOG.error(
@@ -178,13 +178,13 @@ final class CassandraLog implements LogStorage {
     // --- entries
 
     @Override
-    public CompletionStage<Void> append(Entry entry) {
+    public CompletionStage<Void> append(LogEntry entry) {
         var bytes = EntryCodec.encode(entry);
-        if (bytes.length > MOST_BYTES) {
+        if (bytes.length > MAX_BYTES) {
             return CompletableFuture.failedStage(tooLarge(bytes.length));
         }
-        figures.began(entry.shard(), bytes.length);
-        return timed(
+        metrics.commitStarted(entry.shard(), bytes.length);
+        return tracked(
                 entry.shard(),
                 cql.run(
                         "INSERT INTO k_log (shard, bucket, sequence, epoch, entry) VALUES (?, ?, ?, ?, ?)",
@@ -199,17 +199,17 @@ final class CassandraLog implements LogStorage {
     static KontorException tooLarge(long bytes) {
         return new KontorException(
                 "KON-3015",
-                "a write has " + bytes + " bytes, with all rows that it changes; Cassandra takes " + MOST_BYTES
+                "a write has " + bytes + " bytes, with all rows that it changes; Cassandra takes " + MAX_BYTES
                         + " at most. Keep large texts and files elsewhere and their address here");
     }
 
     @Override
-    public CompletionStage<List<Entry>> tail(int shard, long after) {
-        return timed(shard, tail(shard, after, bucket(after + 1), new ArrayList<>()));
+    public CompletionStage<List<LogEntry>> tail(int shard, long after) {
+        return tracked(shard, tail(shard, after, bucket(after + 1), new ArrayList<>()));
     }
 
     // Entries have no gaps that matter, so a bucket without its last one is the end.
-    private CompletionStage<List<Entry>> tail(int shard, long after, long bucket, List<Entry> found) {
+    private CompletionStage<List<LogEntry>> tail(int shard, long after, long bucket, List<LogEntry> found) {
         return cql.page(
                         "SELECT entry FROM k_log WHERE shard = ? AND bucket = ? AND sequence > ?",
                         PAGE,
@@ -221,43 +221,43 @@ final class CassandraLog implements LogStorage {
                     if (!found.isEmpty() && bucket(found.getLast().sequence() + 1) > bucket) {
                         return tail(shard, after, bucket + 1, found);
                     }
-                    found.sort(Comparator.comparingLong(Entry::sequence).thenComparingLong(Entry::epoch));
+                    found.sort(Comparator.comparingLong(LogEntry::sequence).thenComparingLong(LogEntry::epoch));
                     return CompletableFuture.completedStage(found);
                 });
     }
 
-    private static Entry entry(Row row) {
+    private static LogEntry entry(Row row) {
         var bytes = row.getByteBuffer("entry");
         return EntryCodec.decode(bytes == null ? ByteBuffer.allocate(0) : bytes);
     }
 
     @Override
-    public CompletionStage<Void> apply(Entry entry) {
-        return timed(entry.shard(), tables.apply(entry))
-                .thenAccept(_ -> figures.ended(entry.shard(), entry.changes().size()));
+    public CompletionStage<Void> apply(LogEntry entry) {
+        return tracked(entry.shard(), applier.apply(entry))
+                .thenAccept(_ -> metrics.commitEnded(entry.shard(), entry.changes().size()));
     }
 
     // --- marks
 
     @Override
-    public CompletionStage<Mark> mark(int shard) {
-        return timed(
+    public CompletionStage<Checkpoint> checkpoint(int shard) {
+        return tracked(
                 shard,
                 cql.first("SELECT sequence, stamp FROM k_mark WHERE shard = ?", shard)
-                        .thenApply(row -> row.map(found -> new Mark(found.getLong("sequence"), found.getLong("stamp")))
-                                .orElse(Mark.START)));
+                        .thenApply(row -> row.map(found -> new Checkpoint(found.getLong("sequence"), found.getLong("stamp")))
+                                .orElse(Checkpoint.START)));
     }
 
     @Override
-    public CompletionStage<Void> mark(int shard, Mark mark) {
-        long bucket = bucket(mark.sequence() + 1);
+    public CompletionStage<Void> saveCheckpoint(int shard, Checkpoint checkpoint) {
+        long bucket = bucket(checkpoint.sequence() + 1);
         // Not timed: an owner does not ask again when it fails, and nothing waits for it.
         return cql.run(
                         "INSERT INTO k_mark (shard, sequence, stamp) VALUES (?, ?, ?) USING TIMESTAMP ?",
                         shard,
-                        mark.sequence(),
-                        mark.stamp(),
-                        mark.sequence())
+                        checkpoint.sequence(),
+                        checkpoint.writeTimestamp(),
+                        checkpoint.sequence())
                 .thenCompose(_ -> bucket == 0
                         ? CompletableFuture.completedStage(null)
                         : cql.run("DELETE FROM k_log WHERE shard = ? AND bucket = ?", shard, bucket - 1));

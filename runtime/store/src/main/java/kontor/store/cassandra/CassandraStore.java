@@ -43,30 +43,30 @@ import org.slf4j.LoggerFactory;
  */
 public final class CassandraStore implements JournalStore {
     private static final Logger LOG = LoggerFactory.getLogger(CassandraStore.class);
-    private static final int TOLD_EVERY = 10_000;
+    private static final int PROGRESS_EVERY = 10_000;
 
     /** The largest write of an entity, in a record that also notes a delivery to every other shard. */
-    private static final int LARGEST_WRITE = Limits.WRITE + Limits.RECORD / 2;
+    private static final int MAX_WRITE = Limits.WRITE + Limits.RECORD / 2;
 
     private static final ShardLog.Limits BATCH = new ShardLog.Limits(512, 256 * 1024, CassandraLog.BUCKET);
 
     private final CqlSession session;
     private final Cql cql;
-    private final boolean ours;
+    private final boolean ownsSession;
     private final boolean createsSchema;
-    private final Figures figures;
+    private final CassandraMetrics metrics;
     private final Retries retries = new Retries();
-    private final InFlight inFlight = new InFlight();
-    private final LastWrites lastWrites = new LastWrites();
+    private final PendingWrites pendingWrites = new PendingWrites();
+    private final PendingEntityWrites pendingEntityWrites = new PendingEntityWrites();
     private final NounTables nouns;
-    private final Owners owners;
+    private final ShardLogs logs;
     private final UniqueTable unique;
     private final CassandraJournal journal;
     private final EntityReads entities;
-    private final Meanings meanings;
+    private final CassandraEmbeddings embeddings;
     private final Rebuild rebuild;
-    private final Verifying verifying;
-    private final SchemaLock turns;
+    private final EntityVerifier verifier;
+    private final SchemaLock schemaLock;
     private final ShardReads shardReads;
     private final MessageReads messageReads;
     private final RunReads runReads;
@@ -74,34 +74,34 @@ public final class CassandraStore implements JournalStore {
 
     private CassandraStore(
             CqlSession session,
-            boolean ours,
+            boolean ownsSession,
             Cql cql,
             NounTables nouns,
             int shards,
-            Figures figures,
+            CassandraMetrics metrics,
             boolean createsSchema) {
         this.createsSchema = createsSchema;
         this.session = session;
         this.cql = cql;
-        this.ours = ours;
-        this.figures = figures;
+        this.ownsSession = ownsSession;
+        this.metrics = metrics;
         this.nouns = nouns;
-        this.owners = new Owners(
-                new CassandraLog(cql, new Tables(cql, ShardTables.ALL), figures),
+        this.logs = new ShardLogs(
+                new CassandraLog(cql, new EntryApplier(cql, ShardTables.ALL), metrics),
                 shard -> new ShardPlans(shard, cql, new EntityPlans(shard, cql, nouns)),
                 BATCH,
-                figures);
+                metrics);
         this.unique = new UniqueTable(cql, retries);
-        this.journal = new CassandraJournal(cql, retries, inFlight);
+        this.journal = new CassandraJournal(cql, retries, pendingWrites);
         this.entities = new EntityReads(cql, nouns);
-        this.meanings = new Meanings(cql, nouns);
+        this.embeddings = new CassandraEmbeddings(cql, nouns);
         this.rebuild = new Rebuild(cql, nouns, unique);
-        this.verifying = new Verifying(cql, nouns, unique);
-        this.turns = new SchemaLock(cql);
+        this.verifier = new EntityVerifier(cql, nouns, unique);
+        this.schemaLock = new SchemaLock(cql);
         this.shardReads = new ShardReads(cql, shards);
         this.messageReads = new MessageReads(cql);
         this.runReads = new RunReads(cql, shards);
-        this.pruning = new Pruning(cql, owners);
+        this.pruning = new Pruning(cql, logs);
     }
 
     /**
@@ -118,7 +118,7 @@ public final class CassandraStore implements JournalStore {
      */
     public static CassandraStore open(
             CassandraSettings settings, Collection<NounModel> models, int shards, Meters meters) {
-        var store = opened(settings, models, shards, meters);
+        var store = connect(settings, models, shards, meters);
         try {
             store.refresh();
             return store;
@@ -130,10 +130,10 @@ public final class CassandraStore implements JournalStore {
 
     /** Opens it and changes nothing, to look at it: refused as {@link #open} is, and with KON-3016 for what is missing. */
     public static CassandraStore asItIs(CassandraSettings settings, Collection<NounModel> models, int shards) {
-        return opened(settings.asItIs(), models, shards, Meters.NONE);
+        return connect(settings.asItIs(), models, shards, Meters.NONE);
     }
 
-    private static CassandraStore opened(
+    private static CassandraStore connect(
             CassandraSettings settings, Collection<NounModel> models, int shards, Meters meters) {
         var session = Schema.open(settings, shards);
         try {
@@ -147,7 +147,7 @@ public final class CassandraStore implements JournalStore {
     /** Over a session in a keyspace whose tables are made. */
     static CassandraStore over(
             CqlSession session,
-            boolean ours,
+            boolean ownsSession,
             CassandraSettings settings,
             Collection<NounModel> models,
             int shards,
@@ -155,7 +155,7 @@ public final class CassandraStore implements JournalStore {
         var cql = new Cql(session);
         var nouns = await(NounTables.open(cql, models, settings.createSchema()));
         return new CassandraStore(
-                session, ours, cql, nouns, shards, new Figures(meters, settings.queueBytes()), settings.createSchema());
+                session, ownsSession, cql, nouns, shards, new CassandraMetrics(meters, settings.queueBytes()), settings.createSchema());
     }
 
     private static <T> T await(CompletionStage<T> stage) {
@@ -169,7 +169,7 @@ public final class CassandraStore implements JournalStore {
     /** Makes rows anew where that has to be done, unless another node has done it meanwhile. Blocks. */
     void refresh() {
         for (var noun : List.copyOf(nouns.stale())) {
-            var done = turns.with(() -> nouns.isStale(cql, noun)
+            var done = schemaLock.withLock(() -> nouns.isStale(cql, noun)
                     .thenCompose(still -> still ? refresh(noun) : CompletableFuture.<Long>completedStage(0L)));
             await(done);
         }
@@ -180,7 +180,7 @@ public final class CassandraStore implements JournalStore {
                 "a field of {} has another type, default or index than before: its rows are made anew from its events",
                 noun);
         return rebuild.rebuild(noun, rows -> {
-            if (rows % TOLD_EVERY == 0) {
+            if (rows % PROGRESS_EVERY == 0) {
                 LOG.info("{} rows of {} done", rows, noun);
             }
         });
@@ -190,17 +190,17 @@ public final class CassandraStore implements JournalStore {
 
     @Override
     public CompletionStage<Long> own(int shard) {
-        return owners.own(shard);
+        return logs.own(shard);
     }
 
     @Override
     public boolean owns(int shard, long epoch) {
-        return owners.owns(shard, epoch);
+        return logs.owns(shard, epoch);
     }
 
     @Override
     public CompletionStage<Boolean> stillOwns(int shard, long epoch) {
-        return owners.stillOwns(shard, epoch);
+        return logs.stillOwns(shard, epoch);
     }
 
     // --- writing
@@ -210,31 +210,31 @@ public final class CassandraStore implements JournalStore {
         return switch (write) {
             case Stored stored ->
                 Cql.catching(() ->
-                        lastWrites.add(stored.noun(), stored.id(), written(stored.shard(), stored.epoch(), stored)));
-            case ShardRecord record -> Cql.catching(() -> written(record.shard(), record.epoch(), record));
+                        pendingEntityWrites.add(stored.noun(), stored.id(), writeToLog(stored.shard(), stored.epoch(), stored)));
+            case ShardRecord record -> Cql.catching(() -> writeToLog(record.shard(), record.epoch(), record));
             default -> throw new IllegalArgumentException("not a write of this store: " + write.getClass());
         };
     }
 
-    private CompletionStage<Void> written(int shard, long epoch, Write write) {
+    private CompletionStage<Void> writeToLog(int shard, long epoch, Write write) {
         // An unknown noun is refused here, before it can fail the other writes of an entry.
         Write.entitiesOf(write).forEach(stored -> nouns.get(stored.noun()));
         long bytes = WriteSizes.of(write);
-        if (bytes > LARGEST_WRITE) {
+        if (bytes > MAX_WRITE) {
             throw CassandraLog.tooLarge(bytes);
         }
-        figures.enter(bytes);
-        return inFlight.add(owners.write(shard, epoch, write, bytes)
-                .whenComplete((_, failure) -> figures.leave(bytes, failure == null)));
+        metrics.admit(bytes);
+        return pendingWrites.add(logs.write(shard, epoch, write, bytes)
+                .whenComplete((_, failure) -> metrics.release(bytes, failure == null)));
     }
 
     @Override
     public CompletionStage<Void> settled() {
-        return inFlight.settled();
+        return pendingWrites.settled();
     }
 
-    private <T> CompletionStage<T> read(Supplier<CompletionStage<T>> question) {
-        return Cql.catching(() -> figures.read(question.get()));
+    private <T> CompletionStage<T> read(Supplier<CompletionStage<T>> request) {
+        return Cql.catching(() -> metrics.timeRead(request.get()));
     }
 
     // --- recovery
@@ -317,13 +317,13 @@ public final class CassandraStore implements JournalStore {
     @Override
     public CompletionStage<Optional<String>> claim(Claim claim) {
         return Cql.catching(
-                () -> inFlight.add(unique.claim(nouns.get(claim.noun()).stored(claim))));
+                () -> pendingWrites.add(unique.claim(nouns.get(claim.noun()).stored(claim))));
     }
 
     @Override
     public CompletionStage<Void> release(Claim claim) {
         return Cql.catching(
-                () -> inFlight.add(unique.release(nouns.get(claim.noun()).stored(claim))));
+                () -> pendingWrites.add(unique.release(nouns.get(claim.noun()).stored(claim))));
     }
 
     // --- meaning
@@ -331,17 +331,17 @@ public final class CassandraStore implements JournalStore {
     @Override
     public CompletionStage<Void> embed(String noun, String id, long version, float[] vector) {
         return Cql.catching(() ->
-                inFlight.add(lastWrites.of(noun, id).thenCompose(_ -> meanings.embed(noun, id, version, vector))));
+                pendingWrites.add(pendingEntityWrites.settled(noun, id).thenCompose(_ -> embeddings.embed(noun, id, version, vector))));
     }
 
     @Override
     public CompletionStage<List<Scored>> nearest(String noun, float[] vector, Filter where, int limit) {
-        return read(() -> meanings.nearest(noun, vector, where, limit));
+        return read(() -> embeddings.nearest(noun, vector, where, limit));
     }
 
     @Override
     public CompletionStage<List<String>> notEmbedded(String noun, int length, @Nullable String after, int limit) {
-        return read(() -> meanings.notEmbedded(noun, length, after, limit));
+        return read(() -> embeddings.notEmbedded(noun, length, after, limit));
     }
 
     // --- messages, runs, schedules
@@ -450,7 +450,7 @@ public final class CassandraStore implements JournalStore {
 
     @Override
     public CompletionStage<List<String>> verify(LongConsumer progress) {
-        return Cql.catching(() -> verifying.verify(progress));
+        return Cql.catching(() -> verifier.verify(progress));
     }
 
     /** Refused with KON-3006: the copies of a cluster's store are made where it is kept. */
@@ -474,19 +474,19 @@ public final class CassandraStore implements JournalStore {
 
     @Override
     public @Nullable String trouble() {
-        return figures.trouble();
+        return metrics.trouble();
     }
 
     @Override
     public Map<String, Double> figures() {
-        return figures.all();
+        return metrics.all();
     }
 
     @Override
     public void close() {
-        owners.close();
+        logs.close();
         retries.close();
-        if (ours) {
+        if (ownsSession) {
             session.close();
         }
     }

@@ -53,7 +53,7 @@ final class Cql {
 
     private static final ConsistencyLevel QUORUM = DefaultConsistencyLevel.QUORUM;
     private static final ConsistencyLevel SERIAL = DefaultConsistencyLevel.SERIAL;
-    private static final Executor ASIDE = Executors.newVirtualThreadPerTaskExecutor();
+    private static final Executor CALLBACKS = Executors.newVirtualThreadPerTaskExecutor();
 
     private final CqlSession session;
     private final ConcurrentHashMap<String, CompletionStage<PreparedStatement>> prepared = new ConcurrentHashMap<>();
@@ -98,7 +98,7 @@ final class Cql {
 
     /** All rows, page by page; for what is known to be few. */
     CompletionStage<List<Row>> all(String cql, @Nullable Object... values) {
-        return execute(cql, values, QUORUM).thenCompose(rows -> rest(rows, new ArrayList<>()));
+        return execute(cql, values, QUORUM).thenCompose(rows -> collect(rows, new ArrayList<>()));
     }
 
     /** The first page of rows, with the driver's means to ask for the next. */
@@ -115,7 +115,7 @@ final class Cql {
     /** The rows nearest to a vector, from one replica: Cassandra asks no more than one. */
     CompletionStage<List<Row>> nearest(String cql, int limit, List<Object> values) {
         return composed(cql, limit, values, DefaultConsistencyLevel.LOCAL_ONE)
-                .thenCompose(rows -> rest(rows, new ArrayList<>()));
+                .thenCompose(rows -> collect(rows, new ArrayList<>()));
     }
 
     private CompletionStage<AsyncResultSet> composed(
@@ -132,17 +132,17 @@ final class Cql {
         return execute(SimpleStatement.newInstance(cql).setIdempotent(false).setTimeout(Duration.ofMinutes(2)))
                 .thenCompose(done -> {
                     var node = done.getExecutionInfo().getCoordinator();
-                    return node == null ? CompletableFuture.completedStage(null) : SchemaAgreement.with(this, node);
+                    return node == null ? CompletableFuture.completedStage(null) : SchemaAgreement.await(this, node);
                 });
     }
 
     /** The next page. */
     static CompletionStage<AsyncResultSet> next(AsyncResultSet page) {
-        return aside(page.fetchNextPage());
+        return onVirtualThread(page.fetchNextPage());
     }
 
     /** Adds the rows of a page and of all later pages to a list. A page can be short although more rows follow. */
-    static CompletionStage<List<Row>> rest(AsyncResultSet page, List<Row> found) {
+    static CompletionStage<List<Row>> collect(AsyncResultSet page, List<Row> found) {
         return each(page, found::add).thenApply(_ -> found);
     }
 
@@ -154,12 +154,12 @@ final class Cql {
                 : CompletableFuture.completedStage(null);
     }
 
-    private static <T> CompletionStage<T> aside(CompletionStage<T> asked) {
-        return asked.handleAsync(
+    private static <T> CompletionStage<T> onVirtualThread(CompletionStage<T> response) {
+        return response.handleAsync(
                         (answer, failure) -> failure == null
                                 ? CompletableFuture.completedStage(answer)
                                 : CompletableFuture.<T>failedStage(failure(failure)),
-                        ASIDE)
+                        CALLBACKS)
                 .thenCompose(outcome -> outcome);
     }
 
@@ -172,7 +172,7 @@ final class Cql {
 
     /** Runs a statement with settings of the caller's. */
     CompletionStage<AsyncResultSet> execute(Statement<?> statement) {
-        return aside(session.executeAsync(statement));
+        return onVirtualThread(session.executeAsync(statement));
     }
 
     private CompletionStage<AsyncResultSet> execute(
@@ -186,14 +186,14 @@ final class Cql {
         if (known != null) {
             return known;
         }
-        var asked = aside(session.prepareAsync(cql));
-        prepared.put(cql, asked);
-        asked.whenComplete((_, failure) -> {
+        var response = onVirtualThread(session.prepareAsync(cql));
+        prepared.put(cql, response);
+        response.whenComplete((_, failure) -> {
             if (failure != null) {
-                prepared.remove(cql, asked);
+                prepared.remove(cql, response);
             }
         });
-        return asked;
+        return response;
     }
 
     /** Quotes the name of a table or column, which Cassandra might otherwise fold to lower case or refuse. */
@@ -223,7 +223,7 @@ final class Cql {
                             + " its log names the table. Raise the threshold (Kontor expects 100,000 or more)",
                     cause);
         }
-        return passes(cause)
+        return isTransient(cause)
                 ? new KontorException(UNREACHABLE, "Cassandra does not answer now: " + cause.getMessage(), cause)
                 : new KontorException("KON-3501", "Cassandra refused: " + cause.getMessage(), cause);
     }
@@ -237,10 +237,10 @@ final class Cql {
         return known.code().equals(UNREACHABLE) && known.getCause() instanceof ReadFailureException;
     }
 
-    private static boolean passes(Throwable cause) {
+    private static boolean isTransient(Throwable cause) {
         return switch (cause) {
             case AllNodesFailedException all ->
-                all.getAllErrors().values().stream().flatMap(List::stream).allMatch(Cql::passes);
+                all.getAllErrors().values().stream().flatMap(List::stream).allMatch(Cql::isTransient);
             case QueryExecutionException _,
                     DriverTimeoutException _,
                     RequestThrottlingException _,

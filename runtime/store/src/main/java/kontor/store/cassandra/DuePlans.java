@@ -20,18 +20,18 @@ final class DuePlans {
     static final String OF_MESSAGE = "message";
 
     /** How many delayed messages are remembered. */
-    static final int REMEMBERED = 4_096;
+    static final int MAX_CACHED = 4_096;
 
     private final int shard;
     private final Slots slots;
     private final Map<String, Instant> delayed = new LinkedHashMap<>(64, 0.75f, true);
-    private final Map<Key, Row> waiting = new LinkedHashMap<>();
+    private final Map<Key, Row> pending = new LinkedHashMap<>();
     private @Nullable Instant lastUndelayed;
 
     private record Key(Instant due, String kind, String id) {}
 
     /** A row to put, with a message as its body if there is one, or to delete. */
-    private record Row(boolean there, byte @Nullable [] body) {}
+    private record Row(boolean exists, byte @Nullable [] body) {}
 
     DuePlans(int shard, Slots slots) {
         this.shard = shard;
@@ -41,7 +41,7 @@ final class DuePlans {
     /** A batch begins; these of its delayed messages were found in the table. */
     void begin(Map<String, Instant> found) {
         var oldest = delayed.keySet().iterator();
-        while (delayed.size() > REMEMBERED && oldest.hasNext()) {
+        while (delayed.size() > MAX_CACHED && oldest.hasNext()) {
             oldest.next();
             oldest.remove();
         }
@@ -60,7 +60,7 @@ final class DuePlans {
 
     /** The buckets with rows, in order. */
     List<Long> buckets() {
-        return slots.names(Kind.DUE).stream().map(Long::valueOf).sorted().toList();
+        return slots.names(SlotKind.DUE).stream().map(Long::valueOf).sorted().toList();
     }
 
     void delay(Message message, Instant due) {
@@ -78,53 +78,53 @@ final class DuePlans {
     }
 
     void put(Instant due, String kind, String id, byte @Nullable [] body) {
-        waiting.put(new Key(due, kind, id), new Row(true, body));
+        pending.put(new Key(due, kind, id), new Row(true, body));
         count(due, 1);
     }
 
     void remove(Instant due, String kind, String id) {
-        waiting.put(new Key(due, kind, id), new Row(false, null));
+        pending.put(new Key(due, kind, id), new Row(false, null));
         count(due, -1);
     }
 
     private void count(Instant due, int change) {
         var name = Long.toString(ShardTables.dueBucket(due));
-        slots.put(Kind.DUE, name, slots.n(Kind.DUE, name) + change, 0);
+        slots.put(SlotKind.DUE, name, slots.n(SlotKind.DUE, name) + change, 0);
     }
 
-    void flush(List<Change> changes) {
+    void flush(List<CqlChange> changes) {
         var empty = emptied();
-        waiting.forEach((key, row) -> {
+        pending.forEach((key, row) -> {
             long bucket = ShardTables.dueBucket(key.due());
             if (!empty.contains(bucket)) {
                 var where = List.of(
-                        Change.cell("shard", shard),
-                        Change.cell("bucket", bucket),
-                        Change.cell("second", key.due().getEpochSecond()),
-                        Change.cell("nano", key.due().getNano()),
-                        Change.cell("kind", key.kind()),
-                        Change.cell("id", key.id()));
+                        CqlChange.cell("shard", shard),
+                        CqlChange.cell("bucket", bucket),
+                        CqlChange.cell("second", key.due().getEpochSecond()),
+                        CqlChange.cell("nano", key.due().getNano()),
+                        CqlChange.cell("kind", key.kind()),
+                        CqlChange.cell("id", key.id()));
                 changes.add(
-                        row.there()
-                                ? Change.insert(
+                        row.exists()
+                                ? CqlChange.insert(
                                         ShardTables.DUE,
                                         where,
-                                        row.body() == null ? List.of() : List.of(Change.cell("body", row.body())))
-                                : Change.delete(ShardTables.DUE, where));
+                                        row.body() == null ? List.of() : List.of(CqlChange.cell("body", row.body())))
+                                : CqlChange.delete(ShardTables.DUE, where));
             }
         });
         empty.forEach(bucket -> changes.add(
-                Change.delete(ShardTables.DUE, List.of(Change.cell("shard", shard), Change.cell("bucket", bucket)))));
-        waiting.clear();
+                CqlChange.delete(ShardTables.DUE, List.of(CqlChange.cell("shard", shard), CqlChange.cell("bucket", bucket)))));
+        pending.clear();
     }
 
     // A bucket without rows goes as a whole: one tombstone instead of one for each row.
     private Set<Long> emptied() {
-        var empty = waiting.keySet().stream()
+        var empty = pending.keySet().stream()
                 .map(key -> ShardTables.dueBucket(key.due()))
-                .filter(bucket -> slots.n(Kind.DUE, Long.toString(bucket)) <= 0)
+                .filter(bucket -> slots.n(SlotKind.DUE, Long.toString(bucket)) <= 0)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
-        empty.forEach(bucket -> slots.remove(Kind.DUE, Long.toString(bucket)));
+        empty.forEach(bucket -> slots.remove(SlotKind.DUE, Long.toString(bucket)));
         return empty;
     }
 }

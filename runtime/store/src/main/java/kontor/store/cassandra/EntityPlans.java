@@ -13,7 +13,7 @@ import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Translation;
-import kontor.store.cassandra.Change.Cell;
+import kontor.store.cassandra.CqlChange.Cell;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class EntityPlans {
     /** Versions that a shard remembers between two batches: 65,536 on a node that has all 128 shards. */
-    static final int REMEMBERED = 512;
+    static final int MAX_CACHED = 512;
 
-    private static final int AT_ONCE = 64;
+    private static final int CONCURRENCY = 64;
 
     private final int shard;
     private final Cql cql;
@@ -43,7 +43,7 @@ final class EntityPlans {
     /** Reads the versions of the entities that are written, where they are not known. */
     CompletionStage<Void> prepare(List<Stored> writes) {
         // Not while a batch is planned, which needs the versions of all its entities.
-        while (versions.size() > REMEMBERED) {
+        while (versions.size() > MAX_CACHED) {
             versions.pollFirstEntry();
         }
         var keys = new LinkedHashSet<Key>();
@@ -58,7 +58,7 @@ final class EntityPlans {
                 counted.add(key.noun());
             }
         }
-        return Together.each(keys, AT_ONCE, this::read).thenCompose(_ -> Together.each(counted, AT_ONCE, this::count));
+        return Parallel.each(keys, CONCURRENCY, this::read).thenCompose(_ -> Parallel.each(counted, CONCURRENCY, this::count));
     }
 
     private CompletionStage<Void> read(Key key) {
@@ -92,41 +92,41 @@ final class EntityPlans {
     }
 
     /** The changes; without the row where a later write has {@code overwritten} it. */
-    List<Change> plan(Stored stored, boolean overwritten) {
+    List<CqlChange> plan(Stored stored, boolean overwritten) {
         var table = nouns.get(stored.noun());
         var key = new Key(table.storedName(), stored.id());
         var event = stored.event();
-        var changes = new ArrayList<Change>(3);
+        var changes = new ArrayList<CqlChange>(3);
         // The event's change comes after the row's: a rebuild may use the timestamp between two changes of a row.
         if (!overwritten) {
             changes.add(row(table, stored));
         }
-        changes.add(Events.insert(key.noun(), stored.id(), event));
+        changes.add(EventTable.insert(key.noun(), stored.id(), event));
         int more = (stored.after().exists() ? 1 : 0) - (stored.before().exists() ? 1 : 0);
         if (more != 0) {
             long count = counts.merge(key.noun(), (long) more, Long::sum);
-            changes.add(Change.insert(
+            changes.add(CqlChange.insert(
                     "k_count",
-                    List.of(Change.cell("noun", key.noun()), Change.cell("shard", shard)),
-                    List.of(Change.cell("total", count))));
+                    List.of(CqlChange.cell("noun", key.noun()), CqlChange.cell("shard", shard)),
+                    List.of(CqlChange.cell("total", count))));
         }
         versions.put(key, event.version());
         return changes;
     }
 
-    private static Change row(NounTable table, Stored stored) {
+    private static CqlChange row(NounTable table, Stored stored) {
         var after = stored.after();
         var cells = new ArrayList<Cell>();
-        cells.add(Change.cell(NounTable.VERSION, after.version()));
+        cells.add(CqlChange.cell(NounTable.VERSION, after.version()));
         var key = NounTable.key(stored.id());
         return switch (stored.event().kind()) {
             case CREATED -> {
-                cells.addAll(kept(after, after.version()));
+                cells.addAll(metadataCells(after, after.version()));
                 cells.addAll(NounTable.cells(table.fields(), stored.stateIn(table.noun())));
                 if (stored.before().version() == 0) {
                     cells.removeIf(cell -> cell.value() == null);
                 }
-                yield Change.insert(table.relation(), key, cells);
+                yield CqlChange.insert(table.relation(), key, cells);
             }
             case UPDATED -> {
                 var change =
@@ -134,33 +134,33 @@ final class EntityPlans {
                 var changed = table.fields().stream()
                         .filter(field -> change.has(field.name()))
                         .toList();
-                cells.add(Change.cell(NounTable.UPDATED, text(after.updatedAt())));
-                cells.add(Change.cell(NounTable.HASH, after.hash()));
+                cells.add(CqlChange.cell(NounTable.UPDATED, text(after.updatedAt())));
+                cells.add(CqlChange.cell(NounTable.HASH, after.hash()));
                 cells.addAll(NounTable.cells(changed, stored.stateIn(table.noun())));
-                yield Change.update(table.relation(), key, cells);
+                yield CqlChange.update(table.relation(), key, cells);
             }
             case DELETED -> {
-                cells.add(Change.cell(NounTable.UPDATED, text(after.updatedAt())));
-                cells.add(Change.cell(NounTable.HASH, after.hash()));
-                cells.add(Change.cell(NounTable.GONE, Json.text(Json.of(after.state()))));
-                cells.add(Change.cell(NounTable.CREATED_KEY, null));
+                cells.add(CqlChange.cell(NounTable.UPDATED, text(after.updatedAt())));
+                cells.add(CqlChange.cell(NounTable.HASH, after.hash()));
+                cells.add(CqlChange.cell(NounTable.GONE, Json.text(Json.of(after.state()))));
+                cells.add(CqlChange.cell(NounTable.CREATED_KEY, null));
                 cells.addAll(NounTable.cells(table.fields(), null));
-                yield Change.update(table.relation(), key, cells);
+                yield CqlChange.update(table.relation(), key, cells);
             }
         };
     }
 
     /** What a row has beside its version and its fields. */
-    static List<Cell> kept(EntityState entity, long born) {
+    static List<Cell> metadataCells(EntityState entity, long born) {
         var created = entity.createdAt();
         return List.of(
-                Change.cell(NounTable.BORN, born),
-                Change.cell(NounTable.CREATED, text(created)),
-                Change.cell(
+                CqlChange.cell(NounTable.BORN, born),
+                CqlChange.cell(NounTable.CREATED, text(created)),
+                CqlChange.cell(
                         NounTable.CREATED_KEY, created == null || entity.deleted() ? null : FieldKey.millis(created)),
-                Change.cell(NounTable.UPDATED, text(entity.updatedAt())),
-                Change.cell(NounTable.HASH, entity.hash()),
-                Change.cell(NounTable.GONE, entity.deleted() ? Json.text(Json.of(entity.state())) : null));
+                CqlChange.cell(NounTable.UPDATED, text(entity.updatedAt())),
+                CqlChange.cell(NounTable.HASH, entity.hash()),
+                CqlChange.cell(NounTable.GONE, entity.deleted() ? Json.text(Json.of(entity.state())) : null));
     }
 
     private static @Nullable String text(@Nullable Instant time) {

@@ -34,23 +34,23 @@ import org.jspecify.annotations.Nullable;
 /** Reads entities: as they stand, their history, their rows, figures of them. See {@link kontor.kernel.port.Store}. */
 final class EntityReads {
     /** The most rows that a question reads: a few seconds. */
-    static final long MOST_LOOKED_AT = 500_000;
+    static final long MAX_ROWS_READ = 500_000;
 
-    private static final int AT_ONCE = 16;
-    private static final int PIECE = 64;
+    private static final int CONCURRENCY = 16;
+    private static final int EVENTS_PAGE = 64;
 
     private final Cql cql;
     private final NounTables nouns;
-    private final long most;
+    private final long maxRows;
 
     EntityReads(Cql cql, NounTables nouns) {
-        this(cql, nouns, MOST_LOOKED_AT);
+        this(cql, nouns, MAX_ROWS_READ);
     }
 
-    EntityReads(Cql cql, NounTables nouns, long most) {
+    EntityReads(Cql cql, NounTables nouns, long maxRows) {
         this.cql = cql;
         this.nouns = nouns;
-        this.most = most;
+        this.maxRows = maxRows;
     }
 
     // --- one entity
@@ -59,7 +59,7 @@ final class EntityReads {
         return Cql.catching(() -> {
             var table = nouns.get(noun);
             var all = table.all();
-            return Question.one(cql, all, id).thenApply(row -> row.map(found -> table.entity(all, found)));
+            return NounQuery.readRow(cql, all, id).thenApply(row -> row.map(found -> table.entity(all, found)));
         });
     }
 
@@ -74,15 +74,15 @@ final class EntityReads {
 
     // Versions have no gap: a part that is not full is the last one.
     private CompletionStage<Void> events(String noun, String id, long after, long last, PageItems<EntityEvent> page) {
-        int part = Events.part(after + 1);
-        long end = (part + 1L) * Events.PART;
+        int part = EventTable.part(after + 1);
+        long end = (part + 1L) * EventTable.PART;
         long until = Math.min(end, Math.min(last, after + page.room()));
         if (until <= after || page.isFull()) {
             return CompletableFuture.completedStage(null);
         }
-        return cql.all(Events.SELECT + " AND version > ? AND version <= ?", noun, id, part, after, until)
+        return cql.all(EventTable.SELECT + " AND version > ? AND version <= ?", noun, id, part, after, until)
                 .thenCompose(rows -> {
-                    boolean all = rows.stream().allMatch(row -> page.add(Events.event(row)));
+                    boolean all = rows.stream().allMatch(row -> page.add(EventTable.event(row)));
                     return !all || rows.size() < until - after
                             ? CompletableFuture.completedStage(null)
                             : events(noun, id, until, last, page);
@@ -90,7 +90,7 @@ final class EntityReads {
     }
 
     CompletionStage<Optional<EntityEvent>> applied(String noun, String id, StepKey key, Instant since) {
-        return Cql.catching(() -> Question.one(cql, nouns.get(noun).some(List.of()), id)
+        return Cql.catching(() -> NounQuery.readRow(cql, nouns.get(noun).some(List.of()), id)
                 .thenCompose(row -> row.isEmpty()
                         ? CompletableFuture.completedStage(Optional.empty())
                         : applied(
@@ -107,11 +107,11 @@ final class EntityReads {
         if (last < 1) {
             return CompletableFuture.completedStage(Optional.empty());
         }
-        int part = Events.part(last);
-        return cql.all(Events.SELECT + " AND version <= ? ORDER BY version DESC LIMIT ?", noun, id, part, last, PIECE)
+        int part = EventTable.part(last);
+        return cql.all(EventTable.SELECT + " AND version <= ? ORDER BY version DESC LIMIT ?", noun, id, part, last, EVENTS_PAGE)
                 .thenCompose(rows -> {
                     for (var row : rows) {
-                        var event = Events.event(row);
+                        var event = EventTable.event(row);
                         if (event.time().isBefore(since)) {
                             return CompletableFuture.completedStage(Optional.empty());
                         }
@@ -148,7 +148,7 @@ final class EntityReads {
 
     private CompletionStage<Page<EntityRow>> byId(
             NounTable table, RowOrder order, Filter where, int limit, @Nullable Place from) {
-        return new Question(cql, table, where, table.all(), most)
+        return new NounQuery(cql, table, where, table.all(), maxRows)
                 .rows(from == null ? null : from.id(), limit)
                 .thenApply(page -> {
                     var items = page.items();
@@ -165,11 +165,11 @@ final class EntityReads {
     // All that match are looked at, the first ones are kept.
     private CompletionStage<Page<EntityRow>> sorted(
             NounTable table, RowOrder order, Filter where, List<Sort<?>> sort, int limit, @Nullable Place from) {
-        var paths = Where.fields(where);
+        var paths = IndexFilter.fields(where);
         sort.forEach(one -> paths.add(one.field()));
         var some = table.some(paths);
         var first = new PriorityQueue<>(order.comparator().reversed());
-        return new Question(cql, table, where, some, most)
+        return new NounQuery(cql, table, where, some, maxRows)
                 .each(row -> {
                     var place = order.place(NounTable.id(row), table.entity(some, row));
                     if (from == null || order.comparator().compare(place, from) > 0) {
@@ -181,12 +181,12 @@ final class EntityReads {
                 })
                 .thenCompose(_ -> {
                     var places = first.stream().sorted(order.comparator()).toList();
-                    return standing(table, places, where, 0, PageItems.ofRows(limit), places.size() > limit);
+                    return reread(table, places, where, 0, PageItems.ofRows(limit), places.size() > limit);
                 });
     }
 
     // A piece of them at a time, until the page is full.
-    private CompletionStage<Page<EntityRow>> standing(
+    private CompletionStage<Page<EntityRow>> reread(
             NounTable table, List<Place> places, Filter where, int from, PageItems<EntityRow> page, boolean more) {
         if (from == places.size()) {
             // All are on the page, or have gone meanwhile.
@@ -194,7 +194,7 @@ final class EntityReads {
             return CompletableFuture.completedStage(new Page<>(page.items(), next));
         }
         var some = places.subList(from, Math.min(places.size(), from + page.room()));
-        return standing(table, some, where).thenCompose(rows -> {
+        return reread(table, some, where).thenCompose(rows -> {
             for (int i = 0; i < some.size(); i++) {
                 var row = rows.get(some.get(i).id());
                 if (row != null && !page.add(row)) {
@@ -202,19 +202,19 @@ final class EntityReads {
                     return CompletableFuture.completedStage(new Page<>(page.items(), next));
                 }
             }
-            return standing(table, places, where, from + some.size(), page, more);
+            return reread(table, places, where, from + some.size(), page, more);
         });
     }
 
     // As they are now: what has changed meanwhile so that it is none of them any more is left out.
-    private CompletionStage<Map<String, EntityRow>> standing(NounTable table, List<Place> places, Filter where) {
+    private CompletionStage<Map<String, EntityRow>> reread(NounTable table, List<Place> places, Filter where) {
         var all = table.all();
         var rows = new HashMap<String, EntityRow>();
-        return Together.each(
+        return Parallel.each(
                         places,
-                        AT_ONCE,
-                        place -> Question.one(cql, all, place.id())
-                                .thenAccept(found -> found.filter(NounTable::isThere)
+                        CONCURRENCY,
+                        place -> NounQuery.readRow(cql, all, place.id())
+                                .thenAccept(found -> found.filter(NounTable::exists)
                                         .ifPresent(row -> {
                                             var entity = table.row(all, row);
                                             if (Matching.test(where, table.noun(), entity.id(), entity.entity())) {
@@ -229,14 +229,14 @@ final class EntityReads {
     CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit) {
         return Cql.catching(() -> {
             var table = nouns.get(noun);
-            return new Question(cql, table, where, table.some(Where.fields(where)), most).ids(after, limit);
+            return new NounQuery(cql, table, where, table.some(IndexFilter.fields(where)), maxRows).ids(after, limit);
         });
     }
 
     CompletionStage<Long> count(String noun, Filter where) {
         return Cql.catching(() -> {
             var table = nouns.get(noun);
-            return new Question(cql, table, where, table.some(Where.fields(where)), most).count();
+            return new NounQuery(cql, table, where, table.some(IndexFilter.fields(where)), maxRows).count();
         });
     }
 
@@ -246,7 +246,7 @@ final class EntityReads {
             var tally = new Tally(table.noun(), what);
             var by = what.by();
             var field = what.field();
-            var paths = new LinkedHashSet<>(Where.fields(where));
+            var paths = new LinkedHashSet<>(IndexFilter.fields(where));
             if (by != null) {
                 paths.add(by);
             }
@@ -254,14 +254,14 @@ final class EntityReads {
                 paths.add(field);
             }
             var some = table.some(paths);
-            var question = new Question(cql, table, where, some, most);
+            var query = new NounQuery(cql, table, where, some, maxRows);
             if (by == null && field == null) {
-                return question.count().thenApply(count -> {
+                return query.count().thenApply(count -> {
                     tally.put(null, java.math.BigDecimal.valueOf(count));
                     return tally.figures(limit);
                 });
             }
-            return question.each(row -> {
+            return query.each(row -> {
                         var id = NounTable.id(row);
                         var entity = table.entity(some, row);
                         tally.add(
@@ -289,8 +289,8 @@ final class EntityReads {
             return entities(tables, at + 1, after, limit, found);
         }
         var begin = after == null || place > 0 ? null : after.id();
-        return new Question(cql, table, Filter.EVERY, table.some(List.of()), Long.MAX_VALUE)
-                .everyId(begin, limit - found.size())
+        return new NounQuery(cql, table, Filter.EVERY, table.some(List.of()), Long.MAX_VALUE)
+                .allIds(begin, limit - found.size())
                 .thenCompose(ids -> {
                     ids.forEach(id -> found.add(new EntityId(noun, id)));
                     return entities(tables, at + 1, after, limit, found);

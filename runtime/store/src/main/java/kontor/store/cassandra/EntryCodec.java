@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32C;
 import kontor.sdk.KontorException;
-import kontor.store.cassandra.Change.Cell;
-import kontor.store.cassandra.Change.Kind;
+import kontor.store.cassandra.CqlChange.Cell;
+import kontor.store.cassandra.CqlChange.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,13 +40,13 @@ final class EntryCodec {
 
     private EntryCodec() {}
 
-    static byte[] encode(Entry entry) {
+    static byte[] encode(LogEntry entry) {
         var writer = new Writer();
         writer.out.write(FORMAT);
         writer.number(entry.shard());
         writer.number(entry.sequence());
         writer.number(entry.epoch());
-        writer.number(entry.stamp());
+        writer.number(entry.writeTimestamp());
         writer.number(entry.changes().size());
         for (var change : entry.changes()) {
             writer.name(change.table());
@@ -62,7 +62,7 @@ final class EntryCodec {
     }
 
     /** Refused with KON-3003 for a newer format, KON-3014 for bytes that are damaged. */
-    static Entry decode(ByteBuffer bytes) {
+    static LogEntry decode(ByteBuffer bytes) {
         var buffer = bytes.duplicate();
         if (buffer.remaining() <= CHECK + 1) {
             throw damaged(buffer.remaining() + " bytes are too few", null);
@@ -187,20 +187,20 @@ final class EntryCodec {
             this.in = in;
         }
 
-        Entry entry() {
+        LogEntry entry() {
             int shard = count();
             long sequence = number();
             long epoch = number();
             long stamp = number();
             int size = count();
-            var changes = new ArrayList<Change>();
+            var changes = new ArrayList<CqlChange>();
             for (int i = 0; i < size; i++) {
-                changes.add(new Change(name(), Kind.values()[count()], cells(), cells()));
+                changes.add(new CqlChange(name(), Kind.values()[count()], cells(), cells()));
             }
             if (in.hasRemaining()) {
                 throw new IllegalStateException(in.remaining() + " bytes are left over");
             }
-            return new Entry(shard, sequence, epoch, stamp, changes);
+            return new LogEntry(shard, sequence, epoch, stamp, changes);
         }
 
         private long number() {

@@ -34,12 +34,12 @@ enum FieldKey {
     REAL("double");
 
     /** The most bytes of a text that is its own key. */
-    static final int LONGEST = 512;
+    static final int MAX_BYTES = 512;
     /** The key of no letters, which an index would not hold. */
     static final String EMPTY = "\u0000";
 
-    private static final int SHOWN = 64;
-    private static final long FARTHEST = 9_000_000_000_000_000L;
+    private static final int PREFIX_LENGTH = 64;
+    private static final long MAX_SECONDS = 9_000_000_000_000_000L;
     private static final long MILLIS = 1_000;
 
     private final String type;
@@ -54,7 +54,7 @@ enum FieldKey {
     }
 
     /** Whether the key is the field's column itself. */
-    boolean own() {
+    boolean usesFieldColumn() {
         return this == WHOLE || this == FLAG;
     }
 
@@ -111,9 +111,9 @@ enum FieldKey {
         if (text.isEmpty()) {
             return EMPTY;
         }
-        return text.length() <= LONGEST / 3 || text.getBytes(StandardCharsets.UTF_8).length <= LONGEST
+        return text.length() <= MAX_BYTES / 3 || text.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES
                 ? text
-                : text.substring(0, Character.isHighSurrogate(text.charAt(SHOWN - 1)) ? SHOWN - 1 : SHOWN)
+                : text.substring(0, Character.isHighSurrogate(text.charAt(PREFIX_LENGTH - 1)) ? PREFIX_LENGTH - 1 : PREFIX_LENGTH)
                         + "#"
                         + Ids.hash(text);
     }
@@ -146,6 +146,6 @@ enum FieldKey {
 
     /** Milliseconds since 1970, for any instant. */
     static long millis(Instant time) {
-        return Math.clamp(time.getEpochSecond(), -FARTHEST, FARTHEST) * MILLIS + time.getNano() / 1_000_000;
+        return Math.clamp(time.getEpochSecond(), -MAX_SECONDS, MAX_SECONDS) * MILLIS + time.getNano() / 1_000_000;
     }
 }

@@ -20,18 +20,18 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
-import kontor.store.cassandra.MessagePlans.Place;
+import kontor.store.cassandra.MessagePlans.Location;
 import kontor.store.cassandra.PagePlans.Counts;
 
 /** Reads what a batch needs for its planning: whether its messages are there, and runs that are not remembered. */
 final class Lookups {
     /** How many keys one statement asks for. */
-    static final int AT_ONCE = 50;
+    static final int KEYS_PER_QUERY = 50;
 
     private static final String IDENTITIES =
             "SELECT id, source, position, type FROM " + ShardTables.IDENTITY + " WHERE id IN ?";
     private static final String STEP = "SELECT body FROM " + ShardTables.RUN + " WHERE id = ? AND step = ?";
-    private static final String DUES = "second, nano, kind, id";
+    private static final String DUE_COLUMNS = "second, nano, kind, id";
     private static final String PAGE_RUNS =
             "SELECT run FROM " + ShardTables.RUNS + " WHERE bucket = ? AND slot = ? AND position = ?";
 
@@ -45,14 +45,14 @@ final class Lookups {
     private final Set<String> ids = new LinkedHashSet<>();
     private final Set<String> started = new HashSet<>();
     private final Set<String> missing = new LinkedHashSet<>();
-    private final Set<Answer> unsure = new LinkedHashSet<>();
+    private final Set<StepId> unsure = new LinkedHashSet<>();
     private final Set<String> undelayed = new LinkedHashSet<>();
     private final Set<String> reopened = new LinkedHashSet<>();
 
-    private record Answer(String run, int step) {}
+    private record StepId(String run, int step) {}
 
     /** A step that was read. */
-    record FoundStep(String run, StepRecord step) {}
+    record RunStep(String run, StepRecord step) {}
 
     /**
      * What was found.
@@ -63,13 +63,13 @@ final class Lookups {
      * @param delayed when delayed messages are due, by id
      * @param pages counts of pages that have no open run, by position
      */
-    record Found(
-            Map<String, Place> messages,
-            List<KeptRun> runs,
-            List<FoundStep> steps,
+    record Result(
+            Map<String, Location> messages,
+            List<StoredRun> runs,
+            List<RunStep> steps,
             Map<String, Instant> delayed,
             Map<Long, Counts> pages) {
-        static final Found NOTHING = new Found(Map.of(), List.of(), List.of(), Map.of(), Map.of());
+        static final Result NOTHING = new Result(Map.of(), List.of(), List.of(), Map.of(), Map.of());
     }
 
     Lookups(int shard, Cql cql, MessagePlans messages, DuePlans due, RunPlans runs, PagePlans pages) {
@@ -82,38 +82,38 @@ final class Lookups {
     }
 
     /** Reads what these writes need. */
-    CompletionStage<Found> look(List<? extends Write> writes) {
-        writes.forEach(this::note);
+    CompletionStage<Result> read(List<? extends Write> writes) {
+        writes.forEach(this::collect);
         var identities = identities();
         var found = runs(missing);
-        var steps = Together.all(unsure, this::step);
+        var steps = Parallel.all(unsure, this::step);
         var delayed = delayed();
         return identities
-                .thenCombine(found, (there, kept) -> new Found(there, kept, List.of(), Map.of(), Map.of()))
+                .thenCombine(found, (locations, stored) -> new Result(locations, stored, List.of(), Map.of(), Map.of()))
                 .thenCombine(
                         steps,
-                        (so, more) -> new Found(
-                                so.messages(),
-                                so.runs(),
+                        (partial, more) -> new Result(
+                                partial.messages(),
+                                partial.runs(),
                                 more.stream().flatMap(List::stream).toList(),
                                 Map.of(),
                                 Map.of()))
-                .thenCombine(delayed, (so, dues) -> new Found(so.messages(), so.runs(), so.steps(), dues, Map.of()))
-                .thenCompose(so -> pages(so.runs())
-                        .thenApply(counts -> new Found(so.messages(), so.runs(), so.steps(), so.delayed(), counts)));
+                .thenCombine(delayed, (partial, dues) -> new Result(partial.messages(), partial.runs(), partial.steps(), dues, Map.of()))
+                .thenCompose(partial -> pages(partial.runs())
+                        .thenApply(counts -> new Result(partial.messages(), partial.runs(), partial.steps(), partial.delayed(), counts)));
     }
 
-    private void note(Write write) {
+    private void collect(Write write) {
         switch (write) {
             case Stored stored ->
                 stored.caused().forEach(caused -> ids.add(caused.message().id()));
-            case ShardRecord record -> record.events().forEach(this::note);
-            case Pruned pruned -> pruned.old().forEach(old -> old.runs().forEach(this::need));
+            case ShardRecord record -> record.events().forEach(this::collect);
+            case PruneRequest pruned -> pruned.candidates().forEach(old -> old.runs().forEach(this::need));
             default -> throw new IllegalArgumentException("not a write of a shard: " + write);
         }
     }
 
-    private void note(ShardEvent event) {
+    private void collect(ShardEvent event) {
         switch (event) {
             case ShardEvent.Accepted(Message message, var begun) -> {
                 ids.add(message.id());
@@ -136,8 +136,8 @@ final class Lookups {
             case ShardEvent.Awaiting(var run, var _, var _, var _, var _) -> need(run);
             case ShardEvent.Answered(var run, var step, var _, var _) -> {
                 need(run);
-                if (!started.contains(run) && runs.isUnsure(run, step)) {
-                    unsure.add(new Answer(run, step));
+                if (!started.contains(run) && runs.needsRead(run, step)) {
+                    unsure.add(new StepId(run, step));
                 }
             }
             case ShardEvent.Undelayed(var message) -> {
@@ -159,30 +159,30 @@ final class Lookups {
 
     // --- reading
 
-    private CompletionStage<Map<String, Place>> identities() {
-        return Together.all(Together.chunks(ids, AT_ONCE), chunk -> cql.all(IDENTITIES, chunk))
+    private CompletionStage<Map<String, Location>> identities() {
+        return Parallel.all(Parallel.chunks(ids, KEYS_PER_QUERY), chunk -> cql.all(IDENTITIES, chunk))
                 .thenApply(pages -> {
-                    var there = new HashMap<String, Place>();
+                    var locations = new HashMap<String, Location>();
                     pages.stream()
                             .flatMap(List::stream)
-                            .forEach(row -> there.put(
+                            .forEach(row -> locations.put(
                                     MessagePlans.identity(
                                             ShardTables.string(row, "source"), ShardTables.string(row, "id")),
-                                    new Place(row.getLong("position"), ShardTables.string(row, "type"))));
-                    return there;
+                                    new Location(row.getLong("position"), ShardTables.string(row, "type"))));
+                    return locations;
                 });
     }
 
-    private CompletionStage<List<KeptRun>> runs(Collection<String> wanted) {
-        return Together.all(Together.chunks(wanted, AT_ONCE), chunk -> cql.all(KeptRun.BY_IDS, chunk))
+    private CompletionStage<List<StoredRun>> runs(Collection<String> wanted) {
+        return Parallel.all(Parallel.chunks(wanted, KEYS_PER_QUERY), chunk -> cql.all(StoredRun.BY_IDS, chunk))
                 .thenApply(pages ->
-                        pages.stream().flatMap(List::stream).map(KeptRun::of).toList());
+                        pages.stream().flatMap(List::stream).map(StoredRun::of).toList());
     }
 
-    private CompletionStage<List<FoundStep>> step(Answer answer) {
+    private CompletionStage<List<RunStep>> step(StepId answer) {
         return cql.first(STEP, answer.run(), answer.step())
                 .thenApply(row -> row
-                        .map(found -> new FoundStep(
+                        .map(found -> new RunStep(
                                 answer.run(), Wire.read(ShardTables.bytes(found, "body"), StepRecord.class)))
                         .stream()
                         .toList());
@@ -200,34 +200,34 @@ final class Lookups {
         CompletionStage<Void> near = last == null
                 ? CompletableFuture.completedStage(null)
                 : delayed(ShardTables.dueBucket(last), last, found);
-        return near.thenCompose(_ -> Together.each(buckets, 1, bucket -> delayed(bucket, Instant.MIN, found)))
+        return near.thenCompose(_ -> Parallel.each(buckets, 1, bucket -> delayed(bucket, Instant.MIN, found)))
                 .thenApply(_ -> found);
     }
 
     private CompletionStage<Void> delayed(long bucket, Instant from, Map<String, Instant> found) {
         return undelayed.isEmpty()
                 ? CompletableFuture.completedStage(null)
-                : ShardSlices.due(cql, DUES, shard, bucket, from, Instant.MAX)
+                : ShardSlices.due(cql, DUE_COLUMNS, shard, bucket, from, Instant.MAX)
                         .thenAccept(rows -> rows.forEach(row -> take(row, found)));
     }
 
     private void take(Row row, Map<String, Instant> found) {
         var id = ShardTables.string(row, "id");
         if (DuePlans.OF_MESSAGE.equals(row.getString("kind"))
-                && (undelayed.remove(id) || found.size() < DuePlans.REMEMBERED / 2)) {
+                && (undelayed.remove(id) || found.size() < DuePlans.MAX_CACHED / 2)) {
             found.put(id, Instant.ofEpochSecond(row.getLong("second"), row.getInt("nano")));
         }
     }
 
     // A row's run is tried again after all of its page's runs had ended: the page's counts are nowhere but in them.
-    private CompletionStage<Map<Long, Counts>> pages(List<KeptRun> found) {
+    private CompletionStage<Map<Long, Counts>> pages(List<StoredRun> found) {
         var closed = new ArrayList<Long>();
-        for (var kept : found) {
-            if (reopened.contains(kept.run().id()) && !pages.isOpen(kept.position())) {
-                closed.add(kept.position());
+        for (var stored : found) {
+            if (reopened.contains(stored.run().id()) && !pages.isOpen(stored.position())) {
+                closed.add(stored.position());
             }
         }
-        return Together.all(new LinkedHashSet<>(closed), this::counts).thenApply(counts -> {
+        return Parallel.all(new LinkedHashSet<>(closed), this::counts).thenApply(counts -> {
             var result = new HashMap<Long, Counts>();
             counts.forEach(result::putAll);
             return result;
@@ -235,12 +235,12 @@ final class Lookups {
     }
 
     private CompletionStage<Map<Long, Counts>> counts(long position) {
-        return cql.all(PAGE_RUNS, Position.bucket(position), ShardTables.ofFeed(shard), position)
+        return cql.all(PAGE_RUNS, Position.bucket(position), ShardTables.feedPartition(shard), position)
                 .thenCompose(rows -> runs(
                         rows.stream().map(row -> ShardTables.string(row, "run")).toList()))
-                .thenApply(kept -> {
+                .thenApply(stored -> {
                     var counts = Counts.NONE;
-                    for (var one : kept) {
+                    for (var one : stored) {
                         counts = counts.plus(one.run().state(), 1);
                     }
                     return Map.of(position, counts);

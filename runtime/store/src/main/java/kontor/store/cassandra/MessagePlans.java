@@ -17,26 +17,26 @@ final class MessagePlans {
 
     private final int shard;
     private final Slots slots;
-    private final Has has;
-    private final List<Change> waiting = new ArrayList<>();
-    private final Map<String, Place> there = new HashMap<>();
-    private final Set<String> fresh = new HashSet<>();
+    private final BucketIndex bucketIndex;
+    private final List<CqlChange> unwritten = new ArrayList<>();
+    private final Map<String, Location> stored = new HashMap<>();
+    private final Set<String> added = new HashSet<>();
     private final Map<String, String> pendingTypes = new HashMap<>();
 
     /** Where a message is. */
-    record Place(long position, String type) {}
+    record Location(long position, String type) {}
 
-    MessagePlans(int shard, Slots slots, Has has) {
+    MessagePlans(int shard, Slots slots, BucketIndex bucketIndex) {
         this.shard = shard;
         this.slots = slots;
-        this.has = has;
+        this.bucketIndex = bucketIndex;
     }
 
     /** A batch begins; these of its messages are in the store. */
-    void begin(Map<String, Place> found) {
-        fresh.clear();
-        there.clear();
-        there.putAll(found);
+    void begin(Map<String, Location> found) {
+        added.clear();
+        stored.clear();
+        stored.putAll(found);
     }
 
     static String identity(String source, String id) {
@@ -44,35 +44,35 @@ final class MessagePlans {
     }
 
     boolean has(String identity) {
-        return fresh.contains(identity) || there.containsKey(identity);
+        return added.contains(identity) || stored.containsKey(identity);
     }
 
     boolean isPending(String identity) {
-        return slots.has(Kind.PENDING, identity);
+        return slots.has(SlotKind.PENDING, identity);
     }
 
-    Place append(Message message, Instant arrival, boolean pending) {
-        long position = Position.next(slots.n(Kind.HEAD, LAST), arrival, shard);
-        slots.put(Kind.HEAD, LAST, position, 0);
+    Location append(Message message, Instant arrival, boolean pending) {
+        long position = Position.next(slots.n(SlotKind.HEAD, LAST), arrival, shard);
+        slots.put(SlotKind.HEAD, LAST, position, 0);
         var type = message.type();
-        waiting.add(Change.insert(
+        unwritten.add(CqlChange.insert(
                 ShardTables.MESSAGE,
                 ShardTables.messageKey(position, type),
-                List.of(Change.cell("body", Wire.write(message, Message.class)))));
-        waiting.add(Change.insert(ShardTables.FEED, ShardTables.feedKey(position), List.of(Change.cell("type", type))));
-        waiting.add(Change.insert(
+                List.of(CqlChange.cell("body", Wire.write(message, Message.class)))));
+        unwritten.add(CqlChange.insert(ShardTables.FEED, ShardTables.feedKey(position), List.of(CqlChange.cell("type", type))));
+        unwritten.add(CqlChange.insert(
                 ShardTables.IDENTITY,
-                List.of(Change.cell("id", message.id()), Change.cell("source", message.source())),
-                List.of(Change.cell("position", position), Change.cell("type", type))));
+                List.of(CqlChange.cell("id", message.id()), CqlChange.cell("source", message.source())),
+                List.of(CqlChange.cell("position", position), CqlChange.cell("type", type))));
         var bucket = Position.bucket(position);
-        has.note(ShardTables.MESSAGES, bucket, ShardTables.ofFeed(shard));
-        has.note(ShardTables.type(type), bucket, ShardTables.ofType(shard));
-        fresh.add(message.identity());
+        bucketIndex.add(ShardTables.MESSAGES, bucket, ShardTables.feedPartition(shard));
+        bucketIndex.add(ShardTables.type(type), bucket, ShardTables.typePartition(shard));
+        added.add(message.identity());
         if (pending) {
-            slots.put(Kind.PENDING, message.identity(), position, 0, ShardTables.utf8(type));
+            slots.put(SlotKind.PENDING, message.identity(), position, 0, ShardTables.utf8(type));
             pendingTypes.put(message.identity(), type);
         }
-        return new Place(position, type);
+        return new Location(position, type);
     }
 
     /** A pending message that is in the table. */
@@ -82,33 +82,33 @@ final class MessagePlans {
 
     /** A pending message gets its runs; null when it is not pending. */
     @Nullable
-    Place dispatch(String identity) {
+    Location dispatch(String identity) {
         var type = pendingTypes.remove(identity);
         if (type == null) {
             return null;
         }
-        var place = new Place(slots.n(Kind.PENDING, identity), type);
-        slots.remove(Kind.PENDING, identity);
-        return place;
+        var location = new Location(slots.n(SlotKind.PENDING, identity), type);
+        slots.remove(SlotKind.PENDING, identity);
+        return location;
     }
 
     /** Deletes a message. */
-    void drop(Pruned.Old old) {
-        waiting.add(Change.delete(ShardTables.MESSAGE, ShardTables.messageKey(old.position(), old.type())));
-        waiting.add(Change.delete(ShardTables.FEED, ShardTables.feedKey(old.position())));
-        waiting.add(Change.delete(
-                ShardTables.IDENTITY, List.of(Change.cell("id", old.id()), Change.cell("source", old.source()))));
+    void drop(PruneRequest.Candidate old) {
+        unwritten.add(CqlChange.delete(ShardTables.MESSAGE, ShardTables.messageKey(old.position(), old.type())));
+        unwritten.add(CqlChange.delete(ShardTables.FEED, ShardTables.feedKey(old.position())));
+        unwritten.add(CqlChange.delete(
+                ShardTables.IDENTITY, List.of(CqlChange.cell("id", old.id()), CqlChange.cell("source", old.source()))));
         if (!old.runs().isEmpty()) {
-            waiting.add(Change.delete(ShardTables.RUNS, ShardTables.feedKey(old.position())));
+            unwritten.add(CqlChange.delete(ShardTables.RUNS, ShardTables.feedKey(old.position())));
         }
         var identity = identity(old.source(), old.id());
-        fresh.remove(identity);
-        there.remove(identity);
-        has.forget();
+        added.remove(identity);
+        stored.remove(identity);
+        bucketIndex.clearCache();
     }
 
-    void flush(List<Change> changes) {
-        changes.addAll(waiting);
-        waiting.clear();
+    void flush(List<CqlChange> changes) {
+        changes.addAll(unwritten);
+        unwritten.clear();
     }
 }

@@ -21,7 +21,7 @@ import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.port.Store.RunBrief;
 import kontor.kernel.where.Matching;
-import kontor.store.cassandra.MessagePlans.Place;
+import kontor.store.cassandra.MessagePlans.Location;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the message log, on any node. */
@@ -30,9 +30,9 @@ final class MessageReads {
      * Messages become visible in another order than that of their positions, as nodes write beside each other. Whoever follows the
      * log reads what is newer than this only later, so that it passes nothing over.
      */
-    private static final Duration SETTLED = Duration.ofMillis(500);
+    private static final Duration SETTLE_TIME = Duration.ofMillis(500);
 
-    private static final int ARRIVED_AT_ONCE = 200;
+    private static final int ARRIVED_PAGE = 200;
     private static final String BY_IDENTITY =
             "SELECT position, type FROM " + ShardTables.IDENTITY + " WHERE id = ? AND source = ?";
     private static final String BY_ID = "SELECT position, type FROM " + ShardTables.IDENTITY + " WHERE id = ?";
@@ -42,89 +42,89 @@ final class MessageReads {
             "SELECT run, n FROM " + ShardTables.RUNS + " WHERE bucket = ? AND slot = ? AND position = ?";
 
     private final Cql cql;
-    private final Lists lists;
+    private final BucketedLists lists;
 
     /** A message and its position. */
-    private record Found(long position, Message message) {}
+    private record PositionedMessage(long position, Message message) {}
 
     MessageReads(Cql cql) {
         this.cql = cql;
-        this.lists = new Lists(cql);
+        this.lists = new BucketedLists(cql);
     }
 
     // --- single messages
 
     CompletionStage<Optional<LoggedMessage>> message(String source, String id) {
-        return cql.first(BY_IDENTITY, id, source).thenCompose(row -> logged(row.map(MessageReads::place)));
+        return cql.first(BY_IDENTITY, id, source).thenCompose(row -> logged(row.map(MessageReads::location)));
     }
 
     CompletionStage<Optional<LoggedMessage>> message(String id) {
         return cql.all(BY_ID, id)
                 .thenCompose(rows ->
-                        logged(rows.stream().map(MessageReads::place).min(Comparator.comparingLong(Place::position))));
+                        logged(rows.stream().map(MessageReads::location).min(Comparator.comparingLong(Location::position))));
     }
 
-    private static Place place(Row row) {
-        return new Place(row.getLong("position"), ShardTables.string(row, "type"));
+    private static Location location(Row row) {
+        return new Location(row.getLong("position"), ShardTables.string(row, "type"));
     }
 
-    private static Found found(Row row) {
-        return new Found(row.getLong("position"), Wire.read(ShardTables.bytes(row, "body"), Message.class));
+    private static PositionedMessage found(Row row) {
+        return new PositionedMessage(row.getLong("position"), Wire.read(ShardTables.bytes(row, "body"), Message.class));
     }
 
-    private CompletionStage<Optional<LoggedMessage>> logged(Optional<Place> place) {
-        return place.isEmpty()
+    private CompletionStage<Optional<LoggedMessage>> logged(Optional<Location> location) {
+        return location.isEmpty()
                 ? CompletableFuture.completedStage(Optional.empty())
-                : found(place.get())
+                : found(location.get())
                         .thenCompose(found -> found.isEmpty()
                                 ? CompletableFuture.completedStage(Optional.empty())
                                 : logged(found.get()).thenApply(Optional::of));
     }
 
-    private CompletionStage<Optional<Found>> found(Place place) {
+    private CompletionStage<Optional<PositionedMessage>> found(Location location) {
         return cql.first(
                         BODY,
-                        place.type(),
-                        Position.bucket(place.position()),
-                        ShardTables.ofType(Position.shard(place.position())),
-                        place.position())
+                        location.type(),
+                        Position.bucket(location.position()),
+                        ShardTables.typePartition(Position.shard(location.position())),
+                        location.position())
                 .thenApply(row -> row.map(MessageReads::found));
     }
 
     /** The message at a place; empty when it has gone. */
-    CompletionStage<Optional<Message>> at(Place place) {
-        return found(place).thenApply(found -> found.map(Found::message));
+    CompletionStage<Optional<Message>> at(Location location) {
+        return found(location).thenApply(found -> found.map(PositionedMessage::message));
     }
 
-    private CompletionStage<LoggedMessage> logged(Found found) {
+    private CompletionStage<LoggedMessage> logged(PositionedMessage found) {
         return runs(found.position())
-                .thenCompose(ids -> Together.all(ids, id -> cql.first(KeptRun.BY_ID, id)))
+                .thenCompose(ids -> Parallel.all(ids, id -> cql.first(StoredRun.BY_ID, id)))
                 .thenApply(rows -> new LoggedMessage(
                         found.position(),
                         found.message(),
                         rows.stream()
                                 .flatMap(Optional::stream)
-                                .map(row -> KeptRun.of(row).run())
+                                .map(row -> StoredRun.of(row).run())
                                 .map(run -> new RunBrief(run.id(), run.rule(), run.state(), run.result(), run.error()))
                                 .toList()));
     }
 
     /** The ids of the runs of the message at a position, in order. */
     CompletionStage<List<String>> runs(long position) {
-        return cql.all(RUNS, Position.bucket(position), ShardTables.ofFeed(Position.shard(position)), position)
+        return cql.all(RUNS, Position.bucket(position), ShardTables.feedPartition(Position.shard(position)), position)
                 .thenApply(rows -> rows.stream()
                         .sorted(Comparator.comparingInt(row -> row.getInt("n")))
                         .map(row -> ShardTables.string(row, "run"))
                         .toList());
     }
 
-    private CompletionStage<List<LoggedMessage>> logged(Collection<Found> found) {
-        return Together.all(found, this::logged);
+    private CompletionStage<List<LoggedMessage>> logged(Collection<PositionedMessage> found) {
+        return Parallel.all(found, this::logged);
     }
 
     // A message may go between its place in a list and its body.
-    private CompletionStage<List<Found>> bodies(List<Place> places) {
-        return Together.all(places, this::found)
+    private CompletionStage<List<PositionedMessage>> bodies(List<Location> locations) {
+        return Parallel.all(locations, this::found)
                 .thenApply(found -> found.stream().flatMap(Optional::stream).toList());
     }
 
@@ -133,14 +133,14 @@ final class MessageReads {
     CompletionStage<Page<LoggedMessage>> messages(
             @Nullable String type, @Nullable Instant since, int limit, @Nullable String cursor) {
         var page = PageItems.ofMessages(limit);
-        return Cursors.of(cursor)
+        return ListCursors.of(cursor)
                 .thenCompose(before -> older(type, since, before.position(), page))
                 .thenApply(_ -> {
                     var items = page.items();
                     return new Page<>(
                             items,
                             page.isFull() && !items.isEmpty()
-                                    ? Cursors.of(items.getLast().position(), 0)
+                                    ? ListCursors.of(items.getLast().position(), 0)
                                     : null);
                 });
     }
@@ -151,8 +151,8 @@ final class MessageReads {
             return CompletableFuture.completedStage(null);
         }
         long from = since == null ? 0 : Position.first(since);
-        int asked = page.room();
-        return (type == null ? olderOfAll(before, from, asked) : olderOfType(type, before, from, asked))
+        int pageSize = page.room();
+        return (type == null ? olderOfAll(before, from, pageSize) : olderOfType(type, before, from, pageSize))
                 .thenCompose(read -> {
                     var found = read.stream()
                             .flatMap(one -> one.found().stream())
@@ -161,7 +161,7 @@ final class MessageReads {
                             .toList();
                     return logged(found).thenCompose(messages -> {
                         boolean all = messages.stream().allMatch(page::add);
-                        return !all || read.size() < asked
+                        return !all || read.size() < pageSize
                                 ? CompletableFuture.completedStage(null)
                                 : older(type, since, read.getLast().position(), page);
                     });
@@ -169,34 +169,34 @@ final class MessageReads {
     }
 
     /** A place in a list, and the message there; none when it has just gone. */
-    private record Listed(long position, Optional<Found> found) {}
+    private record ListItem(long position, Optional<PositionedMessage> found) {}
 
-    private CompletionStage<List<Listed>> olderOfAll(long before, long from, int limit) {
-        var search = new Lists.Search<>(
+    private CompletionStage<List<ListItem>> olderOfAll(long before, long from, int limit) {
+        var search = new BucketedLists.Search<>(
                 ShardTables.MESSAGES,
                 true,
                 Position.bucket(from),
                 Position.bucket(before),
-                (partition, most) ->
-                        ShardSlices.feed(cql, partition, from, before - 1).highest(most),
-                MessageReads::place,
-                Comparator.comparingLong(Place::position).reversed());
+                (partition, max) ->
+                        ShardSlices.feed(cql, partition, from, before - 1).highest(max),
+                MessageReads::location,
+                Comparator.comparingLong(Location::position).reversed());
         return lists.read(search, limit)
-                .thenCompose(places -> Together.all(
-                        places, place -> found(place).thenApply(found -> new Listed(place.position(), found))));
+                .thenCompose(locations -> Parallel.all(
+                        locations, location -> found(location).thenApply(found -> new ListItem(location.position(), found))));
     }
 
-    private CompletionStage<List<Listed>> olderOfType(String type, long before, long from, int limit) {
+    private CompletionStage<List<ListItem>> olderOfType(String type, long before, long from, int limit) {
         return lists.read(
-                new Lists.Search<Listed>(
+                new BucketedLists.Search<ListItem>(
                         ShardTables.type(type),
                         true,
                         Position.bucket(from),
                         Position.bucket(before),
-                        (partition, most) -> ShardSlices.ofType(cql, type, partition, from, before - 1)
-                                .highest(most),
-                        row -> new Listed(row.getLong("position"), Optional.of(found(row))),
-                        Comparator.comparingLong(Listed::position).reversed()),
+                        (partition, max) -> ShardSlices.ofType(cql, type, partition, from, before - 1)
+                                .highest(max),
+                        row -> new ListItem(row.getLong("position"), Optional.of(found(row))),
+                        Comparator.comparingLong(ListItem::position).reversed()),
                 limit);
     }
 
@@ -213,22 +213,22 @@ final class MessageReads {
 
     private CompletionStage<List<Message>> arrived(
             String type, Predicate<Message> matches, long after, int limit, List<Message> found) {
-        var search = new Lists.Search<>(
+        var search = new BucketedLists.Search<>(
                 ShardTables.type(type),
                 false,
                 Position.bucket(Math.max(0, after)),
                 Position.bucket(Long.MAX_VALUE),
-                (partition, most) -> ShardSlices.ofType(cql, type, partition, after + 1, Long.MAX_VALUE)
-                        .lowest(most),
+                (partition, max) -> ShardSlices.ofType(cql, type, partition, after + 1, Long.MAX_VALUE)
+                        .lowest(max),
                 MessageReads::found,
-                Comparator.comparingLong(Found::position));
-        return lists.read(search, ARRIVED_AT_ONCE).thenCompose(read -> {
+                Comparator.comparingLong(PositionedMessage::position));
+        return lists.read(search, ARRIVED_PAGE).thenCompose(read -> {
             read.stream()
-                    .map(Found::message)
+                    .map(PositionedMessage::message)
                     .filter(matches)
                     .limit(limit - found.size())
                     .forEach(found::add);
-            return read.size() < ARRIVED_AT_ONCE || found.size() >= limit
+            return read.size() < ARRIVED_PAGE || found.size() >= limit
                     ? CompletableFuture.completedStage(found)
                     : arrived(type, matches, read.getLast().position(), limit, found);
         });
@@ -242,10 +242,10 @@ final class MessageReads {
                 return CompletableFuture.completedStage(List.of());
             }
             long last = read.getLast().position();
-            long settles = Position.time(last) + SETTLED.toMillis() - System.currentTimeMillis();
+            long settles = Position.time(last) + SETTLE_TIME.toMillis() - System.currentTimeMillis();
             return settles <= 0
                     ? logged(read, PageItems.ofMessages(limit))
-                    : later(Math.min(settles, SETTLED.toMillis()))
+                    : pause(Math.min(settles, SETTLE_TIME.toMillis()))
                             .thenCompose(_ -> newer(position, limit))
                             .thenCompose(again -> logged(
                                     again.stream()
@@ -256,45 +256,45 @@ final class MessageReads {
     }
 
     // The messages of these places, as many as a page has room for.
-    private CompletionStage<List<LoggedMessage>> logged(List<Place> places, PageItems<LoggedMessage> page) {
-        if (places.isEmpty() || page.isFull()) {
+    private CompletionStage<List<LoggedMessage>> logged(List<Location> locations, PageItems<LoggedMessage> page) {
+        if (locations.isEmpty() || page.isFull()) {
             return CompletableFuture.completedStage(page.items());
         }
-        int some = Math.min(places.size(), page.room());
-        return bodies(places.subList(0, some)).thenCompose(this::logged).thenCompose(messages -> {
+        int some = Math.min(locations.size(), page.room());
+        return bodies(locations.subList(0, some)).thenCompose(this::logged).thenCompose(messages -> {
             var all = messages.stream().allMatch(page::add);
-            return logged(all ? places.subList(some, places.size()) : List.of(), page);
+            return logged(all ? locations.subList(some, locations.size()) : List.of(), page);
         });
     }
 
-    private static CompletionStage<Void> later(long millis) {
+    private static CompletionStage<Void> pause(long millis) {
         return new CompletableFuture<Void>().completeOnTimeout(null, millis, TimeUnit.MILLISECONDS);
     }
 
-    private CompletionStage<List<Place>> newer(long after, int limit) {
+    private CompletionStage<List<Location>> newer(long after, int limit) {
         return lists.read(
-                new Lists.Search<>(
+                new BucketedLists.Search<>(
                         ShardTables.MESSAGES,
                         false,
                         Position.bucket(Math.max(0, after)),
                         Position.bucket(Long.MAX_VALUE),
-                        (partition, most) -> ShardSlices.feed(cql, partition, after + 1, Long.MAX_VALUE)
-                                .lowest(most),
-                        MessageReads::place,
-                        Comparator.comparingLong(Place::position)),
+                        (partition, max) -> ShardSlices.feed(cql, partition, after + 1, Long.MAX_VALUE)
+                                .lowest(max),
+                        MessageReads::location,
+                        Comparator.comparingLong(Location::position)),
                 limit);
     }
 
     CompletionStage<Long> lastPosition() {
-        var search = new Lists.Search<>(
+        var search = new BucketedLists.Search<>(
                 ShardTables.MESSAGES,
                 true,
                 0,
                 Position.bucket(Long.MAX_VALUE),
-                (partition, most) ->
-                        ShardSlices.feed(cql, partition, 0, Long.MAX_VALUE).highest(most),
-                MessageReads::place,
-                Comparator.comparingLong(Place::position).reversed());
+                (partition, max) ->
+                        ShardSlices.feed(cql, partition, 0, Long.MAX_VALUE).highest(max),
+                MessageReads::location,
+                Comparator.comparingLong(Location::position).reversed());
         return lists.read(search, 1)
                 .thenApply(found -> found.isEmpty() ? 0L : found.getFirst().position());
     }

@@ -26,69 +26,69 @@ import kontor.store.cassandra.NounTable.Selection;
  * among those that the other indexes let pass; when too few of them match, all that match are looked at.
  */
 final class NearestRows {
-    private static final int AT_ONCE = 16;
+    private static final int CONCURRENCY = 16;
 
-    private final Meanings meanings;
+    private final CassandraEmbeddings embeddings;
     private final Cql cql;
     private final NounTable table;
     private final float[] wanted;
     private final Filter filter;
     private final int limit;
     private final Limits limits;
-    private final Selection whole;
+    private final Selection wholeRows;
     private volatile SearchSize size;
 
     /**
      * How much is looked at.
      *
-     * @param few up to so many rows of a noun all are looked at
-     * @param first candidates that are asked for at first, at least
-     * @param most candidates that are asked for at most: Cassandra gives no more than 1,000
-     * @param scanned rows whose vectors are read at most
+     * @param exactUpTo up to so many rows of a noun all are looked at
+     * @param minCandidates candidates that are asked for at first, at least
+     * @param maxCandidates candidates that are asked for at most: Cassandra gives no more than 1,000
+     * @param maxScanned rows whose vectors are read at most
      */
-    record Limits(long few, int first, int most, long scanned) {
-        static final Limits USUAL = new Limits(4_000, 64, 1_000, 100_000);
+    record Limits(long exactUpTo, int minCandidates, int maxCandidates, long maxScanned) {
+        static final Limits DEFAULT = new Limits(4_000, 64, 1_000, 100_000);
     }
 
     private record Candidate(String id, double score) {}
 
-    NearestRows(Meanings meanings, NounTable table, float[] wanted, Filter filter, int limit, Limits limits) {
-        this.meanings = meanings;
-        this.cql = meanings.cql();
+    NearestRows(CassandraEmbeddings embeddings, NounTable table, float[] wanted, Filter filter, int limit, Limits limits) {
+        this.embeddings = embeddings;
+        this.cql = embeddings.cql();
         this.table = table;
         this.wanted = wanted;
         this.filter = filter;
         this.limit = limit;
         this.limits = limits;
-        this.whole = Meanings.meant(table, table.all(), wanted.length);
+        this.wholeRows = CassandraEmbeddings.withEmbedding(table, table.all(), wanted.length);
         this.size = new SearchSize(table.noun().name(), limit);
     }
 
     CompletionStage<List<Scored>> find() {
-        var where = Where.of(table, filter);
-        if (!meanings.columns().lengths(table).contains(wanted.length)) {
-            return nothing();
+        var where = IndexFilter.of(table, filter);
+        if (!embeddings.columns().lengths(table).contains(wanted.length)) {
+            return emptyOrWrongLength();
         }
-        return Question.kept(cql, table)
-                .thenCompose(rows -> rows <= limits.few() || limit > limits.most() || where.ids() != null
+        return NounQuery.storedCount(cql, table)
+                .thenCompose(rows -> rows <= limits.exactUpTo() || limit > limits.maxCandidates() || where.ids() != null
                         ? scan(false)
                         : byIndex(
                                 wanted.length,
-                                () -> ask(where, Math.min(limits.most(), Math.max(limits.first(), limit * 2))),
+                                () -> searchIndex(where, Math.min(limits.maxCandidates(), Math.max(limits.minCandidates(), limit * 2))),
                                 () -> scan(true)))
-                .thenCompose(found -> found.isEmpty() ? nothing() : CompletableFuture.completedStage(found));
+                .thenCompose(found -> found.isEmpty() ? emptyOrWrongLength() : CompletableFuture.completedStage(found));
     }
 
     // --- all that match
 
     private CompletionStage<List<Scored>> scan(boolean inPlaceOfIndex) {
         size = new SearchSize(table.noun().name(), limit);
-        var some = Meanings.meant(table, table.some(Where.fields(filter)), wanted.length);
+        var some = CassandraEmbeddings.withEmbedding(table, table.some(IndexFilter.fields(filter)), wanted.length);
         var best = new PriorityQueue<>(Comparator.comparingDouble(Candidate::score));
-        var question = new Question(cql, table, filter, some, limits.scanned());
-        return (inPlaceOfIndex ? question.inPlaceOfIndex() : question)
+        var query = new NounQuery(cql, table, filter, some, limits.maxScanned());
+        return (inPlaceOfIndex ? query.asIndexFallback() : query)
                 .each(row -> {
-                    var vector = Meanings.vector(some, row, wanted.length);
+                    var vector = CassandraEmbeddings.vector(some, row, wanted.length);
                     if (vector != null) {
                         best.add(new Candidate(NounTable.id(row), Vectors.cosine(vector, wanted)));
                         if (best.size() > limit) {
@@ -96,7 +96,7 @@ final class NearestRows {
                         }
                     }
                 })
-                .thenCompose(_ -> standing(best.stream().map(Candidate::id).toList(), new HashMap<>()))
+                .thenCompose(_ -> reread(best.stream().map(Candidate::id).toList(), new HashMap<>()))
                 .thenApply(this::ordered);
     }
 
@@ -110,18 +110,18 @@ final class NearestRows {
     }
 
     // As they are now, at a quorum; with the score of the vector that is there.
-    private CompletionStage<Map<String, Scored>> standing(List<String> ids, Map<String, Scored> into) {
-        return Together.each(
+    private CompletionStage<Map<String, Scored>> reread(List<String> ids, Map<String, Scored> into) {
+        return Parallel.each(
                         ids,
-                        AT_ONCE,
-                        id -> Question.one(cql, whole, id)
+                        CONCURRENCY,
+                        id -> NounQuery.readRow(cql, wholeRows, id)
                                 .thenAccept(found -> found.ifPresent(row -> {
-                                    var vector = Meanings.vector(whole, row, wanted.length);
+                                    var vector = CassandraEmbeddings.vector(wholeRows, row, wanted.length);
                                     if (vector == null) {
-                                        clean(row);
+                                        clearIfStale(row);
                                         return;
                                     }
-                                    EntityRow entity = table.row(whole, row);
+                                    EntityRow entity = table.row(wholeRows, row);
                                     if (Matching.test(filter, table.noun(), id, entity.entity())) {
                                         synchronized (into) {
                                             size.add(entity);
@@ -133,12 +133,12 @@ final class NearestRows {
     }
 
     // What is left of an entity that was deleted is in the way of others: it is forgotten when it is met.
-    private void clean(Row row) {
-        int meant = NounTable.extra(whole, 0);
-        long until = NounTable.isThere(row) ? NounTable.born(row) - 1 : row.getLong(1);
-        if (!row.isNull(meant) && !row.isNull(meant + 2) && row.getLong(meant) <= until) {
+    private void clearIfStale(Row row) {
+        int embedded = NounTable.extra(wholeRows, 0);
+        long until = NounTable.exists(row) ? NounTable.born(row) - 1 : row.getLong(1);
+        if (!row.isNull(embedded) && !row.isNull(embedded + 2) && row.getLong(embedded) <= until) {
             // Nobody waits for it: the next search tries again.
-            meanings.forget(table, NounTable.id(row), until).exceptionally(_ -> null);
+            embeddings.clear(table, NounTable.id(row), until).exceptionally(_ -> null);
         }
     }
 
@@ -146,16 +146,16 @@ final class NearestRows {
 
     private <T> CompletionStage<T> byIndex(
             int length, Supplier<CompletionStage<T>> indexed, Supplier<CompletionStage<T>> untilBuilt) {
-        return meanings.columns().hasIndex(table, length)
+        return embeddings.columns().hasIndex(table, length)
                 ? indexed.get()
                         .exceptionallyCompose(failure ->
                                 Cql.lacksIndex(failure) ? untilBuilt.get() : CompletableFuture.failedStage(failure))
                 : untilBuilt.get();
     }
 
-    private CompletionStage<List<Scored>> ask(Where where, int count) {
+    private CompletionStage<List<Scored>> searchIndex(IndexFilter where, int count) {
         size = new SearchSize(table.noun().name(), limit);
-        return Together.all(where.branches().stream()
+        return Parallel.all(where.branches().stream()
                         .map(branch -> candidates(wanted.length, branch, count))
                         .toList())
                 .thenCompose(answers -> {
@@ -167,27 +167,27 @@ final class NearestRows {
                             .distinct()
                             .limit(count)
                             .toList();
-                    return look(ids, 0, new HashMap<>()).thenCompose(found -> {
+                    return checkCandidates(ids, 0, new HashMap<>()).thenCompose(found -> {
                         if (found.size() >= limit || all) {
                             return CompletableFuture.completedStage(ordered(found));
                         }
-                        return count < limits.most() ? ask(where, limits.most()) : scan(false);
+                        return count < limits.maxCandidates() ? searchIndex(where, limits.maxCandidates()) : scan(false);
                     });
                 });
     }
 
     // Best first, a piece at a time, until there are enough.
-    private CompletionStage<Map<String, Scored>> look(List<String> ids, int from, Map<String, Scored> found) {
+    private CompletionStage<Map<String, Scored>> checkCandidates(List<String> ids, int from, Map<String, Scored> found) {
         if (from >= ids.size() || found.size() >= limit) {
             return CompletableFuture.completedStage(found);
         }
-        int until = Math.min(ids.size(), from + Math.max(limit, AT_ONCE));
-        return standing(ids.subList(from, until), found).thenCompose(more -> look(ids, until, more));
+        int until = Math.min(ids.size(), from + Math.max(limit, CONCURRENCY));
+        return reread(ids.subList(from, until), found).thenCompose(more -> checkCandidates(ids, until, more));
     }
 
-    private CompletionStage<List<Candidate>> candidates(int length, List<Where.Part> branch, int count) {
+    private CompletionStage<List<Candidate>> candidates(int length, List<IndexFilter.Restriction> branch, int count) {
         var column = Cql.quoted(VectorColumns.name(length));
-        var vector = Meanings.cqlVector(length == wanted.length ? wanted : any(length));
+        var vector = CassandraEmbeddings.cqlVector(length == wanted.length ? wanted : unitVector(length));
         var values = new ArrayList<Object>();
         values.add(vector);
         branch.forEach(part -> values.add(part.value()));
@@ -208,15 +208,15 @@ final class NearestRows {
     // --- vectors of another length
 
     // Nothing was found: is that because another model made all the vectors?
-    private CompletionStage<List<Scored>> nothing() {
-        return has(wanted.length).thenCompose(ours -> {
+    private CompletionStage<List<Scored>> emptyOrWrongLength() {
+        return hasVectors(wanted.length).thenCompose(ours -> {
             if (ours) {
                 return CompletableFuture.completedStage(List.of());
             }
-            var others = meanings.columns().lengths(table).stream()
+            var others = embeddings.columns().lengths(table).stream()
                     .filter(length -> length != wanted.length)
                     .toList();
-            return Together.all(others.stream().map(this::has).toList()).thenCompose(there -> {
+            return Parallel.all(others.stream().map(this::hasVectors).toList()).thenCompose(there -> {
                 if (there.contains(true)) {
                     return CompletableFuture.failedStage(new KontorException(
                             "KON-3012",
@@ -229,31 +229,31 @@ final class NearestRows {
         });
     }
 
-    private CompletionStage<Boolean> has(int length) {
-        if (!meanings.columns().lengths(table).contains(length)) {
+    private CompletionStage<Boolean> hasVectors(int length) {
+        if (!embeddings.columns().lengths(table).contains(length)) {
             return CompletableFuture.completedStage(false);
         }
-        var selection = Meanings.meant(table, table.some(List.of()), length);
+        var selection = CassandraEmbeddings.withEmbedding(table, table.some(List.of()), length);
         return byIndex(
                 length,
                 () -> indexHas(selection, length),
-                () -> new Question(cql, table, Filter.EVERY, selection, limits.scanned())
-                        .inPlaceOfIndex()
-                        .inOrder(null, 1, row -> Meanings.vector(selection, row, length) != null)
+                () -> new NounQuery(cql, table, Filter.EVERY, selection, limits.maxScanned())
+                        .asIndexFallback()
+                        .inOrder(null, 1, row -> CassandraEmbeddings.vector(selection, row, length) != null)
                         .thenApply(rows -> !rows.isEmpty()));
     }
 
     private CompletionStage<Boolean> indexHas(Selection selection, int length) {
-        return candidates(length, List.of(), limits.first())
-                .thenCompose(found -> Together.all(found.stream()
-                        .map(one -> Question.one(cql, selection, one.id())
+        return candidates(length, List.of(), limits.minCandidates())
+                .thenCompose(found -> Parallel.all(found.stream()
+                        .map(one -> NounQuery.readRow(cql, selection, one.id())
                                 .thenApply(row ->
-                                        row.isPresent() && Meanings.vector(selection, row.get(), length) != null))
+                                        row.isPresent() && CassandraEmbeddings.vector(selection, row.get(), length) != null))
                         .toList()))
                 .thenApply(there -> there.contains(true));
     }
 
-    private static float[] any(int length) {
+    private static float[] unitVector(int length) {
         var vector = new float[length];
         vector[0] = 1;
         return vector;

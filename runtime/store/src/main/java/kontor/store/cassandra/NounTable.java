@@ -17,7 +17,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Translation;
 import kontor.kernel.port.Store.Claim;
 import kontor.kernel.port.Store.EntityRow;
-import kontor.store.cassandra.Change.Cell;
+import kontor.store.cassandra.CqlChange.Cell;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,21 +39,21 @@ final class NounTable {
     static final String HASH = "_hash";
     static final String GONE = "_gone";
     /** As of which version its meaning is, and how many numbers that has. */
-    static final String MEANT = "_meant";
+    static final String EMBEDDED_VERSION = "_meant";
 
     static final String LENGTH = "_length";
 
     // In the order in which a selection begins.
-    private static final List<String> KEPT = List.of(ID, VERSION, CREATED, UPDATED, HASH, GONE, BORN);
-    private static final int FIRST = KEPT.size();
+    private static final List<String> COMMON_COLUMNS = List.of(ID, VERSION, CREATED, UPDATED, HASH, GONE, BORN);
+    private static final int FIRST_FIELD = COMMON_COLUMNS.size();
 
     private final NounModel noun;
     private final String storedName;
     private final String relation;
-    private final Map<String, Field> byName = new HashMap<>();
-    private volatile List<Field> fields;
+    private final Map<String, FieldColumn> byName = new HashMap<>();
+    private volatile List<FieldColumn> fields;
 
-    NounTable(NounModel noun, String storedName, List<Field> fields) {
+    NounTable(NounModel noun, String storedName, List<FieldColumn> fields) {
         this.noun = noun;
         this.storedName = storedName;
         this.relation = NounTables.relation(storedName);
@@ -86,19 +86,19 @@ final class NounTable {
         return relation;
     }
 
-    List<Field> fields() {
+    List<FieldColumn> fields() {
         return fields;
     }
 
     /** The field of a name; null when the record has none. */
-    synchronized @Nullable Field field(String name) {
+    synchronized @Nullable FieldColumn field(String name) {
         return byName.get(name);
     }
 
     /** All rows have their keys now. */
-    synchronized void ready() {
+    synchronized void markReady() {
         fields = fields.stream()
-                .map(field -> new Field(
+                .map(field -> new FieldColumn(
                         field.name(),
                         field.shape(),
                         field.kind(),
@@ -120,13 +120,13 @@ final class NounTable {
 
     /** The whole key of an entity's row. */
     static List<Cell> key(String id) {
-        return List.of(Change.cell(SLOT, slot(id)), Change.cell(ID, id));
+        return List.of(CqlChange.cell(SLOT, slot(id)), CqlChange.cell(ID, id));
     }
 
     // --- selecting
 
     /** Which fields are read of rows. */
-    record Selection(List<Field> fields, String cql) {}
+    record Selection(List<FieldColumn> fields, String cql) {}
 
     /** Whole rows; a WHERE follows. */
     Selection all() {
@@ -147,15 +147,15 @@ final class NounTable {
 
     /** The place of a column that was selected beside the fields. */
     static int extra(Selection selection, int number) {
-        return FIRST + selection.fields().size() + number;
+        return FIRST_FIELD + selection.fields().size() + number;
     }
 
-    private Selection select(List<Field> selected) {
+    private Selection select(List<FieldColumn> selected) {
         return select(selected, List.of());
     }
 
-    private Selection select(List<Field> selected, List<String> more) {
-        var columns = new ArrayList<>(KEPT);
+    private Selection select(List<FieldColumn> selected, List<String> more) {
+        var columns = new ArrayList<>(COMMON_COLUMNS);
         selected.forEach(field -> columns.add(field.column()));
         columns.addAll(more);
         return new Selection(
@@ -175,24 +175,24 @@ final class NounTable {
     }
 
     /** Whether a selected row is that of an entity that exists. */
-    static boolean isThere(Row row) {
-        return isEntity(row) && row.isNull(FIRST - 2);
+    static boolean exists(Row row) {
+        return isEntity(row) && row.isNull(FIRST_FIELD - 2);
     }
 
     /** The version at which a selected row's entity was last created. */
     static long born(Row row) {
-        return row.getLong(FIRST - 1);
+        return row.getLong(FIRST_FIELD - 1);
     }
 
     /** An entity from a selected row, with the fields that were selected. */
     EntityState entity(Selection selection, Row row) {
-        var gone = row.getString(FIRST - 2);
+        var gone = row.getString(FIRST_FIELD - 2);
         var state = gone == null ? Json.object() : (ObjectNode) Json.parse(gone);
         state.put(ID, id(row));
         if (gone == null) {
             for (int i = 0; i < selection.fields().size(); i++) {
                 var field = selection.fields().get(i);
-                state.set(field.name(), field.json(row, FIRST + i));
+                state.set(field.name(), field.json(row, FIRST_FIELD + i));
             }
         }
         return new EntityState(
@@ -216,14 +216,14 @@ final class NounTable {
     // --- writing
 
     /** The cells of fields as a state has them; of none all are cleared. */
-    static List<Cell> cells(Collection<Field> fields, @Nullable ObjectNode state) {
+    static List<Cell> cells(Collection<FieldColumn> fields, @Nullable ObjectNode state) {
         var cells = new ArrayList<Cell>();
         for (var field : fields) {
             var node = state == null ? null : state.get(field.name());
-            cells.add(Change.cell(field.column(), field.value(node)));
+            cells.add(CqlChange.cell(field.column(), field.value(node)));
             var key = field.key();
-            if (key != null && !key.own()) {
-                cells.add(Change.cell(field.keyColumn(), key.key(field.shape(), node)));
+            if (key != null && !key.usesFieldColumn()) {
+                cells.add(CqlChange.cell(field.keyColumn(), key.key(field.shape(), node)));
             }
         }
         return cells;

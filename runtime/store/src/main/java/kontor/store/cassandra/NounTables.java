@@ -30,8 +30,8 @@ final class NounTables {
     private static final Pattern SIMPLE = Pattern.compile("[A-Z][A-Za-z0-9]{0,30}");
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z][A-Za-z0-9_]*");
     private static final Pattern CAPITAL = Pattern.compile("([A-Z])");
-    private static final int LONGEST = 24;
-    private static final int HASHED = 8;
+    private static final int MAX_PREFIX = 24;
+    private static final int HASH_LENGTH = 8;
 
     private final Map<String, NounTable> byName = new ConcurrentHashMap<>();
     private volatile List<NounTable> current = List.of();
@@ -88,16 +88,16 @@ final class NounTables {
                                 + (tables.statements.isEmpty() ? "a note" : tables.statements.getFirst())
                                 + "). Run ./kontor schema with the same vocabularies, then start the node again"));
             }
-            return new SchemaLock(cql).with(() -> made(cql, models));
+            return new SchemaLock(cql).withLock(() -> createMissing(cql, models));
         });
     }
 
     // Read again: another node may have made them while this one waited.
-    private static CompletionStage<NounTables> made(Cql cql, Collection<NounModel> models) {
+    private static CompletionStage<NounTables> createMissing(Cql cql, Collection<NounModel> models) {
         return read(cql).thenCompose(known -> {
             var tables = of(models, known);
-            return Together.each(tables.statements, 1, cql::define)
-                    .thenCompose(_ -> tables.note(cql))
+            return Parallel.each(tables.statements, 1, cql::define)
+                    .thenCompose(_ -> tables.recordColumns(cql))
                     .thenApply(_ -> tables);
         });
     }
@@ -112,16 +112,16 @@ final class NounTables {
     static NounTables of(Collection<NounModel> models, List<Column> known) {
         var tables = new NounTables();
         var names = known.stream().map(Column::noun).collect(Collectors.toSet());
-        var made = new ArrayList<NounTable>();
+        var built = new ArrayList<NounTable>();
         for (var model : models) {
             var stored = StoredNames.key(model.names(), model.name(), names);
-            var kept = new HashMap<String, Column>();
+            var existing = new HashMap<String, Column>();
             known.stream()
                     .filter(column -> column.noun().equals(stored))
-                    .forEach(column -> kept.put(column.field(), column));
-            made.add(tables.table(model, stored, kept));
+                    .forEach(column -> existing.put(column.field(), column));
+            built.add(tables.table(model, stored, existing));
         }
-        tables.use(made);
+        tables.use(built);
         return tables;
     }
 
@@ -137,8 +137,8 @@ final class NounTables {
     }
 
     /** Notes what the statements have made; after them. */
-    CompletionStage<Void> note(Cql cql) {
-        return Together.each(
+    CompletionStage<Void> recordColumns(Cql cql) {
+        return Parallel.each(
                 columns,
                 8,
                 column -> cql.run(
@@ -154,7 +154,7 @@ final class NounTables {
     /** Nouns whose rows must be made anew from the events: {@link Rebuild}. */
     Set<String> stale() {
         return current.stream()
-                .filter(table -> !table.fields().stream().allMatch(Field::ready))
+                .filter(table -> !table.fields().stream().allMatch(FieldColumn::ready))
                 .map(table -> table.noun().name())
                 .collect(Collectors.toSet());
     }
@@ -169,7 +169,7 @@ final class NounTables {
                                     .anyMatch(field -> field.storedName().equals(column.field())))
                     .anyMatch(column -> !column.ready());
             if (!still) {
-                table.ready();
+                table.markReady();
             }
             return still;
         });
@@ -193,30 +193,30 @@ final class NounTables {
     }
 
     /** Forgets that a noun's rows must be made anew. */
-    CompletionStage<Void> rebuilt(Cql cql, NounTable table) {
-        return Together.each(
+    CompletionStage<Void> markRebuilt(Cql cql, NounTable table) {
+        return Parallel.each(
                         table.fields(),
                         8,
                         field -> cql.run(
                                 "UPDATE k_column SET ready = true WHERE noun = ? AND field = ?",
                                 table.storedName(),
                                 field.storedName()))
-                .thenAccept(_ -> table.ready());
+                .thenAccept(_ -> table.markReady());
     }
 
     // --- making them
 
-    private NounTable table(NounModel model, String stored, Map<String, Column> kept) {
+    private NounTable table(NounModel model, String stored, Map<String, Column> existing) {
         var relation = relation(stored);
-        var fresh = kept.isEmpty();
+        var fresh = existing.isEmpty();
         var taken = new HashSet<String>();
-        kept.values().forEach(column -> taken.add(column.name()));
+        existing.values().forEach(column -> taken.add(column.name()));
         taken.add(NounTable.ID);
-        var fields = new ArrayList<Field>();
-        var added = new ArrayList<Field>();
+        var fields = new ArrayList<FieldColumn>();
+        var added = new ArrayList<FieldColumn>();
         for (var shape : model.fields()) {
-            var field = field(shape, kept, taken);
-            var before = kept.get(field.storedName());
+            var field = field(shape, existing, taken);
+            var before = existing.get(field.storedName());
             fields.add(field);
             if (before == null || !before.equals(column(stored, field))) {
                 added.add(field);
@@ -230,43 +230,43 @@ final class NounTables {
         }
         index(relation, fresh ? fields : added, fresh);
         if (model.fields().isEmpty() && fresh) {
-            columns.add(new Column(model.name(), "", Field.Kind.TEXT.name(), "", null, true));
+            columns.add(new Column(model.name(), "", FieldColumn.Kind.TEXT.name(), "", null, true));
         }
         return new NounTable(model, stored, fields);
     }
 
-    private static Field field(FieldShape shape, Map<String, Column> kept, Set<String> taken) {
-        var stored = StoredNames.key(shape.names(), shape.name(), kept.keySet());
-        var suffix = StoredNames.suffix(shape, kept.keySet());
-        var before = kept.get(stored);
-        var kind = Field.Kind.of(shape.shape());
+    private static FieldColumn field(FieldShape shape, Map<String, Column> existing, Set<String> taken) {
+        var stored = StoredNames.key(shape.names(), shape.name(), existing.keySet());
+        var suffix = StoredNames.suffix(shape, existing.keySet());
+        var before = existing.get(stored);
+        var kind = FieldColumn.Kind.of(shape.shape());
         var key = shape.indexed() ? FieldKey.of(shape.shape()) : null;
         if (before == null) {
             // A field that is new has no values yet, so nothing is missing but its default.
-            return new Field(
+            return new FieldColumn(
                     shape.name(),
                     shape.shape(),
                     kind,
-                    free(shape.name() + suffix, taken),
+                    freeName(shape.name() + suffix, taken),
                     key,
-                    kept.isEmpty() || suffix.isEmpty(),
+                    existing.isEmpty() || suffix.isEmpty(),
                     stored,
                     suffix);
         }
         boolean same = before.kind().equals(kind.name() + suffix);
-        boolean keyed = key == null || key.own() || key.name().equals(before.key());
-        return new Field(
+        boolean keyed = key == null || key.usesFieldColumn() || key.name().equals(before.key());
+        return new FieldColumn(
                 shape.name(),
                 shape.shape(),
                 kind,
-                same ? before.name() : free(shape.name() + suffix, taken),
+                same ? before.name() : freeName(shape.name() + suffix, taken),
                 key,
                 same && keyed && before.ready(),
                 stored,
                 suffix);
     }
 
-    private static String free(String field, Set<String> taken) {
+    private static String freeName(String field, Set<String> taken) {
         // An index takes a column of plain letters only; those that begin with _ are the store's own.
         var base = PLAIN.matcher(field).matches() ? field : "f_" + Ids.hash(field);
         var name = base;
@@ -276,7 +276,7 @@ final class NounTables {
         return name;
     }
 
-    private static Column column(String noun, Field field) {
+    private static Column column(String noun, FieldColumn field) {
         var key = field.key();
         return new Column(
                 noun,
@@ -287,11 +287,11 @@ final class NounTables {
                 field.ready());
     }
 
-    private void create(String relation, List<Field> fields) {
+    private void create(String relation, List<FieldColumn> fields) {
         var sql = new StringBuilder("CREATE TABLE IF NOT EXISTS " + Cql.quoted(relation) + "(\"" + NounTable.SLOT
                 + "\" int, id text, \"" + NounTable.VERSION + "\" bigint, \"" + NounTable.BORN + "\" bigint, \""
                 + NounTable.CREATED + "\" text, \"" + NounTable.CREATED_KEY + "\" bigint, \"" + NounTable.UPDATED
-                + "\" text, \"" + NounTable.HASH + "\" text, \"" + NounTable.GONE + "\" text, \"" + NounTable.MEANT
+                + "\" text, \"" + NounTable.HASH + "\" text, \"" + NounTable.GONE + "\" text, \"" + NounTable.EMBEDDED_VERSION
                 + "\" bigint, \"" + NounTable.LENGTH + "\" int");
         typed(fields)
                 .forEach((column, type) ->
@@ -300,25 +300,25 @@ final class NounTables {
                 sql.append(", PRIMARY KEY ((\"" + NounTable.SLOT + "\"), id))").toString());
     }
 
-    private void alter(String relation, List<Field> added) {
+    private void alter(String relation, List<FieldColumn> added) {
         typed(added)
                 .forEach((column, type) -> statements.add(
                         "ALTER TABLE " + Cql.quoted(relation) + " ADD IF NOT EXISTS " + column + " " + type));
     }
 
-    private static Map<String, String> typed(List<Field> fields) {
+    private static Map<String, String> typed(List<FieldColumn> fields) {
         var types = new java.util.LinkedHashMap<String, String>();
         for (var field : fields) {
             types.put(Cql.quoted(field.column()), field.kind().type());
             var key = field.key();
-            if (key != null && !key.own()) {
+            if (key != null && !key.usesFieldColumn()) {
                 types.put(Cql.quoted(field.keyColumn()), key.type());
             }
         }
         return types;
     }
 
-    private void index(String relation, List<Field> fields, boolean fresh) {
+    private void index(String relation, List<FieldColumn> fields, boolean fresh) {
         if (fresh) {
             statements.add(index(relation, NounTable.CREATED_KEY));
         }
@@ -348,7 +348,7 @@ final class NounTables {
             }
         }
         var letters = noun.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "_");
-        var hash = java.util.HexFormat.of().formatHex(Ids.digest(noun)).substring(0, HASHED);
-        return "n_" + letters.substring(0, Math.min(LONGEST, letters.length())) + "_" + hash;
+        var hash = java.util.HexFormat.of().formatHex(Ids.digest(noun)).substring(0, HASH_LENGTH);
+        return "n_" + letters.substring(0, Math.min(MAX_PREFIX, letters.length())) + "_" + hash;
     }
 }

@@ -49,32 +49,32 @@ final class PagePlans {
     }
 
     boolean isOpen(long position) {
-        return slots.has(Kind.PAGE, Long.toString(position));
+        return slots.has(SlotKind.PAGE, Long.toString(position));
     }
 
-    void started(KnownRun run) {
+    void started(CachedRun run) {
         put(run, of(run).plus(run.run.state(), 1));
     }
 
-    void moved(KnownRun run, RunState before) {
+    void moved(CachedRun run, RunState before) {
         put(run, of(run).plus(before, -1).plus(run.run.state(), 1));
     }
 
-    private Counts of(KnownRun run) {
+    private Counts of(CachedRun run) {
         var name = Long.toString(run.position);
-        return slots.has(Kind.PAGE, name)
-                ? Counts.of(slots.n(Kind.PAGE, name), slots.m(Kind.PAGE, name))
+        return slots.has(SlotKind.PAGE, name)
+                ? Counts.of(slots.n(SlotKind.PAGE, name), slots.m(SlotKind.PAGE, name))
                 : found.getOrDefault(run.position, Counts.NONE);
     }
 
-    private void put(KnownRun run, Counts counts) {
+    private void put(CachedRun run, Counts counts) {
         var name = Long.toString(run.position);
         found.put(run.position, counts);
         if (counts.open() > 0) {
-            var body = slots.has(Kind.PAGE, name) ? null : ShardTables.utf8(run.type);
-            slots.put(Kind.PAGE, name, counts.open(), counts.packed(), body);
+            var body = slots.has(SlotKind.PAGE, name) ? null : ShardTables.utf8(run.type);
+            slots.put(SlotKind.PAGE, name, counts.open(), counts.packed(), body);
         } else {
-            slots.remove(Kind.PAGE, name);
+            slots.remove(SlotKind.PAGE, name);
         }
     }
 }

@@ -14,14 +14,14 @@ final class Position {
     /** How many shards there can be. */
     static final int SHARDS = 1024;
 
-    private static final long ZERO = 1_577_836_800L;
+    private static final long EPOCH_SECONDS = 1_577_836_800L;
     private static final int COUNTER_BITS = 12;
-    private static final int TIME_AT = 22;
+    private static final int TIME_SHIFT = 22;
     private static final long LAST_MILLI = (1L << 41) - 1;
     private static final long THOUSAND = 1_000;
     private static final int MILLION = 1_000_000;
     /** Positions of 2^25 milliseconds, which are 9.3 hours, lie in one bucket. */
-    private static final int BUCKET_AT = TIME_AT + 25;
+    private static final int BUCKET_SHIFT = TIME_SHIFT + 25;
 
     private Position() {}
 
@@ -32,16 +32,16 @@ final class Position {
             return from;
         }
         long next = last + 1;
-        return shard(next) == shard ? next : ((last >> TIME_AT) + 1 << TIME_AT) | (long) shard << COUNTER_BITS;
+        return shard(next) == shard ? next : ((last >> TIME_SHIFT) + 1 << TIME_SHIFT) | (long) shard << COUNTER_BITS;
     }
 
     /** The first position that a message accepted at this time can have. */
     static long first(Instant accepted) {
-        return millis(accepted) << TIME_AT;
+        return millis(accepted) << TIME_SHIFT;
     }
 
     private static long millis(Instant time) {
-        long seconds = time.getEpochSecond() - ZERO;
+        long seconds = time.getEpochSecond() - EPOCH_SECONDS;
         if (seconds < 0) {
             return 0;
         }
@@ -52,7 +52,7 @@ final class Position {
 
     /** The time that a position stands for, in milliseconds since 1970. */
     static long time(long position) {
-        return (position >> TIME_AT) + ZERO * THOUSAND;
+        return (position >> TIME_SHIFT) + EPOCH_SECONDS * THOUSAND;
     }
 
     /** The shard of a position's message. */
@@ -62,21 +62,21 @@ final class Position {
 
     /** The bucket of a position. */
     static long bucket(long position) {
-        return position >> BUCKET_AT;
+        return position >> BUCKET_SHIFT;
     }
 
     /** The first position of a bucket. */
     static long firstOf(long bucket) {
-        return bucket << BUCKET_AT;
+        return bucket << BUCKET_SHIFT;
     }
 
     /** The last position of a bucket. */
     static long lastOf(long bucket) {
-        return firstOf(bucket) | ((1L << BUCKET_AT) - 1);
+        return firstOf(bucket) | ((1L << BUCKET_SHIFT) - 1);
     }
 
     /** The given number of shards, when positions can tell so many apart. */
-    static int checked(int shards) {
+    static int checkShards(int shards) {
         if (shards > SHARDS) {
             throw new KontorException(
                     "KON-3002",

@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import kontor.kernel.message.Message;
-import kontor.store.cassandra.MessagePlans.Place;
-import kontor.store.cassandra.Pruned.Old;
+import kontor.store.cassandra.MessagePlans.Location;
+import kontor.store.cassandra.PruneRequest.Candidate;
 import kontor.store.cassandra.ShardTables.Partition;
 
 /**
@@ -23,118 +23,118 @@ import kontor.store.cassandra.ShardTables.Partition;
  * there.
  */
 final class Pruning {
-    private static final int AT_ONCE = 200;
+    private static final int PAGE = 200;
     // The estimated size of the changes that delete one message and its runs.
     private static final int PRUNED_BYTES = 1_000;
-    private static final String NOTHING =
+    private static final String UNLIST =
             "DELETE FROM " + ShardTables.HAS + " WHERE what = ? AND bucket = ? AND slot = ?";
-    private static final String NOTES = "SELECT DISTINCT what FROM " + ShardTables.HAS;
+    private static final String LISTS = "SELECT DISTINCT what FROM " + ShardTables.HAS;
 
     private final Cql cql;
-    private final Owners logs;
-    private final Lists lists;
+    private final ShardLogs logs;
+    private final BucketedLists lists;
     private final MessageReads messages;
-    private final Map<Partition, Swept> swept = new ConcurrentHashMap<>();
+    private final Map<Partition, EmptyRanges> emptyRanges = new ConcurrentHashMap<>();
 
-    Pruning(Cql cql, Owners logs) {
+    Pruning(Cql cql, ShardLogs logs) {
         this.cql = cql;
         this.logs = logs;
-        this.lists = new Lists(cql);
+        this.lists = new BucketedLists(cql);
         this.messages = new MessageReads(cql);
     }
 
     /** Deletes messages whose runs ended before an instant, with those runs; answers how many messages. */
     CompletionStage<Long> prune(Instant before) {
-        var gone = new AtomicLong();
+        var deleted = new AtomicLong();
         long end = Position.first(before);
         return lists.upTo(ShardTables.MESSAGES, Position.bucket(end))
                 .thenCompose(partitions -> {
-                    swept.keySet().retainAll(Set.copyOf(partitions));
-                    return Together.each(
+                    emptyRanges.keySet().retainAll(Set.copyOf(partitions));
+                    return Parallel.each(
                             partitions,
                             1,
-                            partition -> new Pass(partition, before).run().thenAccept(gone::addAndGet));
+                            partition -> new Pass(partition, before).run().thenAccept(deleted::addAndGet));
                 })
-                .thenCompose(_ -> forget(end))
-                .thenApply(_ -> gone.get());
+                .thenCompose(_ -> unlistPruned(end))
+                .thenApply(_ -> deleted.get());
     }
 
     /** One pass over a partition of the list of all messages. */
     private final class Pass {
         private final Partition partition;
         private final Instant before;
-        private final Swept known;
+        private final EmptyRanges empty;
         private final AtomicLong seen = new AtomicLong();
-        private final AtomicLong gone = new AtomicLong();
+        private final AtomicLong deleted = new AtomicLong();
 
         Pass(Partition partition, Instant before) {
             this.partition = partition;
             this.before = before;
-            this.known = swept.computeIfAbsent(partition, _ -> new Swept(partition.bucket()));
+            this.empty = emptyRanges.computeIfAbsent(partition, _ -> new EmptyRanges(partition.bucket()));
         }
 
         /** Answers how many messages it has deleted. */
         CompletionStage<Long> run() {
             long end = Position.first(before);
-            return Together.each(known.left(end), 1, stretch -> rows(stretch.from(), stretch.to()))
+            return Parallel.each(empty.remaining(end), 1, range -> rows(range.from(), range.to()))
                     // Nobody adds to a bucket that is over: its end is hours away from now.
-                    .thenCompose(_ -> gone.get() >= seen.get() && partition.bucket() < Position.bucket(end)
+                    .thenCompose(_ -> deleted.get() >= seen.get() && partition.bucket() < Position.bucket(end)
                             ? unlistIfEmpty(partition)
                             : CompletableFuture.completedStage(null))
-                    .thenApply(_ -> gone.get());
+                    .thenApply(_ -> deleted.get());
         }
 
         private CompletionStage<Void> rows(long from, long to) {
-            return ShardSlices.feed(cql, partition, from, to).lowest(AT_ONCE).thenCompose(rows -> {
-                var places = rows.stream()
-                        .map(row -> new Place(row.getLong("position"), ShardTables.string(row, "type")))
+            return ShardSlices.feed(cql, partition, from, to).lowest(PAGE).thenCompose(rows -> {
+                var locations = rows.stream()
+                        .map(row -> new Location(row.getLong("position"), ShardTables.string(row, "type")))
                         .toList();
-                seen.addAndGet(places.size());
+                seen.addAndGet(locations.size());
                 long next = from;
-                for (var place : places) {
-                    known.nothing(next, place.position());
-                    next = place.position() + 1;
+                for (var location : locations) {
+                    empty.markEmpty(next, location.position());
+                    next = location.position() + 1;
                 }
-                if (places.size() < AT_ONCE) {
-                    known.nothing(next, to + 1);
-                    return delete(places);
+                if (locations.size() < PAGE) {
+                    empty.markEmpty(next, to + 1);
+                    return delete(locations);
                 }
-                return delete(places).thenCompose(_ -> rows(places.getLast().position() + 1, to));
+                return delete(locations).thenCompose(_ -> rows(locations.getLast().position() + 1, to));
             });
         }
 
-        private CompletionStage<Void> delete(List<Place> places) {
+        private CompletionStage<Void> delete(List<Location> locations) {
             var owned = logs.owned();
-            var ours = places.stream()
-                    .filter(place -> owned.contains(Position.shard(place.position())))
+            var ours = locations.stream()
+                    .filter(location -> owned.contains(Position.shard(location.position())))
                     .toList();
-            return Together.all(ours, Pruning.this::old)
+            return Parallel.all(ours, Pruning.this::candidate)
                     .thenCompose(found ->
-                            write(found.stream().flatMap(Optional::stream).toList(), before, gone));
+                            write(found.stream().flatMap(Optional::stream).toList(), before, deleted));
         }
     }
 
-    private CompletionStage<Optional<Old>> old(Place place) {
-        return messages.at(place)
+    private CompletionStage<Optional<Candidate>> candidate(Location location) {
+        return messages.at(location)
                 .thenCombine(
-                        messages.runs(place.position()), (message, runs) -> message.map(one -> old(place, one, runs)));
+                        messages.runs(location.position()), (message, runs) -> message.map(one -> candidate(location, one, runs)));
     }
 
-    private static Old old(Place place, Message message, List<String> runs) {
-        return new Old(place.position(), place.type(), message.source(), message.id(), runs);
+    private static Candidate candidate(Location location, Message message, List<String> runs) {
+        return new Candidate(location.position(), location.type(), message.source(), message.id(), runs);
     }
 
-    private CompletionStage<Void> write(List<Old> old, Instant before, AtomicLong gone) {
-        var shards = new TreeMap<Integer, List<Old>>();
-        old.forEach(one -> shards.computeIfAbsent(Position.shard(one.position()), _ -> new ArrayList<>())
+    private CompletionStage<Void> write(List<Candidate> candidates, Instant before, AtomicLong deleted) {
+        var shards = new TreeMap<Integer, List<Candidate>>();
+        candidates.forEach(one -> shards.computeIfAbsent(Position.shard(one.position()), _ -> new ArrayList<>())
                 .add(one));
-        return Together.all(shards.entrySet(), entry -> write(entry.getKey(), entry.getValue(), before, gone))
+        return Parallel.all(shards.entrySet(), entry -> write(entry.getKey(), entry.getValue(), before, deleted))
                 .thenAccept(_ -> {});
     }
 
-    private CompletionStage<Void> write(int shard, List<Old> old, Instant before, AtomicLong gone) {
+    private CompletionStage<Void> write(int shard, List<Candidate> candidates, Instant before, AtomicLong deleted) {
         return logs.writeAsOwner(
-                        shard, new Pruned(shard, List.copyOf(old), before, gone), (long) PRUNED_BYTES * old.size())
+                        shard, new PruneRequest(shard, List.copyOf(candidates), before, deleted), (long) PRUNED_BYTES * candidates.size())
                 .exceptionallyCompose(failure -> Cql.failure(failure).code().equals(ShardLog.FENCED)
                         // The shard has gone to another node meanwhile, which prunes it too.
                         ? CompletableFuture.completedStage(null)
@@ -143,7 +143,7 @@ final class Pruning {
 
     // Reads all of it once more: what is remembered only saves work, and never hides a message from the lists.
     private CompletionStage<Void> unlistIfEmpty(Partition partition) {
-        swept.remove(partition);
+        emptyRanges.remove(partition);
         return ShardSlices.feed(cql, partition, 0, Long.MAX_VALUE)
                 .highest(1)
                 .thenCompose(rows -> rows.isEmpty()
@@ -151,34 +151,34 @@ final class Pruning {
                         : CompletableFuture.completedStage(null));
     }
 
-    private CompletionStage<Void> unlist(String what, Partition partition) {
-        return cql.run(NOTHING, what, partition.bucket(), partition.slot());
+    private CompletionStage<Void> unlist(String list, Partition partition) {
+        return cql.run(UNLIST, list, partition.bucket(), partition.slot());
     }
 
     // Lists of types, rules and states need not read the tombstones of partitions whose messages are all gone.
-    private CompletionStage<Void> forget(long end) {
+    private CompletionStage<Void> unlistPruned(long end) {
         long last = Position.bucket(end) - 1;
         return lists.upTo(ShardTables.MESSAGES, last)
-                .thenCompose(left -> cql.all(NOTES)
-                        .thenCompose(rows -> Together.each(what(rows), 1, what -> forget(what, last, left))));
+                .thenCompose(left -> cql.all(LISTS)
+                        .thenCompose(rows -> Parallel.each(listNames(rows), 1, list -> unlistPruned(list, last, left))));
     }
 
-    private CompletionStage<Void> forget(String what, long last, List<Partition> left) {
-        var kept = left.stream()
+    private CompletionStage<Void> unlistPruned(String list, long last, List<Partition> left) {
+        var remaining = left.stream()
                 .map(one ->
-                        ShardTables.isType(what) ? new Partition(one.bucket(), ShardTables.ofType(one.slot())) : one)
+                        ShardTables.isType(list) ? new Partition(one.bucket(), ShardTables.typePartition(one.slot())) : one)
                 .collect(Collectors.toSet());
-        return lists.upTo(what, last)
-                .thenCompose(noted -> Together.each(
-                        noted.stream().filter(one -> !kept.contains(one)).toList(),
-                        ShardTables.OF_FEED,
-                        one -> unlist(what, one)));
+        return lists.upTo(list, last)
+                .thenCompose(noted -> Parallel.each(
+                        noted.stream().filter(one -> !remaining.contains(one)).toList(),
+                        ShardTables.FEED_PARTITIONS,
+                        one -> unlist(list, one)));
     }
 
-    private static List<String> what(List<Row> rows) {
+    private static List<String> listNames(List<Row> rows) {
         return rows.stream()
                 .map(row -> ShardTables.string(row, "what"))
-                .filter(what -> !what.equals(ShardTables.MESSAGES))
+                .filter(list -> !list.equals(ShardTables.MESSAGES))
                 .toList();
     }
 }

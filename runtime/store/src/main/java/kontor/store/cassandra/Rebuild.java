@@ -20,7 +20,7 @@ import kontor.kernel.port.Store.Claim;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
 import kontor.sdk.words.Condition.Operator;
-import kontor.store.cassandra.Change.Cell;
+import kontor.store.cassandra.CqlChange.Cell;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,9 +31,9 @@ import org.slf4j.LoggerFactory;
  */
 final class Rebuild {
     private static final Logger LOG = LoggerFactory.getLogger(Rebuild.class);
-    private static final int PIECE = 500;
-    private static final int AT_ONCE = 8;
-    private static final Duration CLOCKS_DIFFER = Duration.ofSeconds(10);
+    private static final int PAGE = 500;
+    private static final int CONCURRENCY = 8;
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(10);
 
     private final Cql cql;
     private final NounTables nouns;
@@ -51,43 +51,43 @@ final class Rebuild {
     CompletionStage<Long> rebuild(String noun, LongConsumer progress) {
         return Cql.catching(() -> {
             var table = nouns.get(noun);
-            return from(table, null, new AtomicLong(), progress)
-                    .thenCompose(count -> nouns.rebuilt(cql, table).thenApply(_ -> count));
+            return rebuildFrom(table, null, new AtomicLong(), progress)
+                    .thenCompose(count -> nouns.markRebuilt(cql, table).thenApply(_ -> count));
         });
     }
 
-    private CompletionStage<Long> from(
+    private CompletionStage<Long> rebuildFrom(
             NounTable table, @Nullable String after, AtomicLong count, LongConsumer progress) {
-        return new Question(cql, table, Filter.EVERY, table.some(List.of()), Long.MAX_VALUE)
-                .everyId(after, PIECE)
-                .thenCompose(ids -> Together.each(
+        return new NounQuery(cql, table, Filter.EVERY, table.some(List.of()), Long.MAX_VALUE)
+                .allIds(after, PAGE)
+                .thenCompose(ids -> Parallel.each(
                                 ids,
-                                AT_ONCE,
-                                id -> one(table, id).thenAccept(_ -> {
+                                CONCURRENCY,
+                                id -> rebuildRow(table, id).thenAccept(_ -> {
                                     synchronized (count) {
                                         progress.accept(count.incrementAndGet());
                                     }
                                 }))
-                        .thenCompose(_ -> ids.size() < PIECE
+                        .thenCompose(_ -> ids.size() < PAGE
                                 ? CompletableFuture.completedStage(count.get())
-                                : from(table, ids.getLast(), count, progress)));
+                                : rebuildFrom(table, ids.getLast(), count, progress)));
     }
 
     /** See {@link kontor.store.journal.JournalStore#refill}. */
     CompletionStage<Void> refill(Instant after) {
         return cql.all("SELECT noun, field, writetime(kind) FROM k_column")
-                .thenCompose(columns -> Together.each(
+                .thenCompose(columns -> Parallel.each(
                         nouns.inOrder(),
                         1,
                         table -> columns.stream()
                                 .filter(column -> mayBeUnfilled(table, column))
                                 .map(column -> Instant.EPOCH.plus(column.getLong(2), ChronoUnit.MICROS))
-                                .filter(made -> made.isAfter(after))
+                                .filter(addedAt -> addedAt.isAfter(after))
                                 .min(Comparator.naturalOrder())
-                                .map(made -> refill(
+                                .map(addedAt -> refill(
                                         table,
                                         new Filter.Compare(
-                                                "updatedAt", Operator.GTE, Json.of(made.minus(CLOCKS_DIFFER))),
+                                                "updatedAt", Operator.GTE, Json.of(addedAt.minus(MAX_CLOCK_SKEW))),
                                         null))
                                 .orElse(CompletableFuture.completedStage(null))));
     }
@@ -102,15 +102,15 @@ final class Rebuild {
     }
 
     private CompletionStage<Void> refill(NounTable table, Filter written, @Nullable String after) {
-        return new Question(cql, table, written, table.some(List.of()), Long.MAX_VALUE)
-                .ids(after, PIECE)
-                .thenCompose(ids -> Together.each(ids, AT_ONCE, id -> one(table, id))
-                        .thenCompose(_ -> ids.size() < PIECE
+        return new NounQuery(cql, table, written, table.some(List.of()), Long.MAX_VALUE)
+                .ids(after, PAGE)
+                .thenCompose(ids -> Parallel.each(ids, CONCURRENCY, id -> rebuildRow(table, id))
+                        .thenCompose(_ -> ids.size() < PAGE
                                 ? CompletableFuture.completedStage(null)
                                 : refill(table, written, ids.getLast())));
     }
 
-    private CompletionStage<Void> one(NounTable table, String id) {
+    private CompletionStage<Void> rebuildRow(NounTable table, String id) {
         var version = Cql.quoted(NounTable.VERSION);
         return cql.first(
                         "SELECT " + version + ", writetime(" + version + ") FROM " + Cql.quoted(table.relation())
@@ -122,17 +122,17 @@ final class Rebuild {
                         : fold(
                                         table,
                                         id,
-                                        new Life(EntityState.NONE, 0),
+                                        new Incarnation(EntityState.NONE, 0),
                                         row.get().getLong(0))
                                 .thenCompose(
-                                        life -> write(table, id, life, row.get().getLong(1) + 1)
-                                                .thenCompose(_ -> claim(table, id, life.entity()))));
+                                        incarnation -> write(table, id, incarnation, row.get().getLong(1) + 1)
+                                                .thenCompose(_ -> claim(table, id, incarnation.entity()))));
     }
 
     // What it gives up meanwhile stays claimed at worst: whoever wants it asks the entity.
     private CompletionStage<Void> claim(NounTable table, String id, EntityState entity) {
         var noun = table.noun();
-        return Together.each(
+        return Parallel.each(
                 UniqueValues.held(noun, entity),
                 1,
                 value -> unique.claim(
@@ -146,14 +146,14 @@ final class Rebuild {
     }
 
     /** An entity, and the version at which it was last created. */
-    private record Life(EntityState entity, long born) {}
+    private record Incarnation(EntityState entity, long born) {}
 
-    private CompletionStage<Life> fold(NounTable table, String id, Life from, long until) {
+    private CompletionStage<Incarnation> fold(NounTable table, String id, Incarnation from, long until) {
         long version = from.entity().version();
         if (version >= until) {
             return CompletableFuture.completedStage(from);
         }
-        int limit = (int) Math.min(PIECE, until - version);
+        int limit = (int) Math.min(PAGE, until - version);
         return reads.history(table.noun().name(), id, version, limit).thenCompose(events -> {
             if (events.isEmpty()) {
                 return CompletableFuture.failedStage(new KontorException(
@@ -166,18 +166,18 @@ final class Rebuild {
                     .mapToLong(event -> event.version())
                     .max()
                     .orElse(from.born());
-            return fold(table, id, new Life(Entities.fold(table.noun(), from.entity(), events), born), until);
+            return fold(table, id, new Incarnation(Entities.fold(table.noun(), from.entity(), events), born), until);
         });
     }
 
-    private CompletionStage<Void> write(NounTable table, String id, Life life, long stamp) {
+    private CompletionStage<Void> write(NounTable table, String id, Incarnation incarnation, long timestamp) {
         var cells = new ArrayList<Cell>();
-        var entity = life.entity();
-        cells.addAll(EntityPlans.kept(entity, life.born()));
+        var entity = incarnation.entity();
+        cells.addAll(EntityPlans.metadataCells(entity, incarnation.born()));
         cells.addAll(NounTable.cells(table.fields(), entity.deleted() ? null : entity.state()));
         var sql = new StringBuilder("UPDATE " + Cql.quoted(table.relation()) + " USING TIMESTAMP ? SET ");
         var values = new ArrayList<@Nullable Object>();
-        values.add(stamp);
+        values.add(timestamp);
         for (var cell : cells) {
             sql.append(values.size() == 1 ? "" : ", ")
                     .append(Cql.quoted(cell.column()))

@@ -15,28 +15,28 @@ import kontor.kernel.run.Retention;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
-import kontor.store.cassandra.Change.Cell;
+import kontor.store.cassandra.CqlChange.Cell;
 import org.jspecify.annotations.Nullable;
 
 /** Plans a shard's runs and their steps. */
 final class RunPlans {
-    private static final int REMEMBERED = 1_024;
+    private static final int MAX_CACHED = 1_024;
 
     private final int shard;
     private final Slots slots;
-    private final Has has;
+    private final BucketIndex bucketIndex;
     private final DuePlans due;
     private final PagePlans pages;
-    private final Map<String, KnownRun> known = new LinkedHashMap<>(64, 0.75f, true);
+    private final Map<String, CachedRun> cache = new LinkedHashMap<>(64, 0.75f, true);
     private final Map<String, RunCounts> counts = new HashMap<>();
-    private final Set<KnownRun> dirty = new LinkedHashSet<>();
+    private final Set<CachedRun> dirty = new LinkedHashSet<>();
     private final Set<String> ended = new LinkedHashSet<>();
-    private final List<Change> waiting = new ArrayList<>();
+    private final List<CqlChange> deletions = new ArrayList<>();
 
-    RunPlans(int shard, Slots slots, Has has, DuePlans due, PagePlans pages) {
+    RunPlans(int shard, Slots slots, BucketIndex bucketIndex, DuePlans due, PagePlans pages) {
         this.shard = shard;
         this.slots = slots;
-        this.has = has;
+        this.bucketIndex = bucketIndex;
         this.due = due;
         this.pages = pages;
     }
@@ -44,30 +44,30 @@ final class RunPlans {
     /** Before a batch is looked at: forgets what was not needed for long, and runs that have ended. */
     void trim() {
         ended.forEach(run -> {
-            var one = known.get(run);
+            var one = cache.get(run);
             if (one != null && one.run.state().ended()) {
-                known.remove(run);
+                cache.remove(run);
             }
         });
         ended.clear();
-        var oldest = known.keySet().iterator();
-        while (known.size() > REMEMBERED && oldest.hasNext()) {
+        var oldest = cache.keySet().iterator();
+        while (cache.size() > MAX_CACHED && oldest.hasNext()) {
             oldest.next();
             oldest.remove();
         }
     }
 
     /** A batch begins; these runs were read for it. */
-    void begin(Collection<KeptRun> found) {
-        found.forEach(kept -> known.putIfAbsent(kept.run().id(), new KnownRun(kept)));
-        found.forEach(kept -> noteEnd(kept.run()));
+    void begin(Collection<StoredRun> found) {
+        found.forEach(stored -> cache.putIfAbsent(stored.run().id(), new CachedRun(stored)));
+        found.forEach(stored -> noteEnd(stored.run()));
     }
 
     /** An open step of a run, read for this batch. */
     void begin(String run, StepRecord step) {
-        var one = known.get(run);
+        var one = cache.get(run);
         if (one != null && step.outcome() == null) {
-            one.open.putIfAbsent(step.index(), step);
+            one.openSteps.putIfAbsent(step.index(), step);
         }
     }
 
@@ -78,22 +78,22 @@ final class RunPlans {
     }
 
     boolean has(String run) {
-        return known.containsKey(run);
+        return cache.containsKey(run);
     }
 
     /** Whether a step of a run that is known has to be read, to see whether it is under way. */
-    boolean isUnsure(String run, int step) {
-        var one = known.get(run);
-        return one == null || !one.whole && !one.open.containsKey(step);
+    boolean needsRead(String run, int step) {
+        var one = cache.get(run);
+        return one == null || !one.hasAllOpenSteps && !one.openSteps.containsKey(step);
     }
 
-    KnownRun of(String run) {
-        return Objects.requireNonNull(known.get(run), run);
+    CachedRun of(String run) {
+        return Objects.requireNonNull(cache.get(run), run);
     }
 
-    void start(RunRecord run, MessagePlans.Place message, int n) {
-        var one = new KnownRun(run, message, n);
-        known.put(run.id(), one);
+    void start(RunRecord run, MessagePlans.Location message, int n) {
+        var one = new CachedRun(run, message, n);
+        cache.put(run.id(), one);
         dirty.add(one);
         count(run.rule(), run.state(), 1);
         if (run.row() != null) {
@@ -128,9 +128,9 @@ final class RunPlans {
         of.add(state, change);
         if (of.isEmpty()) {
             counts.remove(rule);
-            slots.remove(Kind.OPEN, rule);
+            slots.remove(SlotKind.OPEN, rule);
         } else {
-            slots.put(Kind.OPEN, rule, of.open(), 0, of.body());
+            slots.put(SlotKind.OPEN, rule, of.open(), 0, of.body());
         }
     }
 
@@ -138,108 +138,108 @@ final class RunPlans {
         var one = of(run);
         dirty.add(one);
         for (var step : steps) {
-            one.steps.put(step.index(), step);
+            one.unwrittenSteps.put(step.index(), step);
             if (step.outcome() == null) {
-                one.open.put(step.index(), step);
+                one.openSteps.put(step.index(), step);
             } else {
-                one.open.remove(step.index());
+                one.openSteps.remove(step.index());
             }
         }
     }
 
     /** Whether all of these runs ended long enough ago. */
-    boolean areOver(List<String> runs, Instant before) {
+    boolean areExpired(List<String> runs, Instant before) {
         return runs.stream().allMatch(run -> {
-            var one = known.get(run);
+            var one = cache.get(run);
             return one == null || Retention.isOver(one.run, before);
         });
     }
 
     /** Deletes a run that has ended. */
     void drop(String run) {
-        var gone = known.remove(run);
+        var gone = cache.remove(run);
         if (gone != null) {
             count(gone.run.rule(), gone.run.state(), -1);
         }
-        waiting.add(Change.delete(ShardTables.RUN, List.of(Change.cell("id", run))));
+        deletions.add(CqlChange.delete(ShardTables.RUN, List.of(CqlChange.cell("id", run))));
     }
 
     // --- writing
 
-    void flush(List<Change> changes) {
+    void flush(List<CqlChange> changes) {
         dirty.forEach(one -> flush(one, changes));
         dirty.clear();
-        changes.addAll(waiting);
-        waiting.clear();
+        changes.addAll(deletions);
+        deletions.clear();
     }
 
-    private void flush(KnownRun one, List<Change> changes) {
+    private void flush(CachedRun one, List<CqlChange> changes) {
         if (one.changed) {
             changes.add(
-                    Change.insert(ShardTables.RUN, ShardTables.runKey(one.run.id(), ShardTables.ITSELF), cells(one)));
-            list(one, changes);
-            awake(one);
-            parked(one);
+                    CqlChange.insert(ShardTables.RUN, ShardTables.runKey(one.run.id(), ShardTables.RUN_ROW), cells(one)));
+            updateList(one, changes);
+            updateActive(one);
+            updateTimer(one);
             one.changed = false;
             one.stored = true;
         }
-        one.steps.forEach((index, step) -> changes.add(Change.insert(
+        one.unwrittenSteps.forEach((index, step) -> changes.add(CqlChange.insert(
                 ShardTables.RUN,
                 ShardTables.runKey(one.run.id(), index),
-                List.of(Change.cell("body", Wire.write(step, StepRecord.class))))));
-        one.steps.clear();
+                List.of(CqlChange.cell("body", Wire.write(step, StepRecord.class))))));
+        one.unwrittenSteps.clear();
     }
 
-    private static List<Cell> cells(KnownRun one) {
-        var cells = new ArrayList<>(List.of(Change.cell("body", KeptRun.body(one.run))));
+    private static List<Cell> cells(CachedRun one) {
+        var cells = new ArrayList<>(List.of(CqlChange.cell("body", StoredRun.body(one.run))));
         if (!one.stored) {
-            cells.add(Change.cell("position", one.position));
-            cells.add(Change.cell("n", one.n));
-            cells.add(Change.cell("type", one.type));
+            cells.add(CqlChange.cell("position", one.position));
+            cells.add(CqlChange.cell("n", one.n));
+            cells.add(CqlChange.cell("type", one.type));
         }
-        var result = KeptRun.result(one.run);
+        var result = StoredRun.result(one.run);
         if (result != null || one.hasResult) {
-            cells.add(Change.cell("result", result));
+            cells.add(CqlChange.cell("result", result));
             one.hasResult = result != null;
         }
         return cells;
     }
 
     // A state is noted in the list when few runs have it; that one has another again, only at its end.
-    private void list(KnownRun one, List<Change> changes) {
+    private void updateList(CachedRun one, List<CqlChange> changes) {
         var state = one.run.state();
         var cells = new ArrayList<Cell>();
         if (!one.stored) {
-            cells.add(Change.cell("run", one.run.id()));
-            cells.add(Change.cell("rule", one.run.rule()));
-            has.note(ShardTables.rule(one.run.rule()), Position.bucket(one.position), ShardTables.ofFeed(shard));
+            cells.add(CqlChange.cell("run", one.run.id()));
+            cells.add(CqlChange.cell("rule", one.run.rule()));
+            bucketIndex.add(ShardTables.rule(one.run.rule()), Position.bucket(one.position), ShardTables.feedPartition(shard));
         }
-        var word = KeptRun.isNoted(state) ? state.word() : null;
-        if (word != null ? !word.equals(one.noted) : state == RunState.COMPLETED && one.noted != null) {
-            cells.add(Change.cell("state", word));
-            one.noted = word;
+        var word = StoredRun.isIndexed(state) ? state.word() : null;
+        if (word != null ? !word.equals(one.indexedState) : state == RunState.COMPLETED && one.indexedState != null) {
+            cells.add(CqlChange.cell("state", word));
+            one.indexedState = word;
         }
         if (word != null) {
-            has.note(ShardTables.state(word), Position.bucket(one.position), ShardTables.ofFeed(shard));
+            bucketIndex.add(ShardTables.state(word), Position.bucket(one.position), ShardTables.feedPartition(shard));
         }
         if (!cells.isEmpty()) {
             var key = new ArrayList<>(ShardTables.feedKey(one.position));
-            key.add(Change.cell("n", one.n));
-            changes.add(Change.insert(ShardTables.RUNS, key, cells));
+            key.add(CqlChange.cell("n", one.n));
+            changes.add(CqlChange.insert(ShardTables.RUNS, key, cells));
         }
     }
 
-    private void awake(KnownRun one) {
+    private void updateActive(CachedRun one) {
         var state = one.run.state();
         if (state == RunState.RUNNING || state == RunState.BLOCKED) {
-            slots.put(Kind.RUN, one.run.id(), one.position, 2L * one.n + (state == RunState.BLOCKED ? 1 : 0));
+            slots.put(SlotKind.RUN, one.run.id(), one.position, 2L * one.n + (state == RunState.BLOCKED ? 1 : 0));
         } else {
-            slots.remove(Kind.RUN, one.run.id());
+            slots.remove(SlotKind.RUN, one.run.id());
         }
     }
 
-    private void parked(KnownRun one) {
-        @Nullable Instant next = KeptRun.due(one.run);
+    private void updateTimer(CachedRun one) {
+        @Nullable Instant next = StoredRun.due(one.run);
         if (Objects.equals(next, one.due)) {
             return;
         }

@@ -27,13 +27,13 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.EachState;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
-import kontor.store.cassandra.Cursors.Before;
-import kontor.store.cassandra.MessagePlans.Place;
+import kontor.store.cassandra.ListCursors.Before;
+import kontor.store.cassandra.MessagePlans.Location;
 import org.jspecify.annotations.Nullable;
 
 /** Reads runs and schedules, on any node. */
 final class RunReads {
-    private static final int LEAST = 50;
+    private static final int MIN_PAGE = 50;
     private static final String WHOLE =
             "SELECT step, id, position, n, type, body, result FROM " + ShardTables.RUN + " WHERE id = ?";
     private static final String OLDER =
@@ -45,9 +45,9 @@ final class RunReads {
 
     private final Cql cql;
     private final int shards;
-    private final Lists lists;
+    private final BucketedLists lists;
     private final MessageReads messages;
-    private final Shared<List<Row>> counted = new Shared<>(() -> ofKind(Kind.OPEN));
+    private final CoalescedQuery<List<Row>> runCounts = new CoalescedQuery<>(() -> ofKind(SlotKind.OPEN));
 
     /** A run that a list has, and that may have gone on meanwhile. */
     private record Candidate(long position, int n, String run) {
@@ -57,63 +57,63 @@ final class RunReads {
     }
 
     /** A run in its place. */
-    private record Listed(Candidate at, RunRecord run) {}
+    private record ListItem(Candidate at, RunRecord run) {}
 
     /** A run with its steps, in the order of its start. */
-    record Whole(
-            KeptRun kept, List<StepRecord> steps, @Nullable Message message) {
+    record RunDetails(
+            StoredRun stored, List<StepRecord> steps, @Nullable Message message) {
         ActiveRun active() {
-            return new ActiveRun(kept.run(), Objects.requireNonNull(message, "a run's message stays"), steps);
+            return new ActiveRun(stored.run(), Objects.requireNonNull(message, "a run's message stays"), steps);
         }
     }
 
     RunReads(Cql cql, int shards) {
         this.cql = cql;
-        this.shards = Position.checked(shards);
-        this.lists = new Lists(cql);
+        this.shards = Position.checkShards(shards);
+        this.lists = new BucketedLists(cql);
         this.messages = new MessageReads(cql);
     }
 
     // --- single runs
 
     CompletionStage<Optional<RunWithSteps>> run(String id) {
-        return whole(id)
-                .thenApply(found -> found.map(whole -> new RunWithSteps(
-                        whole.kept().run(),
-                        whole.steps(),
-                        whole.message() == null ? null : whole.message().cause())));
+        return details(id)
+                .thenApply(found -> found.map(details -> new RunWithSteps(
+                        details.stored().run(),
+                        details.steps(),
+                        details.message() == null ? null : details.message().cause())));
     }
 
     CompletionStage<Optional<ActiveRun>> parked(String id) {
-        return whole(id)
+        return details(id)
                 .thenApply(
-                        found -> found.filter(whole -> whole.message() != null).map(Whole::active));
+                        found -> found.filter(details -> details.message() != null).map(RunDetails::active));
     }
 
     /** A run with its steps and its message. */
-    CompletionStage<Optional<Whole>> whole(String id) {
+    CompletionStage<Optional<RunDetails>> details(String id) {
         return cql.all(WHOLE, id).thenCompose(rows -> {
             var itself = rows.stream()
-                    .filter(row -> row.getInt("step") == ShardTables.ITSELF)
+                    .filter(row -> row.getInt("step") == ShardTables.RUN_ROW)
                     .findFirst();
             if (itself.isEmpty()) {
                 return CompletableFuture.completedStage(Optional.empty());
             }
-            var kept = KeptRun.of(itself.get());
+            var stored = StoredRun.of(itself.get());
             var steps = rows.stream()
-                    .filter(row -> row.getInt("step") != ShardTables.ITSELF)
+                    .filter(row -> row.getInt("step") != ShardTables.RUN_ROW)
                     .map(row -> Wire.read(ShardTables.bytes(row, "body"), StepRecord.class))
                     .toList();
-            return messages.at(new Place(kept.position(), kept.type()))
-                    .thenApply(message -> Optional.of(new Whole(kept, steps, message.orElse(null))));
+            return messages.at(new Location(stored.position(), stored.type()))
+                    .thenApply(message -> Optional.of(new RunDetails(stored, steps, message.orElse(null))));
         });
     }
 
     CompletionStage<Optional<EachState>> openEach(String id) {
-        return cql.first(KeptRun.BY_ID, id)
+        return cql.first(StoredRun.BY_ID, id)
                 .thenCompose(row -> row.isEmpty()
                         ? CompletableFuture.completedStage(Optional.empty())
-                        : ShardSlices.own(cql, KeptRun.of(row.get()).run().shard(), Kind.EACH)
+                        : ShardSlices.own(cql, StoredRun.of(row.get()).run().shard(), SlotKind.EACH)
                                 .thenApply(rows -> rows.stream()
                                         .filter(each -> WaitPlans.run(ShardTables.string(each, "name"))
                                                 .equals(id))
@@ -125,8 +125,8 @@ final class RunReads {
 
     CompletionStage<Page<RunRecord>> runs(
             @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {
-        var page = new PageItems<Listed>(limit, one -> Sizes.of(one.run().result()));
-        return Cursors.of(cursor)
+        var page = new PageItems<ListItem>(limit, one -> Sizes.of(one.run().result()));
+        return ListCursors.of(cursor)
                 .thenCompose(before -> state == RunState.RUNNING
                         ? running()
                                 .thenCompose(all -> running(
@@ -139,17 +139,17 @@ final class RunReads {
                 .thenApply(_ -> {
                     var items = page.items();
                     var next = page.isFull() && !items.isEmpty()
-                            ? Cursors.of(
+                            ? ListCursors.of(
                                     items.getLast().at().position(),
                                     items.getLast().at().n())
                             : null;
-                    return new Page<>(items.stream().map(Listed::run).toList(), next);
+                    return new Page<>(items.stream().map(ListItem::run).toList(), next);
                 });
     }
 
     // Runs that are running are what the shards have in memory: each has a row of the shard's own.
     private CompletionStage<List<Candidate>> running() {
-        return ofKind(Kind.RUN)
+        return ofKind(SlotKind.RUN)
                 .thenApply(rows -> rows.stream()
                         .filter(row -> row.getLong("m") % 2 == 0)
                         .map(row -> new Candidate(
@@ -158,29 +158,29 @@ final class RunReads {
                         .toList());
     }
 
-    private CompletionStage<Void> running(List<Candidate> all, @Nullable String rule, PageItems<Listed> page) {
-        var some = all.subList(0, Math.min(all.size(), Math.max(LEAST, page.room())));
-        return checked(some, RunState.RUNNING, rule, page)
+    private CompletionStage<Void> running(List<Candidate> all, @Nullable String rule, PageItems<ListItem> page) {
+        var some = all.subList(0, Math.min(all.size(), Math.max(MIN_PAGE, page.room())));
+        return addMatching(some, RunState.RUNNING, rule, page)
                 .thenCompose(_ -> some.size() == all.size() || page.isFull()
                         ? CompletableFuture.completedStage(null)
                         : running(all.subList(some.size(), all.size()), rule, page));
     }
 
     private CompletionStage<Void> older(
-            @Nullable RunState state, @Nullable String rule, Before before, PageItems<Listed> page) {
-        int asked = Math.max(LEAST, page.room());
-        var noted = state != null && KeptRun.isNoted(state) ? state.word() : null;
-        var search = new Lists.Search<>(
-                noted != null ? ShardTables.state(noted) : rule != null ? ShardTables.rule(rule) : ShardTables.MESSAGES,
+            @Nullable RunState state, @Nullable String rule, Before before, PageItems<ListItem> page) {
+        int pageSize = Math.max(MIN_PAGE, page.room());
+        var indexedState = state != null && StoredRun.isIndexed(state) ? state.word() : null;
+        var search = new BucketedLists.Search<>(
+                indexedState != null ? ShardTables.state(indexedState) : rule != null ? ShardTables.rule(rule) : ShardTables.MESSAGES,
                 true,
                 0,
                 Position.bucket(before.position()),
-                (partition, most) -> listed(partition, before, noted, rule, most),
+                (partition, max) -> listed(partition, before, indexedState, rule, max),
                 row -> new Candidate(row.getLong("position"), row.getInt("n"), ShardTables.string(row, "run")),
                 NEWEST_FIRST);
-        return lists.read(search, asked)
-                .thenCompose(read -> checked(read, state, rule, page)
-                        .thenCompose(_ -> read.size() < asked || page.isFull()
+        return lists.read(search, pageSize)
+                .thenCompose(read -> addMatching(read, state, rule, page)
+                        .thenCompose(_ -> read.size() < pageSize || page.isFull()
                                 ? CompletableFuture.completedStage(null)
                                 : older(
                                         state,
@@ -192,7 +192,7 @@ final class RunReads {
     }
 
     private CompletionStage<List<Row>> listed(
-            ShardTables.Partition partition, Before before, @Nullable String state, @Nullable String rule, int most) {
+            ShardTables.Partition partition, Before before, @Nullable String state, @Nullable String rule, int max) {
         var values = new ArrayList<Object>(List.of(partition.bucket(), partition.slot()));
         if (state != null) {
             values.add(state);
@@ -204,36 +204,36 @@ final class RunReads {
         var earlier = Slice.of(
                 cql, select, List.copyOf(values), ShardSlices.positions(partition.bucket(), 0, before.position() - 1));
         if (partition.bucket() != Position.bucket(before.position())
-                || partition.slot() != ShardTables.ofFeed(Position.shard(before.position()))) {
-            return earlier.first(most, true, FILTERED);
+                || partition.slot() != ShardTables.feedPartition(Position.shard(before.position()))) {
+            return earlier.first(max, true, FILTERED);
         }
         // The page before may have ended among the runs of one message.
-        values.addAll(List.of(before.position(), before.n(), most));
+        values.addAll(List.of(before.position(), before.n(), max));
         return cql.all(select + " AND position = ? AND n < ?" + FILTERED, values.toArray())
-                .thenCompose(same -> earlier.first(most - same.size(), true, FILTERED)
+                .thenCompose(same -> earlier.first(max - same.size(), true, FILTERED)
                         .thenApply(rest ->
                                 Stream.concat(same.stream(), rest.stream()).toList()));
     }
 
     // A list says where to look; what a run's state is, its own row says.
-    private CompletionStage<Void> checked(
-            List<Candidate> some, @Nullable RunState state, @Nullable String rule, PageItems<Listed> page) {
-        return Together.all(some, one -> cql.first(KeptRun.BY_ID, one.run())).thenAccept(rows -> {
+    private CompletionStage<Void> addMatching(
+            List<Candidate> some, @Nullable RunState state, @Nullable String rule, PageItems<ListItem> page) {
+        return Parallel.all(some, one -> cql.first(StoredRun.BY_ID, one.run())).thenAccept(rows -> {
             for (int i = 0; i < rows.size() && !page.isFull(); i++) {
                 var at = some.get(i);
                 rows.get(i)
-                        .map(row -> KeptRun.of(row).run())
+                        .map(row -> StoredRun.of(row).run())
                         .filter(run -> (state == null || run.state() == state)
                                 && (rule == null || run.rule().equals(rule)))
-                        .ifPresent(run -> page.add(new Listed(at, run)));
+                        .ifPresent(run -> page.add(new ListItem(at, run)));
             }
         });
     }
 
     // --- what all shards tell
 
-    private CompletionStage<List<Row>> ofKind(Kind kind) {
-        return Together.all(IntStream.range(0, shards).boxed().toList(), shard -> ShardSlices.own(cql, shard, kind))
+    private CompletionStage<List<Row>> ofKind(SlotKind kind) {
+        return Parallel.all(IntStream.range(0, shards).boxed().toList(), shard -> ShardSlices.own(cql, shard, kind))
                 .thenApply(rows -> rows.stream()
                         .flatMap(List::stream)
                         .filter(row -> !ShardTables.string(row, "name").isEmpty())
@@ -241,7 +241,7 @@ final class RunReads {
     }
 
     CompletionStage<Map<String, Long>> openRuns() {
-        return counted.ask().thenApply(rows -> {
+        return runCounts.get().thenApply(rows -> {
             var open = new HashMap<String, Long>();
             rows.stream()
                     .filter(row -> row.getLong("n") > 0)
@@ -251,20 +251,20 @@ final class RunReads {
     }
 
     /** How many runs are in a state, as the shards' owners have counted. */
-    CompletionStage<Counted> count(RunState state, @Nullable String rule, int most) {
-        return counted.ask().thenApply(rows -> {
+    CompletionStage<Counted> count(RunState state, @Nullable String rule, int max) {
+        return runCounts.get().thenApply(rows -> {
             long all = rows.stream()
                     .filter(row -> rule == null || rule.equals(row.getString("name")))
                     .mapToLong(
                             row -> RunCounts.of(ShardTables.bytes(row, "body")).in(state))
                     .sum();
-            return new Counted((int) Math.min(most, all), all > most);
+            return new Counted((int) Math.min(max, all), all > max);
         });
     }
 
     CompletionStage<List<ScheduleRow>> schedules() {
-        return ofKind(Kind.SCHEDULE)
-                .thenCompose(rows -> Together.all(
+        return ofKind(SlotKind.SCHEDULE)
+                .thenCompose(rows -> Parallel.all(
                         rows,
                         row -> schedule(
                                 ShardTables.string(row, "name"),
@@ -275,7 +275,7 @@ final class RunReads {
     }
 
     private CompletionStage<ScheduleRow> schedule(String rule, StoredSchedule schedule) {
-        return Together.all(
+        return Parallel.all(
                         schedule.ticks(),
                         tick -> state(tick.run())
                                 .thenApply(state -> new Tick(tick.tick(), tick.run(), state.orElse(null))))
@@ -287,8 +287,8 @@ final class RunReads {
     CompletionStage<Optional<RunState>> state(@Nullable String run) {
         return run == null
                 ? CompletableFuture.completedStage(Optional.empty())
-                : cql.first(KeptRun.BY_ID, run)
+                : cql.first(StoredRun.BY_ID, run)
                         .thenApply(
-                                row -> row.map(found -> KeptRun.of(found).run().state()));
+                                row -> row.map(found -> StoredRun.of(found).run().state()));
     }
 }

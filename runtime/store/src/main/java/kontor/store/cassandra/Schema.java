@@ -23,7 +23,7 @@ final class Schema {
     static final int FORMAT = 1;
 
     private static final Logger LOG = LoggerFactory.getLogger(Schema.class);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int LOCK_SECONDS = 300;
     private static final long PAUSE_MILLIS = 500;
 
@@ -91,7 +91,7 @@ final class Schema {
             if (!settings.createSchema()) {
                 throw missing("the keyspace '" + settings.keyspace() + "' has no tables of a store");
             }
-            meta = made(session, settings, shards);
+            meta = createTables(session, settings, shards);
         }
         check(settings, meta, shards);
     }
@@ -105,12 +105,12 @@ final class Schema {
                     where + " is in format " + format + "; this version reads formats up to " + FORMAT
                             + ". Run the version that wrote it, or a newer one");
         }
-        int kept = Integer.parseInt(meta.getOrDefault("shards", "0"));
-        if (kept != shards) {
+        int stored = Integer.parseInt(meta.getOrDefault("shards", "0"));
+        if (stored != shards) {
             throw new KontorException(
                     "KON-3002",
-                    where + " was made with " + kept + " shards and cannot be opened with " + shards
-                            + "; the number is fixed for a store's life. Set kontor.shards = " + kept);
+                    where + " was made with " + stored + " shards and cannot be opened with " + shards
+                            + "; the number is fixed for a store's life. Set kontor.shards = " + stored);
         }
     }
 
@@ -135,7 +135,7 @@ final class Schema {
     }
 
     // Two nodes that make the same table at once would make two of them: one at a time.
-    private static Map<String, String> made(CqlSession session, CassandraSettings settings, int shards) {
+    private static Map<String, String> createTables(CqlSession session, CassandraSettings settings, int shards) {
         change(session, "CREATE TABLE IF NOT EXISTS k_meta (name text PRIMARY KEY, value text)");
         var token = UUID.randomUUID().toString();
         lock(session, token);
@@ -180,7 +180,7 @@ final class Schema {
     private static boolean conditional(CqlSession session, String cql, Object... values) {
         return session.execute(SimpleStatement.newInstance(cql, values)
                         .setIdempotent(false)
-                        .setTimeout(PATIENCE))
+                        .setTimeout(TIMEOUT))
                 .wasApplied();
     }
 

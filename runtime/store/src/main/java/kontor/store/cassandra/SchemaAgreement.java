@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  * not there. The driver asks the node that it watches, which may not have heard of the change either.
  */
 final class SchemaAgreement {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Executor LATER = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
     private static final String OWN = "SELECT schema_version FROM system.local";
     private static final String OTHERS = "SELECT host_id, schema_version FROM system.peers_v2";
 
     private final Cql cql;
     private final Node node;
-    private final long until = System.nanoTime() + PATIENCE.toNanos();
+    private final long until = System.nanoTime() + TIMEOUT.toNanos();
 
     private SchemaAgreement(Cql cql, Node node) {
         this.cql = cql;
@@ -37,35 +37,35 @@ final class SchemaAgreement {
     }
 
     /** Completes once the others have what this node has; fails with KON-3502 when they have not after a minute. */
-    static CompletionStage<Void> with(Cql cql, Node node) {
-        return new SchemaAgreement(cql, node).reached();
+    static CompletionStage<Void> await(Cql cql, Node node) {
+        return new SchemaAgreement(cql, node).poll();
     }
 
-    private CompletionStage<Void> reached() {
-        return asked(OWN)
-                .thenCombine(asked(OTHERS), (own, others) -> apart(version(own.getFirst()), others))
-                .thenCompose(apart -> {
-                    if (apart.isEmpty()) {
+    private CompletionStage<Void> poll() {
+        return query(OWN)
+                .thenCombine(query(OTHERS), (own, others) -> disagreeing(version(own.getFirst()), others))
+                .thenCompose(disagreeing -> {
+                    if (disagreeing.isEmpty()) {
                         return CompletableFuture.completedStage(null);
                     }
                     return System.nanoTime() > until
                             ? CompletableFuture.failedStage(new KontorException(
                                     Cql.UNREACHABLE,
-                                    "Cassandra's nodes " + apart + " have another schema than " + node.getEndPoint()
-                                            + " after " + PATIENCE.toSeconds()
+                                    "Cassandra's nodes " + disagreeing + " have another schema than " + node.getEndPoint()
+                                            + " after " + TIMEOUT.toSeconds()
                                             + " s; see nodetool describecluster, and try again"))
-                            : CompletableFuture.supplyAsync(this::reached, LATER)
+                            : CompletableFuture.supplyAsync(this::poll, LATER)
                                     .thenCompose(stage -> stage);
                 });
     }
 
-    private CompletionStage<List<Row>> asked(String query) {
+    private CompletionStage<List<Row>> query(String query) {
         return cql.execute(SimpleStatement.newInstance(query).setNode(node))
                 .thenApply(rows -> StreamSupport.stream(rows.currentPage().spliterator(), false)
                         .toList());
     }
 
-    private List<String> apart(@Nullable UUID version, List<Row> others) {
+    private List<String> disagreeing(@Nullable UUID version, List<Row> others) {
         Map<UUID, Node> known = cql.session().getMetadata().getNodes();
         return others.stream()
                 .filter(row -> {

@@ -12,48 +12,48 @@ import java.util.function.Supplier;
  * meanwhile gives it free after two minutes.
  */
 final class SchemaLock {
-    private static final Executor LATER = CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS);
-    private static final Executor AGAIN = CompletableFuture.delayedExecutor(30, TimeUnit.SECONDS);
+    private static final Executor RETRY = CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS);
+    private static final Executor RENEWAL = CompletableFuture.delayedExecutor(30, TimeUnit.SECONDS);
     // No noun has such a name.
     private static final String WHERE = " WHERE noun = '-' AND field = 'lock'";
 
     private final Cql cql;
-    private final String me = UUID.randomUUID().toString();
+    private final String token = UUID.randomUUID().toString();
 
     SchemaLock(Cql cql) {
         this.cql = cql;
     }
 
     /** Does something while no other node does, however long it takes; waits for its turn. */
-    <T> CompletionStage<T> with(Supplier<CompletionStage<T>> action) {
+    <T> CompletionStage<T> withLock(Supplier<CompletionStage<T>> action) {
         return cql.runIf(
                         "INSERT INTO k_column(noun, field, name) VALUES('-', 'lock', ?) IF NOT EXISTS USING TTL 120",
-                        me)
+                        token)
                 .thenCompose(ours -> ours
-                        ? held(action).handle(Outcome::new).thenCompose(this::free)
-                        : CompletableFuture.supplyAsync(() -> 0, LATER).thenCompose(_ -> with(action)));
+                        ? runHolding(action).handle(Outcome::new).thenCompose(this::release)
+                        : CompletableFuture.supplyAsync(() -> 0, RETRY).thenCompose(_ -> withLock(action)));
     }
 
-    private <T> CompletionStage<T> held(Supplier<CompletionStage<T>> action) {
+    private <T> CompletionStage<T> runHolding(Supplier<CompletionStage<T>> action) {
         var done = action.get();
-        keep(done.toCompletableFuture());
+        renewUntil(done.toCompletableFuture());
         return done;
     }
 
     // Long work must not lose it.
-    private void keep(CompletableFuture<?> done) {
-        AGAIN.execute(() -> {
+    private void renewUntil(CompletableFuture<?> done) {
+        RENEWAL.execute(() -> {
             if (!done.isDone()) {
-                cql.runIf("UPDATE k_column USING TTL 120 SET name = ?" + WHERE + " IF name = ?", me, me)
-                        .whenComplete((_, _) -> keep(done));
+                cql.runIf("UPDATE k_column USING TTL 120 SET name = ?" + WHERE + " IF name = ?", token, token)
+                        .whenComplete((_, _) -> renewUntil(done));
             }
         });
     }
 
     private record Outcome<T>(T value, Throwable failure) {}
 
-    private <T> CompletionStage<T> free(Outcome<T> outcome) {
-        return cql.runIf("DELETE FROM k_column" + WHERE + " IF name = ?", me)
+    private <T> CompletionStage<T> release(Outcome<T> outcome) {
+        return cql.runIf("DELETE FROM k_column" + WHERE + " IF name = ?", token)
                 .thenCompose(_ -> outcome.failure() == null
                         ? CompletableFuture.completedStage(outcome.value())
                         : CompletableFuture.failedStage(outcome.failure()));

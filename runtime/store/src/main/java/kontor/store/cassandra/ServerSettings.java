@@ -34,11 +34,11 @@ public final class ServerSettings {
     static List<Warning> check(CqlSession session, String datacenter) {
         return session.getMetadata().getNodes().values().stream()
                 .filter(node -> datacenter.equals(node.getDatacenter()))
-                .flatMap(node -> ask(session, node).stream())
+                .flatMap(node -> checkNode(session, node).stream())
                 .toList();
     }
 
-    private static List<Warning> ask(CqlSession session, Node node) {
+    private static List<Warning> checkNode(CqlSession session, Node node) {
         var values = new HashMap<String, String>();
         try {
             for (var row : session.execute(SimpleStatement.newInstance(READ).setNode(node))) {

@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
 /** Connects to Cassandra. */
 final class Sessions {
     // One request of a shard's writing is under way at a time; the rest are reads.
-    private static final int REQUESTS = 1024;
-    private static final int WAITING = 32 * 1024;
-    private static final Duration CONNECT = Duration.ofSeconds(10);
+    private static final int MAX_REQUESTS = 1024;
+    private static final int MAX_QUEUED = 32 * 1024;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     // A node that is slow, in a pause for one, is not waited for: what is asked of another meanwhile may be done twice.
-    private static final Duration SLOW = Duration.ofMillis(500);
+    private static final Duration SPECULATIVE_DELAY = Duration.ofMillis(500);
 
     private Sessions() {}
 
@@ -121,7 +121,7 @@ final class Sessions {
 
     private static DriverConfigLoader config(CassandraSettings settings) {
         var timeout = settings.requestTimeout();
-        var connect = timeout.compareTo(CONNECT) > 0 ? timeout : CONNECT;
+        var connect = timeout.compareTo(CONNECT_TIMEOUT) > 0 ? timeout : CONNECT_TIMEOUT;
         return DriverConfigLoader.programmaticBuilder()
                 .withString(DefaultDriverOption.REQUEST_CONSISTENCY, "QUORUM")
                 .withString(DefaultDriverOption.REQUEST_SERIAL_CONSISTENCY, "SERIAL")
@@ -132,10 +132,10 @@ final class Sessions {
                         DefaultDriverOption.SPECULATIVE_EXECUTION_POLICY_CLASS,
                         ConstantSpeculativeExecutionPolicy.class)
                 .withInt(DefaultDriverOption.SPECULATIVE_EXECUTION_MAX, 2)
-                .withDuration(DefaultDriverOption.SPECULATIVE_EXECUTION_DELAY, SLOW)
+                .withDuration(DefaultDriverOption.SPECULATIVE_EXECUTION_DELAY, SPECULATIVE_DELAY)
                 .withClass(DefaultDriverOption.REQUEST_THROTTLER_CLASS, ConcurrencyLimitingRequestThrottler.class)
-                .withInt(DefaultDriverOption.REQUEST_THROTTLER_MAX_CONCURRENT_REQUESTS, REQUESTS)
-                .withInt(DefaultDriverOption.REQUEST_THROTTLER_MAX_QUEUE_SIZE, WAITING)
+                .withInt(DefaultDriverOption.REQUEST_THROTTLER_MAX_CONCURRENT_REQUESTS, MAX_REQUESTS)
+                .withInt(DefaultDriverOption.REQUEST_THROTTLER_MAX_QUEUE_SIZE, MAX_QUEUED)
                 .withDuration(DefaultDriverOption.CONNECTION_CONNECT_TIMEOUT, connect)
                 .withDuration(DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, connect)
                 .withDuration(DefaultDriverOption.CONNECTION_SET_KEYSPACE_TIMEOUT, connect)

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import kontor.kernel.port.Write;
 import kontor.sdk.KontorException;
-import kontor.store.cassandra.LogStorage.Mark;
+import kontor.store.cassandra.LogStorage.Checkpoint;
 import kontor.store.cassandra.LogStorage.Owner;
 import org.jspecify.annotations.Nullable;
 
@@ -32,12 +32,12 @@ final class ShardLog {
 
     private final int shard;
     private final LogStorage storage;
-    private final Supplier<ShardRows> planner;
+    private final Supplier<WritePlanner> planners;
     private final Limits limits;
-    private final World world;
+    private final Environment environment;
 
-    private final ArrayDeque<Waiting> queue = new ArrayDeque<>();
-    private @Nullable Owned owned;
+    private final ArrayDeque<QueuedWrite> queue = new ArrayDeque<>();
+    private @Nullable Ownership ownership;
     private boolean busy;
     private boolean closed;
 
@@ -46,120 +46,120 @@ final class ShardLog {
      *
      * @param writes writes at most
      * @param bytes of the writes, at most, unless one alone is larger
-     * @param marked entries from one mark to the next
+     * @param checkpointInterval entries from one mark to the next
      */
-    record Limits(int writes, long bytes, int marked) {}
+    record Limits(int writes, long bytes, int checkpointInterval) {}
 
     /** Time and threads. */
-    interface World {
+    interface Environment {
         /** Microseconds since 1970. */
         long micros();
 
         /** Calls back after a while, on a thread that may not be blocked. */
-        void later(Duration pause, Runnable action);
+        void schedule(Duration pause, Runnable action);
 
         /** The storage has not answered for the first, second, … time; 0 when it answers again. */
-        void unanswered(int shard, int times);
+        void unanswered(int shard, int failures);
     }
 
     /** A write that waits, and how many bytes it has. */
-    private record Waiting(Write write, long epoch, long bytes, CompletableFuture<Void> done) {}
+    private record QueuedWrite(Write write, long epoch, long bytes, CompletableFuture<Void> done) {}
 
     /** What an owner keeps. */
-    private static final class Owned {
+    private static final class Ownership {
         final long epoch;
-        final ShardRows rows;
+        final WritePlanner rows;
         long sequence;
-        long stamp;
-        volatile long marked;
+        long writeTimestamp;
+        volatile long checkpointed;
 
-        Owned(long epoch, ShardRows rows, Mark end) {
+        Ownership(long epoch, WritePlanner rows, Checkpoint end) {
             this.epoch = epoch;
             this.rows = rows;
             this.sequence = end.sequence();
-            this.stamp = end.stamp();
-            this.marked = end.sequence();
+            this.writeTimestamp = end.writeTimestamp();
+            this.checkpointed = end.sequence();
         }
     }
 
-    ShardLog(int shard, LogStorage storage, Supplier<ShardRows> planner, Limits limits, World world) {
+    ShardLog(int shard, LogStorage storage, Supplier<WritePlanner> planners, Limits limits, Environment environment) {
         this.shard = shard;
         this.storage = storage;
-        this.planner = planner;
+        this.planners = planners;
         this.limits = limits;
-        this.world = world;
+        this.environment = environment;
     }
 
     // --- owning
 
     /** Claims the shard for this node; answers its epoch once everything that counts before it is carried out. */
     CompletionStage<Long> own() {
-        lose(fenced("the shard is being claimed anew"));
-        var hint = again(() -> storage.mark(shard));
-        return again(() -> storage.owner(shard))
-                .thenCompose(seen -> again(() -> storage.claim(shard, seen))
+        loseOwnership(fenced("the shard is being claimed anew"));
+        var hint = retry(() -> storage.checkpoint(shard));
+        return retry(() -> storage.owner(shard))
+                .thenCompose(seen -> retry(() -> storage.claim(shard, seen))
                         .thenCompose(ours -> ours
-                                ? hint.thenCompose(mark -> claimed(new Owner(seen.epoch() + 1, seen.firsts()), mark))
+                                ? hint.thenCompose(checkpoint -> recover(new Owner(seen.epoch() + 1, seen.epochStarts()), checkpoint))
                                 : own()));
     }
 
     // The owner before may go on marking and deleting until it learns of the claim. What was read after a mark is all
     // there is only where that still is the last mark once it has been read.
-    private CompletionStage<Long> claimed(Owner owner, Mark mark) {
-        return again(() -> storage.tail(shard, mark.sequence()))
-                .thenCompose(tail -> again(() -> storage.mark(shard))
-                        .thenCompose(now -> now.sequence() > mark.sequence()
-                                ? claimed(owner, now)
-                                : opened(owner, mark, counting(owner.firsts(), mark.sequence(), tail))));
+    private CompletionStage<Long> recover(Owner owner, Checkpoint checkpoint) {
+        return retry(() -> storage.tail(shard, checkpoint.sequence()))
+                .thenCompose(tail -> retry(() -> storage.checkpoint(shard))
+                        .thenCompose(now -> now.sequence() > checkpoint.sequence()
+                                ? recover(owner, now)
+                                : open(owner, checkpoint, entriesThatCount(owner.epochStarts(), checkpoint.sequence(), tail))));
     }
 
-    private CompletionStage<Long> opened(Owner owner, Mark mark, List<Entry> counting) {
-        var last = mark;
-        for (var entry : counting) {
-            last = new Mark(entry.sequence(), Math.max(last.stamp(), entry.lastStamp()));
+    private CompletionStage<Long> open(Owner owner, Checkpoint checkpoint, List<LogEntry> entries) {
+        var last = checkpoint;
+        for (var entry : entries) {
+            last = new Checkpoint(entry.sequence(), Math.max(last.writeTimestamp(), entry.lastWriteTimestamp()));
         }
         var end = last;
-        var firsts = mattering(owner.firsts(), mark.sequence());
-        firsts.put(owner.epoch(), end.sequence() + 1);
-        return again(() -> storage.open(shard, owner.epoch(), firsts))
-                .thenCompose(ours -> ours ? carryOut(counting, 0).thenApply(_ -> begun(owner.epoch(), end)) : own());
+        var epochStarts = relevantStarts(owner.epochStarts(), checkpoint.sequence());
+        epochStarts.put(owner.epoch(), end.sequence() + 1);
+        return retry(() -> storage.open(shard, owner.epoch(), epochStarts))
+                .thenCompose(ours -> ours ? applyAll(entries, 0).thenApply(_ -> becomeOwner(owner.epoch(), end)) : own());
     }
 
-    private long begun(long epoch, Mark end) {
+    private long becomeOwner(long epoch, Checkpoint end) {
         synchronized (this) {
             if (closed) {
                 throw closed();
             }
-            owned = new Owned(epoch, planner.get(), end);
+            ownership = new Ownership(epoch, planners.get(), end);
         }
         // Saves the next owner work; nothing waits for it.
-        storage.mark(shard, end).exceptionally(_ -> null);
+        storage.saveCheckpoint(shard, end).exceptionally(_ -> null);
         return epoch;
     }
 
-    private CompletionStage<Void> carryOut(List<Entry> entries, int from) {
+    private CompletionStage<Void> applyAll(List<LogEntry> entries, int from) {
         return from == entries.size()
                 ? CompletableFuture.completedStage(null)
-                : again(() -> storage.apply(entries.get(from))).thenCompose(_ -> carryOut(entries, from + 1));
+                : retry(() -> storage.apply(entries.get(from))).thenCompose(_ -> applyAll(entries, from + 1));
     }
 
     /** The entries that count: of each place the one whose epoch owned it, up to the first gap. */
-    static List<Entry> counting(Map<Long, Long> firsts, long after, List<Entry> tail) {
-        var byPlace = new HashMap<Long, Entry>();
+    static List<LogEntry> entriesThatCount(Map<Long, Long> epochStarts, long after, List<LogEntry> tail) {
+        var bySequence = new HashMap<Long, LogEntry>();
         for (var entry : tail) {
-            if (entry.epoch() == ownerOf(firsts, entry.sequence())) {
-                byPlace.put(entry.sequence(), entry);
+            if (entry.epoch() == ownerOf(epochStarts, entry.sequence())) {
+                bySequence.put(entry.sequence(), entry);
             }
         }
-        var counting = new ArrayList<Entry>();
-        for (long place = after + 1; byPlace.containsKey(place); place++) {
-            counting.add(byPlace.get(place));
+        var entries = new ArrayList<LogEntry>();
+        for (long position = after + 1; bySequence.containsKey(position); position++) {
+            entries.add(bySequence.get(position));
         }
-        return counting;
+        return entries;
     }
 
-    private static long ownerOf(Map<Long, Long> firsts, long sequence) {
-        return firsts.entrySet().stream()
+    private static long ownerOf(Map<Long, Long> epochStarts, long sequence) {
+        return epochStarts.entrySet().stream()
                 .filter(first -> first.getValue() <= sequence)
                 .mapToLong(Map.Entry::getKey)
                 .max()
@@ -167,16 +167,16 @@ final class ShardLog {
     }
 
     // Of the epochs that began before the mark's end only the last can own what comes after it.
-    private static Map<Long, Long> mattering(Map<Long, Long> firsts, long marked) {
-        long last = ownerOf(firsts, marked + 1);
-        var result = new HashMap<>(firsts);
+    private static Map<Long, Long> relevantStarts(Map<Long, Long> epochStarts, long checkpointed) {
+        long last = ownerOf(epochStarts, checkpointed + 1);
+        var result = new HashMap<>(epochStarts);
         result.keySet().removeIf(epoch -> epoch < last);
         return result;
     }
 
     /** Whether an epoch is this node's, as far as it knows. */
     synchronized boolean owns(long epoch) {
-        return owned != null && owned.epoch == epoch;
+        return ownership != null && ownership.epoch == epoch;
     }
 
     /** Whether an epoch still is this node's, asked of the storage. */
@@ -184,9 +184,9 @@ final class ShardLog {
         if (!owns(epoch)) {
             return CompletableFuture.completedStage(false);
         }
-        return again(() -> storage.epoch(shard)).thenApply(newest -> {
+        return retry(() -> storage.epoch(shard)).thenApply(newest -> {
             if (newest != epoch && owns(epoch)) {
-                lose(over(newest, epoch));
+                loseOwnership(superseded(newest, epoch));
             }
             return newest == epoch;
         });
@@ -203,25 +203,25 @@ final class ShardLog {
             }
             if (!owns(epoch)) {
                 return CompletableFuture.failedStage(fenced(
-                        "epoch " + epoch + " of it is over" + (owned == null ? "" : ", " + owned.epoch + " is on")));
+                        "epoch " + epoch + " of it is over" + (ownership == null ? "" : ", " + ownership.epoch + " is on")));
             }
-            queue.add(new Waiting(write, epoch, bytes, done));
+            queue.add(new QueuedWrite(write, epoch, bytes, done));
             if (busy) {
                 return done;
             }
             busy = true;
         }
-        next();
+        drain();
         return done;
     }
 
-    private void next() {
+    private void drain() {
         while (true) {
-            List<Waiting> batch;
-            Owned owner;
+            List<QueuedWrite> batch;
+            Ownership owner;
             synchronized (this) {
-                batch = take();
-                owner = owned;
+                batch = takeBatch();
+                owner = ownership;
                 if (batch.isEmpty()) {
                     busy = false;
                 }
@@ -236,19 +236,19 @@ final class ShardLog {
             var written = write(owner, batch).toCompletableFuture();
             // A store that answers at once must not make the stack deeper with each batch.
             if (written.isDone()) {
-                ended(owner, batch, written);
+                complete(owner, batch, written);
                 continue;
             }
             written.whenComplete((_, _) -> {
-                ended(owner, batch, written);
-                next();
+                complete(owner, batch, written);
+                drain();
             });
             return;
         }
     }
 
-    private List<Waiting> take() {
-        var batch = new ArrayList<Waiting>();
+    private List<QueuedWrite> takeBatch() {
+        var batch = new ArrayList<QueuedWrite>();
         long bytes = 0;
         while (!queue.isEmpty() && batch.size() < limits.writes()) {
             bytes += queue.peek().bytes();
@@ -260,47 +260,47 @@ final class ShardLog {
         return batch;
     }
 
-    private void ended(Owned owner, List<Waiting> batch, CompletableFuture<Void> written) {
+    private void complete(Ownership owner, List<QueuedWrite> batch, CompletableFuture<Void> written) {
         if (!written.isCompletedExceptionally()) {
             batch.forEach(one -> one.done().complete(null));
-            mark(owner);
+            checkpointIfDue(owner);
             return;
         }
         var failure = cause(written.exceptionNow());
         if (owns(owner.epoch)) {
-            lose(failure);
+            loseOwnership(failure);
         }
         fail(batch, failure);
     }
 
-    private CompletionStage<Void> write(Owned owner, List<Waiting> batch) {
-        return again(() -> owner.rows.prepare(batch.stream().map(Waiting::write).toList()))
+    private CompletionStage<Void> write(Ownership owner, List<QueuedWrite> batch) {
+        return retry(() -> owner.rows.prepare(batch.stream().map(QueuedWrite::write).toList()))
                 .thenCompose(_ -> {
-                    var changes = planned(owner, batch);
+                    var changes = plan(owner, batch);
                     if (changes.isEmpty()) {
-                        return owning(owner);
+                        return checkEpoch(owner);
                     }
-                    var stamp = Math.max(owner.stamp + 1, world.micros());
-                    var entry = new Entry(shard, owner.sequence + 1, owner.epoch, stamp, changes);
+                    var writeTimestamp = Math.max(owner.writeTimestamp + 1, environment.micros());
+                    var entry = new LogEntry(shard, owner.sequence + 1, owner.epoch, writeTimestamp, changes);
                     owner.sequence = entry.sequence();
-                    owner.stamp = entry.lastStamp();
-                    return again(() -> storage.append(entry))
-                            .thenCompose(_ -> owning(owner))
-                            .thenCompose(_ -> again(() -> storage.apply(entry)));
+                    owner.writeTimestamp = entry.lastWriteTimestamp();
+                    return retry(() -> storage.append(entry))
+                            .thenCompose(_ -> checkEpoch(owner))
+                            .thenCompose(_ -> retry(() -> storage.apply(entry)));
                 });
     }
 
     // Also asked where all writes of a batch are refused: a later owner's may be what they do not follow.
-    private CompletionStage<Void> owning(Owned owner) {
-        return again(() -> storage.epoch(shard))
+    private CompletionStage<Void> checkEpoch(Ownership owner) {
+        return retry(() -> storage.epoch(shard))
                 .thenCompose(epoch -> epoch == owner.epoch
                         ? CompletableFuture.completedStage(null)
-                        : CompletableFuture.failedStage(over(epoch, owner.epoch)));
+                        : CompletableFuture.failedStage(superseded(epoch, owner.epoch)));
     }
 
     // A write that breaks the order fails alone.
-    private List<Change> planned(Owned owner, List<Waiting> batch) {
-        var changes = new ArrayList<Change>();
+    private List<CqlChange> plan(Ownership owner, List<QueuedWrite> batch) {
+        var changes = new ArrayList<CqlChange>();
         for (var one : batch) {
             if (one.epoch() != owner.epoch) {
                 one.done().completeExceptionally(fenced("epoch " + one.epoch() + " of its shard is over"));
@@ -316,30 +316,30 @@ final class ShardLog {
     }
 
     // Later marks only save a later owner work; one that fails is set again soon, so that what is before it is deleted.
-    private void mark(Owned owner) {
-        long before = owner.marked;
-        if (owner.sequence - before >= limits.marked()) {
-            owner.marked = owner.sequence;
-            var mark = new Mark(owner.sequence, owner.stamp);
-            storage.mark(shard, mark).exceptionally(_ -> {
-                owner.marked = before;
+    private void checkpointIfDue(Ownership owner) {
+        long before = owner.checkpointed;
+        if (owner.sequence - before >= limits.checkpointInterval()) {
+            owner.checkpointed = owner.sequence;
+            var checkpoint = new Checkpoint(owner.sequence, owner.writeTimestamp);
+            storage.saveCheckpoint(shard, checkpoint).exceptionally(_ -> {
+                owner.checkpointed = before;
                 return null;
             });
         }
     }
 
-    private void lose(KontorException why) {
-        List<Waiting> waiting;
+    private void loseOwnership(KontorException reason) {
+        List<QueuedWrite> waiting;
         synchronized (this) {
-            owned = null;
+            ownership = null;
             waiting = List.copyOf(queue);
             queue.clear();
         }
-        fail(waiting, why);
+        fail(waiting, reason);
     }
 
-    private static void fail(List<Waiting> batch, KontorException why) {
-        batch.forEach(one -> one.done().completeExceptionally(why));
+    private static void fail(List<QueuedWrite> batch, KontorException reason) {
+        batch.forEach(one -> one.done().completeExceptionally(reason));
     }
 
     /** Takes no more writes; those that wait fail. */
@@ -347,26 +347,26 @@ final class ShardLog {
         synchronized (this) {
             closed = true;
         }
-        lose(closed());
+        loseOwnership(closed());
     }
 
     // --- failures
 
     // What may have failed only for now is asked again until it is answered: nobody can say what became of it before.
-    private <T> CompletionStage<T> again(Supplier<CompletionStage<T>> question) {
-        return again(question, 0);
+    private <T> CompletionStage<T> retry(Supplier<CompletionStage<T>> request) {
+        return retry(request, 0);
     }
 
-    private <T> CompletionStage<T> again(Supplier<CompletionStage<T>> question, int times) {
-        CompletionStage<T> asked;
+    private <T> CompletionStage<T> retry(Supplier<CompletionStage<T>> request, int failures) {
+        CompletionStage<T> response;
         try {
-            asked = question.get();
+            response = request.get();
         } catch (RuntimeException e) {
-            asked = CompletableFuture.failedStage(e);
+            response = CompletableFuture.failedStage(e);
         }
-        return asked.thenApply(answer -> {
-                    if (times > 0) {
-                        world.unanswered(shard, 0);
+        return response.thenApply(answer -> {
+                    if (failures > 0) {
+                        environment.unanswered(shard, 0);
                     }
                     return answer;
                 })
@@ -380,11 +380,11 @@ final class ShardLog {
                             return CompletableFuture.failedStage(closed());
                         }
                     }
-                    world.unanswered(shard, times + 1);
+                    environment.unanswered(shard, failures + 1);
                     var retried = new CompletableFuture<T>();
-                    world.later(
-                            Retries.pause(times),
-                            () -> again(question, times + 1).whenComplete((answer, problem) -> {
+                    environment.schedule(
+                            Retries.delay(failures),
+                            () -> retry(request, failures + 1).whenComplete((answer, problem) -> {
                                 if (problem == null) {
                                     retried.complete(answer);
                                 } else {
@@ -395,14 +395,14 @@ final class ShardLog {
                 });
     }
 
-    private KontorException fenced(String why) {
+    private KontorException fenced(String reason) {
         return new KontorException(
                 FENCED,
-                "shard " + shard + " belongs to another owner now (" + why
+                "shard " + shard + " belongs to another owner now (" + reason
                         + "); nothing was acknowledged. The shard starts anew where it belongs");
     }
 
-    private KontorException over(long newest, long epoch) {
+    private KontorException superseded(long newest, long epoch) {
         return fenced("epoch " + newest + " has begun, this was " + epoch);
     }
 

@@ -30,35 +30,35 @@ import org.jspecify.annotations.Nullable;
  * A shard's rows in Cassandra: collects what {@link RowChanges} puts and deletes as changes for the log. It remembers the shard's
  * own rows from the first batch on; nobody else changes them while the shard is owned.
  */
-final class ShardPlans implements ShardRows, RowAccess<RuntimeException> {
+final class ShardPlans implements WritePlanner, RowAccess<RuntimeException> {
     static final String HEAD = "head";
 
     private final int shard;
     private final Cql cql;
     private final Slots slots;
-    private final Has has = new Has();
+    private final BucketIndex bucketIndex = new BucketIndex();
     private final MessagePlans messages;
     private final DuePlans due;
     private final PagePlans pages;
     private final RunPlans runs;
     private final WaitPlans waits;
     private final EntityPlans entities;
-    private final List<Change> entityChanges = new ArrayList<>();
+    private final List<CqlChange> entityChanges = new ArrayList<>();
     private final Map<String, StoredSchedule> schedules = new HashMap<>();
-    private final LanePlans lanes;
+    private final OutboxPlans outbox;
     private boolean loaded;
 
     ShardPlans(int shard, Cql cql, EntityPlans entities) {
         this.shard = shard;
         this.cql = cql;
         this.slots = new Slots(shard);
-        this.messages = new MessagePlans(shard, slots, has);
+        this.messages = new MessagePlans(shard, slots, bucketIndex);
         this.due = new DuePlans(shard, slots);
         this.pages = new PagePlans(slots);
-        this.runs = new RunPlans(shard, slots, has, due, pages);
+        this.runs = new RunPlans(shard, slots, bucketIndex, due, pages);
         this.waits = new WaitPlans(shard, slots);
         this.entities = entities;
-        this.lanes = new LanePlans(slots);
+        this.outbox = new OutboxPlans(slots);
     }
 
     // --- reading what planning needs
@@ -74,7 +74,7 @@ final class ShardPlans implements ShardRows, RowAccess<RuntimeException> {
                 : ShardSlices.own(cql, shard).thenAccept(this::load);
         return known.thenCompose(_ -> {
                     runs.trim();
-                    return new Lookups(shard, cql, messages, due, runs, pages).look(all);
+                    return new Lookups(shard, cql, messages, due, runs, pages).read(all);
                 })
                 .thenAcceptBoth(entities.prepare(stored), (found, _) -> begin(found));
     }
@@ -86,12 +86,12 @@ final class ShardPlans implements ShardRows, RowAccess<RuntimeException> {
     }
 
     private void load(Row row) {
-        var kind = Kind.of(row.getInt("kind"));
+        var kind = SlotKind.of(row.getInt("kind"));
         if (kind == null) {
             return;
         }
         var name = ShardTables.string(row, "name");
-        var read = new Slots.Read(row.getInt("slot"), name, row.getLong("n"), row.getLong("m"));
+        var read = new Slots.LoadedRow(row.getInt("slot"), name, row.getLong("n"), row.getLong("m"));
         slots.load(kind, read);
         if (name.isEmpty()) {
             return;
@@ -100,7 +100,7 @@ final class ShardPlans implements ShardRows, RowAccess<RuntimeException> {
         switch (kind) {
             case PENDING -> messages.load(name, ShardTables.text(body));
             case SCHEDULE -> schedules.put(name, Wire.read(body, StoredSchedule.class));
-            case OUTBOX -> lanes.load((int) read.n(), read.m());
+            case OUTBOX -> outbox.load((int) read.n(), read.m());
             case WAIT -> waits.load(Wire.read(body, Waiting.class), (int) read.n());
             case OPEN -> runs.load(name, body);
             case HEAD, LANE, DUE, RUN, EACH, PAGE, FLOW -> {
@@ -110,7 +110,7 @@ final class ShardPlans implements ShardRows, RowAccess<RuntimeException> {
     }
 
     /** Takes over what was read for a batch. */
-    void begin(Lookups.Found found) {
+    void begin(Lookups.Result found) {
         messages.begin(found.messages());
         due.begin(found.delayed());
         runs.begin(found.runs());
@@ -121,9 +121,9 @@ final class ShardPlans implements ShardRows, RowAccess<RuntimeException> {
     // --- planning
 
     @Override
-    public List<Change> plan(Write write) {
-        if (write instanceof Pruned pruned) {
-            prune(pruned);
+    public List<CqlChange> plan(Write write) {
+        if (write instanceof PruneRequest request) {
+            prune(request);
         } else {
             RowChanges.apply(write, this);
         }
@@ -132,7 +132,7 @@ final class ShardPlans implements ShardRows, RowAccess<RuntimeException> {
 
     @Override
     public Head head() {
-        return new Head(slots.n(Kind.HEAD, HEAD), slots.m(Kind.HEAD, HEAD));
+        return new Head(slots.n(SlotKind.HEAD, HEAD), slots.m(SlotKind.HEAD, HEAD));
     }
 
     @Override
@@ -163,7 +163,7 @@ final class ShardPlans implements ShardRows, RowAccess<RuntimeException> {
 
     @Override
     public @Nullable StepRecord step(String run, int index) {
-        return runs.of(run).open.get(index);
+        return runs.of(run).openSteps.get(index);
     }
 
     @Override
@@ -173,7 +173,7 @@ final class ShardPlans implements ShardRows, RowAccess<RuntimeException> {
 
     @Override
     public void putHead(Head head) {
-        slots.put(Kind.HEAD, HEAD, head.sequence(), head.epoch());
+        slots.put(SlotKind.HEAD, HEAD, head.sequence(), head.epoch());
     }
 
     @Override
@@ -208,17 +208,17 @@ final class ShardPlans implements ShardRows, RowAccess<RuntimeException> {
 
     @Override
     public void putWatermark(int from, long sequence) {
-        lanes.taken(from, sequence);
+        outbox.taken(from, sequence);
     }
 
     @Override
     public void putEnvelope(ShardEvent.Posted posted) {
-        lanes.posted(posted);
+        outbox.posted(posted);
     }
 
     @Override
     public void deleteEnvelopes(int to, long upTo) {
-        lanes.delivered(to, upTo);
+        outbox.delivered(to, upTo);
     }
 
     @Override
@@ -238,36 +238,36 @@ final class ShardPlans implements ShardRows, RowAccess<RuntimeException> {
 
     @Override
     public void deleteWait(String run, int step) {
-        waits.over(run, step);
+        waits.end(run, step);
     }
 
     @Override
     public void putEach(String run, int step, EachState state) {
-        slots.put(Kind.EACH, WaitPlans.name(run, step), 0, 0, Wire.write(state, EachState.class));
+        slots.put(SlotKind.EACH, WaitPlans.name(run, step), 0, 0, Wire.write(state, EachState.class));
     }
 
     @Override
     public void deleteEach(String run, int step) {
-        slots.remove(Kind.EACH, WaitPlans.name(run, step));
+        slots.remove(SlotKind.EACH, WaitPlans.name(run, step));
     }
 
     @Override
     public void putFlow(FlowRow row) {
-        slots.put(Kind.FLOW, row.name(), 0, 0, Wire.write(row, FlowRow.class));
+        slots.put(SlotKind.FLOW, row.name(), 0, 0, Wire.write(row, FlowRow.class));
     }
 
     @Override
     public void deleteFlow(String name) {
-        slots.remove(Kind.FLOW, name);
+        slots.remove(SlotKind.FLOW, name);
     }
 
     @Override
     public void putSchedule(String rule, StoredSchedule schedule) {
         schedules.put(rule, schedule);
-        slots.put(Kind.SCHEDULE, rule, 0, 0, Wire.write(schedule, StoredSchedule.class));
+        slots.put(SlotKind.SCHEDULE, rule, 0, 0, Wire.write(schedule, StoredSchedule.class));
     }
 
-    private void start(MessagePlans.Place message, List<RunRecord> started) {
+    private void start(MessagePlans.Location message, List<RunRecord> started) {
         int n = 0;
         for (var run : started) {
             runs.start(run, message, ++n);
@@ -277,20 +277,20 @@ final class ShardPlans implements ShardRows, RowAccess<RuntimeException> {
     // --- old messages
 
     /** Deletes old messages; those whose runs are open, ended lately or are not started yet stay. */
-    private void prune(Pruned pruned) {
-        long gone = 0;
-        for (var old : pruned.old()) {
-            if (!messages.isPending(MessagePlans.identity(old.source(), old.id()))
-                    && runs.areOver(old.runs(), pruned.before())) {
-                messages.drop(old);
-                old.runs().forEach(runs::drop);
-                gone++;
+    private void prune(PruneRequest request) {
+        long deleted = 0;
+        for (var candidate : request.candidates()) {
+            if (!messages.isPending(MessagePlans.identity(candidate.source(), candidate.id()))
+                    && runs.areExpired(candidate.runs(), request.before())) {
+                messages.drop(candidate);
+                candidate.runs().forEach(runs::drop);
+                deleted++;
             }
         }
-        pruned.gone().addAndGet(gone);
+        request.deleted().addAndGet(deleted);
     }
 
-    private List<Change> changes() {
+    private List<CqlChange> changes() {
         var changes = new ArrayList<>(entityChanges);
         entityChanges.clear();
         runs.flush(changes);
@@ -298,7 +298,7 @@ final class ShardPlans implements ShardRows, RowAccess<RuntimeException> {
         due.flush(changes);
         waits.flush(changes);
         slots.flush(changes);
-        has.flush(changes);
+        bucketIndex.flush(changes);
         return changes;
     }
 

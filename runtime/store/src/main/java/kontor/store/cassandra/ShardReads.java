@@ -27,7 +27,7 @@ import kontor.kernel.shard.ShardSnapshot.OpenEach;
 import kontor.kernel.shard.ShardSnapshot.OpenPage;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
 import kontor.kernel.shard.ShardSnapshot.ScheduleState;
-import kontor.store.cassandra.MessagePlans.Place;
+import kontor.store.cassandra.MessagePlans.Location;
 import kontor.store.cassandra.PagePlans.Counts;
 
 /** Reads shards for their recovery, what is due, and who waits for a message. */
@@ -42,19 +42,19 @@ final class ShardReads {
     private final MessageReads messages;
 
     /** A row of the shard's own. */
-    private record Own(Kind kind, String name, long n, long m, byte[] body) {
-        static Optional<Own> of(Row row) {
-            var kind = Kind.of(row.getInt("kind"));
+    private record SlotRow(SlotKind kind, String name, long n, long m, byte[] body) {
+        static Optional<SlotRow> of(Row row) {
+            var kind = SlotKind.of(row.getInt("kind"));
             var name = ShardTables.string(row, "name");
             return kind == null || name.isEmpty()
                     ? Optional.empty()
                     : Optional.of(
-                            new Own(kind, name, row.getLong("n"), row.getLong("m"), ShardTables.bytes(row, "body")));
+                            new SlotRow(kind, name, row.getLong("n"), row.getLong("m"), ShardTables.bytes(row, "body")));
         }
     }
 
     /** All that a shard's rows point at. */
-    private record Parts(
+    private record ReferencedRows(
             List<ActiveRun> active, List<Message> pending, List<OpenPage> pages, List<ScheduleState> schedules) {}
 
     ShardReads(Cql cql, int shards) {
@@ -68,68 +68,68 @@ final class ShardReads {
 
     CompletionStage<ShardSnapshot> shard(int shard, Instant horizon) {
         return ShardSlices.own(cql, shard).thenCompose(rows -> {
-            var own = rows.stream().map(Own::of).flatMap(Optional::stream).toList();
+            var own = rows.stream().map(SlotRow::of).flatMap(Optional::stream).toList();
             return due(shard, buckets(own), Instant.MIN, horizon)
-                    .thenCompose(due -> parts(own, due).thenApply(parts -> snapshot(shard, own, due, parts)));
+                    .thenCompose(due -> referenced(own, due).thenApply(parts -> snapshot(shard, own, due, parts)));
         });
     }
 
-    private static List<Own> of(Kind kind, List<Own> own) {
+    private static List<SlotRow> of(SlotKind kind, List<SlotRow> own) {
         return own.stream().filter(row -> row.kind() == kind).toList();
     }
 
-    private CompletionStage<Parts> parts(List<Own> own, List<Due> due) {
+    private CompletionStage<ReferencedRows> referenced(List<SlotRow> own, List<Due> due) {
         var awake = new LinkedHashSet<String>();
-        of(Kind.RUN, own).forEach(row -> awake.add(row.name()));
+        of(SlotKind.RUN, own).forEach(row -> awake.add(row.name()));
         due.stream().map(Due::run).filter(Objects::nonNull).forEach(awake::add);
         var active = active(awake);
-        var pending = pending(of(Kind.PENDING, own));
-        var pages = pages(of(Kind.PAGE, own));
-        var schedules = Together.all(of(Kind.SCHEDULE, own), this::schedule);
-        return active.thenCombine(pending, (one, two) -> new Parts(one, two, List.of(), List.of()))
-                .thenCombine(pages, (so, more) -> new Parts(so.active(), so.pending(), more, List.of()))
-                .thenCombine(schedules, (so, more) -> new Parts(so.active(), so.pending(), so.pages(), more));
+        var pending = pending(of(SlotKind.PENDING, own));
+        var pages = pages(of(SlotKind.PAGE, own));
+        var schedules = Parallel.all(of(SlotKind.SCHEDULE, own), this::schedule);
+        return active.thenCombine(pending, (one, two) -> new ReferencedRows(one, two, List.of(), List.of()))
+                .thenCombine(pages, (partial, more) -> new ReferencedRows(partial.active(), partial.pending(), more, List.of()))
+                .thenCombine(schedules, (partial, more) -> new ReferencedRows(partial.active(), partial.pending(), partial.pages(), more));
     }
 
-    private static ShardSnapshot snapshot(int shard, List<Own> own, List<Due> due, Parts parts) {
+    private static ShardSnapshot snapshot(int shard, List<SlotRow> own, List<Due> due, ReferencedRows parts) {
         var posted = new HashMap<Integer, Long>();
         var taken = new HashMap<Integer, Long>();
-        for (var lane : of(Kind.LANE, own)) {
-            var peer = Integer.parseInt(lane.name());
-            if (lane.n() > 0) {
-                taken.put(peer, lane.n());
+        for (var row : of(SlotKind.LANE, own)) {
+            var peer = Integer.parseInt(row.name());
+            if (row.n() > 0) {
+                taken.put(peer, row.n());
             }
-            if (lane.m() > 0) {
-                posted.put(peer, lane.m());
+            if (row.m() > 0) {
+                posted.put(peer, row.m());
             }
         }
         return new ShardSnapshot(
                 shard,
-                of(Kind.HEAD, own).stream()
+                of(SlotKind.HEAD, own).stream()
                         .filter(row -> row.name().equals(ShardPlans.HEAD))
-                        .mapToLong(Own::n)
+                        .mapToLong(SlotRow::n)
                         .findFirst()
                         .orElse(0),
                 parts.active(),
                 parts.pending(),
-                of(Kind.OUTBOX, own).stream()
+                of(SlotKind.OUTBOX, own).stream()
                         .map(row -> new Outgoing((int) row.n(), row.m(), Wire.read(row.body(), Envelope.class)))
                         .sorted(Comparator.comparingInt(Outgoing::to).thenComparingLong(Outgoing::sequence))
                         .toList(),
                 posted,
                 taken,
                 delayed(due),
-                of(Kind.EACH, own).stream()
+                of(SlotKind.EACH, own).stream()
                         .map(ShardReads::each)
                         .sorted(Comparator.comparing(OpenEach::run).thenComparingInt(OpenEach::step))
                         .toList(),
                 parts.schedules(),
-                of(Kind.WAIT, own).stream()
+                of(SlotKind.WAIT, own).stream()
                         .map(row -> Wire.read(row.body(), Waiting.class))
                         .sorted(BY_RUN)
                         .toList(),
                 parts.pages(),
-                of(Kind.FLOW, own).stream()
+                of(SlotKind.FLOW, own).stream()
                         .map(row -> Wire.read(row.body(), FlowRow.class))
                         .toList(),
                 // A timer's slot does not say why its run waits.
@@ -137,44 +137,44 @@ final class ShardReads {
     }
 
     private CompletionStage<List<ActiveRun>> active(Collection<String> ids) {
-        return Together.all(ids, runs::whole)
+        return Parallel.all(ids, runs::details)
                 .thenApply(found -> found.stream()
                         .flatMap(Optional::stream)
-                        .filter(whole -> whole.message() != null
-                                && !whole.kept().run().state().ended())
+                        .filter(details -> details.message() != null
+                                && !details.stored().run().state().ended())
                         .sorted(Comparator.comparingLong(
-                                        (RunReads.Whole whole) -> whole.kept().position())
-                                .thenComparingInt(whole -> whole.kept().n()))
-                        .map(RunReads.Whole::active)
+                                        (RunReads.RunDetails details) -> details.stored().position())
+                                .thenComparingInt(details -> details.stored().n()))
+                        .map(RunReads.RunDetails::active)
                         .toList());
     }
 
-    private CompletionStage<List<Message>> pending(List<Own> rows) {
+    private CompletionStage<List<Message>> pending(List<SlotRow> rows) {
         var places = rows.stream()
-                .map(row -> new Place(row.n(), ShardTables.text(row.body())))
-                .sorted(Comparator.comparingLong(Place::position))
+                .map(row -> new Location(row.n(), ShardTables.text(row.body())))
+                .sorted(Comparator.comparingLong(Location::position))
                 .toList();
-        return Together.all(places, messages::at)
+        return Parallel.all(places, messages::at)
                 .thenApply(found -> found.stream().flatMap(Optional::stream).toList());
     }
 
-    private CompletionStage<List<OpenPage>> pages(List<Own> rows) {
+    private CompletionStage<List<OpenPage>> pages(List<SlotRow> rows) {
         var sorted = rows.stream()
                 .sorted(Comparator.comparingLong(row -> Long.parseLong(row.name())))
                 .toList();
-        return Together.all(
+        return Parallel.all(
                         sorted,
-                        row -> messages.at(new Place(Long.parseLong(row.name()), ShardTables.text(row.body())))
+                        row -> messages.at(new Location(Long.parseLong(row.name()), ShardTables.text(row.body())))
                                 .thenApply(found -> found.map(message -> page(row, message))))
                 .thenApply(found -> found.stream().flatMap(Optional::stream).toList());
     }
 
-    private static OpenPage page(Own row, Message message) {
+    private static OpenPage page(SlotRow row, Message message) {
         var counts = Counts.of(row.n(), row.m());
         return new OpenPage(message, counts.open(), counts.completed(), counts.failed());
     }
 
-    private CompletionStage<ScheduleState> schedule(Own row) {
+    private CompletionStage<ScheduleState> schedule(SlotRow row) {
         var schedule = Wire.read(row.body(), StoredSchedule.class);
         return runs.state(schedule.run())
                 .thenApply(state -> new ScheduleState(
@@ -185,7 +185,7 @@ final class ShardReads {
                         schedule.times()));
     }
 
-    private static OpenEach each(Own row) {
+    private static OpenEach each(SlotRow row) {
         var run = WaitPlans.run(row.name());
         return new OpenEach(
                 run, Integer.parseInt(row.name().substring(run.length() + 1)), Wire.read(row.body(), EachState.class));
@@ -205,19 +205,19 @@ final class ShardReads {
     // --- what is due
 
     CompletionStage<List<Due>> due(int shard, Instant after, Instant until) {
-        return ShardSlices.own(cql, shard, Kind.DUE)
+        return ShardSlices.own(cql, shard, SlotKind.DUE)
                 .thenCompose(rows -> due(
                         shard,
                         buckets(rows.stream()
-                                .map(Own::of)
+                                .map(SlotRow::of)
                                 .flatMap(Optional::stream)
                                 .toList()),
                         after,
                         until));
     }
 
-    private static List<Long> buckets(List<Own> own) {
-        return of(Kind.DUE, own).stream()
+    private static List<Long> buckets(List<SlotRow> own) {
+        return of(SlotKind.DUE, own).stream()
                 .map(row -> Long.valueOf(row.name()))
                 .sorted()
                 .toList();
@@ -227,7 +227,7 @@ final class ShardReads {
         var wanted = buckets.stream()
                 .filter(bucket -> bucket >= ShardTables.dueBucket(after) && bucket <= ShardTables.dueBucket(until))
                 .toList();
-        return Together.all(wanted, bucket -> ShardSlices.due(cql, DUE, shard, bucket, after, until))
+        return Parallel.all(wanted, bucket -> ShardSlices.due(cql, DUE, shard, bucket, after, until))
                 .thenApply(rows -> rows.stream()
                         .flatMap(List::stream)
                         .map(ShardReads::due)
@@ -256,7 +256,7 @@ final class ShardReads {
 
     /** The number of a shard's last record, 0 when there is none. */
     CompletionStage<Long> sequence(int shard) {
-        return ShardSlices.own(cql, shard, Kind.HEAD)
+        return ShardSlices.own(cql, shard, SlotKind.HEAD)
                 .thenApply(rows -> rows.stream()
                         .filter(row -> ShardPlans.HEAD.equals(row.getString("name")))
                         .map(row -> row.getLong("n"))
@@ -266,7 +266,7 @@ final class ShardReads {
 
     /** The shards that have records, in order. */
     CompletionStage<List<Integer>> shards() {
-        return Together.all(
+        return Parallel.all(
                         IntStream.range(0, shards).boxed().toList(),
                         shard -> sequence(shard).thenApply(last -> last > 0 ? List.of(shard) : List.<Integer>of()))
                 .thenApply(found -> found.stream().flatMap(List::stream).toList());

@@ -21,12 +21,12 @@ final class ShardSlices {
 
     /** A shard's own rows. */
     static CompletionStage<List<Row>> own(Cql cql, int shard) {
-        return Slice.of(cql, OWN, List.of(shard), KeyRange.ints("kind", 0, Kind.values().length - 1), SLOTS)
+        return Slice.of(cql, OWN, List.of(shard), KeyRange.ints("kind", 0, SlotKind.values().length - 1), SLOTS)
                 .all();
     }
 
     /** Those of one kind. */
-    static CompletionStage<List<Row>> own(Cql cql, int shard, Kind kind) {
+    static CompletionStage<List<Row>> own(Cql cql, int shard, SlotKind kind) {
         return Slice.of(cql, OWN, List.of(shard), KeyRange.ints("kind", kind.code, kind.code), SLOTS)
                 .all();
     }

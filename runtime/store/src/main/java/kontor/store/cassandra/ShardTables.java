@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import kontor.store.cassandra.Change.Cell;
+import kontor.store.cassandra.CqlChange.Cell;
 
 /** The tables of shards, messages and runs, which {@code docs/internals/cassandra-tables.md} describes. */
 final class ShardTables {
@@ -22,11 +22,11 @@ final class ShardTables {
     static final Set<String> ALL = Set.of(SHARD, DUE, WAIT, MESSAGE, IDENTITY, FEED, RUNS, RUN, HAS);
 
     /** The run's own row among its steps. */
-    static final int ITSELF = -1;
+    static final int RUN_ROW = -1;
     /** The bodies of a bucket's messages of one type lie in so many partitions. */
-    private static final int OF_TYPE = 4;
+    private static final int TYPE_PARTITIONS = 4;
     /** A bucket's lists lie in so many partitions. */
-    static final int OF_FEED = 16;
+    static final int FEED_PARTITIONS = 16;
     /** What is due within 2^13 seconds, which are 2.3 hours, lies in one partition. */
     static final int DUE_BITS = 13;
 
@@ -72,13 +72,13 @@ final class ShardTables {
     // --- where rows are
 
     /** The partition of a type's messages in a bucket, for messages of a shard. */
-    static int ofType(int shard) {
-        return shard % OF_TYPE;
+    static int typePartition(int shard) {
+        return shard % TYPE_PARTITIONS;
     }
 
     /** The partition of a bucket's lists, for messages of a shard. */
-    static int ofFeed(int shard) {
-        return shard % OF_FEED;
+    static int feedPartition(int shard) {
+        return shard % FEED_PARTITIONS;
     }
 
     static long dueBucket(Instant due) {
@@ -88,22 +88,22 @@ final class ShardTables {
     /** The key of a message's body. */
     static List<Cell> messageKey(long position, String type) {
         return List.of(
-                Change.cell("type", type),
-                Change.cell("bucket", Position.bucket(position)),
-                Change.cell("slot", ofType(Position.shard(position))),
-                Change.cell("position", position));
+                CqlChange.cell("type", type),
+                CqlChange.cell("bucket", Position.bucket(position)),
+                CqlChange.cell("slot", typePartition(Position.shard(position))),
+                CqlChange.cell("position", position));
     }
 
     /** The key of a message in the list of all; of all its runs in the list of runs. */
     static List<Cell> feedKey(long position) {
         return List.of(
-                Change.cell("bucket", Position.bucket(position)),
-                Change.cell("slot", ofFeed(Position.shard(position))),
-                Change.cell("position", position));
+                CqlChange.cell("bucket", Position.bucket(position)),
+                CqlChange.cell("slot", feedPartition(Position.shard(position))),
+                CqlChange.cell("position", position));
     }
 
     static List<Cell> runKey(String run, int step) {
-        return List.of(Change.cell("id", run), Change.cell("step", step));
+        return List.of(CqlChange.cell("id", run), CqlChange.cell("step", step));
     }
 
     // --- what is asked of k_has

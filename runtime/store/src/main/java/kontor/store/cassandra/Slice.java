@@ -72,7 +72,7 @@ final class Slice {
                 return CompletableFuture.failedStage(failure);
             }
             var rows = new ArrayList<Row>();
-            return Together.each(
+            return Parallel.each(
                             descending ? parts.reversed() : parts,
                             1,
                             part -> part.first(limit - rows.size(), descending, ending)

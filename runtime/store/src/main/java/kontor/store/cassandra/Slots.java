@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import kontor.store.cassandra.Change.Cell;
+import kontor.store.cassandra.CqlChange.Cell;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,22 +22,22 @@ final class Slots {
     private static final int SPARE = 64;
 
     private final int shard;
-    private final Map<Kind, Drawer> drawers = new EnumMap<>(Kind.class);
-    private final Map<Place, Kept> dirty = new LinkedHashMap<>();
+    private final Map<SlotKind, Group> groups = new EnumMap<>(SlotKind.class);
+    private final Map<Key, Slot> dirty = new LinkedHashMap<>();
 
     /** A row as it is read; an empty name is no row. */
-    record Read(int slot, String name, long n, long m) {}
+    record LoadedRow(int slot, String name, long n, long m) {}
 
     /** Rows of a kind. */
-    private static final class Drawer {
-        final Map<String, Kept> byName = new HashMap<>();
+    private static final class Group {
+        final Map<String, Slot> byName = new HashMap<>();
         final BitSet taken = new BitSet();
-        final BitSet there = new BitSet();
+        final BitSet inTable = new BitSet();
     }
 
-    private record Place(Kind kind, int slot) {}
+    private record Key(SlotKind kind, int slot) {}
 
-    private static final class Kept {
+    private static final class Slot {
         final String name;
         final int slot;
         long n;
@@ -45,12 +45,12 @@ final class Slots {
         /** A body that is not written yet; what is written is not remembered. */
         byte @Nullable [] body;
 
-        boolean gone;
+        boolean removed;
         private boolean written;
         private long writtenN;
         private long writtenM;
 
-        Kept(String name, int slot, long n, long m) {
+        Slot(String name, int slot, long n, long m) {
             this.name = name;
             this.slot = slot;
             this.n = n;
@@ -61,7 +61,7 @@ final class Slots {
             return written && body == null && n == writtenN && m == writtenM;
         }
 
-        Kept written() {
+        Slot written() {
             written = true;
             body = null;
             writtenN = n;
@@ -72,117 +72,117 @@ final class Slots {
 
     Slots(int shard) {
         this.shard = shard;
-        for (var kind : Kind.values()) {
-            drawers.put(kind, new Drawer());
+        for (var kind : SlotKind.values()) {
+            groups.put(kind, new Group());
         }
     }
 
-    private Drawer drawer(Kind kind) {
-        return java.util.Objects.requireNonNull(drawers.get(kind), kind.name());
+    private Group group(SlotKind kind) {
+        return java.util.Objects.requireNonNull(groups.get(kind), kind.name());
     }
 
     /** Takes over a row that is in the table. */
-    void load(Kind kind, Read row) {
-        var drawer = drawer(kind);
-        drawer.there.set(row.slot());
+    void load(SlotKind kind, LoadedRow row) {
+        var group = group(kind);
+        group.inTable.set(row.slot());
         if (!row.name().isEmpty()) {
-            drawer.taken.set(row.slot());
-            drawer.byName.put(row.name(), new Kept(row.name(), row.slot(), row.n(), row.m()).written());
+            group.taken.set(row.slot());
+            group.byName.put(row.name(), new Slot(row.name(), row.slot(), row.n(), row.m()).written());
         }
     }
 
-    boolean has(Kind kind, String name) {
-        return drawer(kind).byName.containsKey(name);
+    boolean has(SlotKind kind, String name) {
+        return group(kind).byName.containsKey(name);
     }
 
     /** The names of a kind's rows. */
-    Set<String> names(Kind kind) {
-        return drawer(kind).byName.keySet();
+    Set<String> names(SlotKind kind) {
+        return group(kind).byName.keySet();
     }
 
     /** The row's first number, 0 when it is not there. */
-    long n(Kind kind, String name) {
-        var kept = drawer(kind).byName.get(name);
-        return kept == null ? 0 : kept.n;
+    long n(SlotKind kind, String name) {
+        var entry = group(kind).byName.get(name);
+        return entry == null ? 0 : entry.n;
     }
 
     /** The row's second number, 0 when it is not there. */
-    long m(Kind kind, String name) {
-        var kept = drawer(kind).byName.get(name);
-        return kept == null ? 0 : kept.m;
+    long m(SlotKind kind, String name) {
+        var entry = group(kind).byName.get(name);
+        return entry == null ? 0 : entry.m;
     }
 
-    void put(Kind kind, String name, long n, long m) {
+    void put(SlotKind kind, String name, long n, long m) {
         put(kind, name, n, m, null);
     }
 
     /** Puts a row; without a body the one that is there stays. */
-    void put(Kind kind, String name, long n, long m, byte @Nullable [] body) {
-        var drawer = drawer(kind);
-        var kept = drawer.byName.get(name);
-        if (kept == null) {
-            kept = new Kept(name, drawer.taken.nextClearBit(0), n, m);
-            drawer.taken.set(kept.slot);
-            drawer.byName.put(name, kept);
+    void put(SlotKind kind, String name, long n, long m, byte @Nullable [] body) {
+        var group = group(kind);
+        var entry = group.byName.get(name);
+        if (entry == null) {
+            entry = new Slot(name, group.taken.nextClearBit(0), n, m);
+            group.taken.set(entry.slot);
+            group.byName.put(name, entry);
         }
-        kept.n = n;
-        kept.m = m;
-        kept.body = body == null ? kept.body : body;
-        dirty.put(new Place(kind, kept.slot), kept);
+        entry.n = n;
+        entry.m = m;
+        entry.body = body == null ? entry.body : body;
+        dirty.put(new Key(kind, entry.slot), entry);
     }
 
-    void remove(Kind kind, String name) {
-        var drawer = drawer(kind);
-        var kept = drawer.byName.remove(name);
-        if (kept != null) {
-            kept.gone = true;
-            drawer.taken.clear(kept.slot);
-            dirty.put(new Place(kind, kept.slot), kept);
+    void remove(SlotKind kind, String name) {
+        var group = group(kind);
+        var entry = group.byName.remove(name);
+        if (entry != null) {
+            entry.removed = true;
+            group.taken.clear(entry.slot);
+            dirty.put(new Key(kind, entry.slot), entry);
         }
     }
 
     /** Adds the changes that have come together. */
-    void flush(List<Change> changes) {
-        dirty.forEach((place, kept) -> {
-            var drawer = drawer(place.kind());
+    void flush(List<CqlChange> changes) {
+        dirty.forEach((place, entry) -> {
+            var group = group(place.kind());
             var key = List.of(
-                    Change.cell("shard", shard),
-                    Change.cell("kind", place.kind().code),
-                    Change.cell("slot", place.slot()));
-            if (kept.isWritten() && !kept.gone) {
+                    CqlChange.cell("shard", shard),
+                    CqlChange.cell("kind", place.kind().code),
+                    CqlChange.cell("slot", place.slot()));
+            if (entry.isWritten() && !entry.removed) {
                 // It went back to what it was.
                 return;
             }
-            if (!kept.gone) {
-                changes.add(Change.insert(ShardTables.SHARD, key, cells(place.kind(), kept)));
-                drawer.there.set(place.slot());
-                kept.written();
-            } else if (drawer.there.get(place.slot())) {
-                changes.add(emptied(place, drawer, key));
+            if (!entry.removed) {
+                changes.add(CqlChange.insert(ShardTables.SHARD, key, cells(place.kind(), entry)));
+                group.inTable.set(place.slot());
+                entry.written();
+            } else if (group.inTable.get(place.slot())) {
+                changes.add(emptied(place, group, key));
             }
         });
         dirty.clear();
     }
 
-    private static List<Cell> cells(Kind kind, Kept kept) {
+    private static List<Cell> cells(SlotKind kind, Slot entry) {
         var cells = new ArrayList<>(
-                List.of(Change.cell("name", kept.name), Change.cell("n", kept.n), Change.cell("m", kept.m)));
-        if (kind.body && kept.body != null) {
-            cells.add(Change.cell("body", kept.body));
+                List.of(CqlChange.cell("name", entry.name), CqlChange.cell("n", entry.n), CqlChange.cell("m", entry.m)));
+        if (kind.hasBody && entry.body != null) {
+            cells.add(CqlChange.cell("body", entry.body));
         }
         return cells;
     }
 
-    private static Change emptied(Place place, Drawer drawer, List<Cell> key) {
+    private static CqlChange emptied(Key place, Group group, List<Cell> key) {
         // What is far more than needed goes for good.
-        if (place.slot() > 2 * drawer.taken.cardinality() + SPARE) {
-            drawer.there.clear(place.slot());
-            return Change.delete(ShardTables.SHARD, key);
+        if (place.slot() > 2 * group.taken.cardinality() + SPARE) {
+            group.inTable.clear(place.slot());
+            return CqlChange.delete(ShardTables.SHARD, key);
         }
-        var name = Change.cell("name", "");
-        return Change.insert(
+        var name = CqlChange.cell("name", "");
+        return CqlChange.insert(
                 ShardTables.SHARD,
                 key,
-                place.kind().body ? List.of(name, Change.cell("body", new byte[0])) : List.of(name));
+                place.kind().hasBody ? List.of(name, CqlChange.cell("body", new byte[0])) : List.of(name));
     }
 }

@@ -37,7 +37,7 @@ final class StoredRows {
                             columns.stream()
                                     .filter(column -> column.noun().equals(noun))
                                     .toList());
-                    return new Question(cql, table, Filter.EVERY, table.all(), Long.MAX_VALUE).rows(after, PAGE);
+                    return new NounQuery(cql, table, Filter.EVERY, table.all(), Long.MAX_VALUE).rows(after, PAGE);
                 })
                 .thenApply(page -> new Page<>(
                         page.items().stream()
@@ -53,10 +53,10 @@ final class StoredRows {
         }
         var fields = columns.stream()
                 .filter(column -> !column.field().isEmpty())
-                .map(column -> new Field(
+                .map(column -> new FieldColumn(
                         column.field(),
                         new Shape.Any(),
-                        Field.Kind.valueOf(StoredNames.plainKind(column.kind())),
+                        FieldColumn.Kind.valueOf(StoredNames.plainKind(column.kind())),
                         column.name(),
                         null,
                         true,

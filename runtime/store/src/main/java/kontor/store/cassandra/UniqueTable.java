@@ -28,7 +28,7 @@ final class UniqueTable {
 
     /** See {@link kontor.kernel.port.Store#claim}. Asked again when there was no answer: it comes to the same. */
     CompletionStage<Optional<String>> claim(Claim claim) {
-        return retries.again(() -> cql.conditional(
+        return retries.retry(() -> cql.conditional(
                                 "INSERT INTO k_unique (noun, field, value, id, version) VALUES (?, ?, ?, ?, ?)"
                                         + " IF NOT EXISTS",
                                 claim.noun(),
@@ -37,10 +37,10 @@ final class UniqueTable {
                                 claim.id(),
                                 claim.version())
                         .thenApply(answer -> answer.wasApplied() ? null : answer.one()))
-                .thenCompose(there -> claimed(claim, there));
+                .thenCompose(there -> resolve(claim, there));
     }
 
-    private CompletionStage<Optional<String>> claimed(Claim claim, @Nullable Row there) {
+    private CompletionStage<Optional<String>> resolve(Claim claim, @Nullable Row there) {
         if (there == null) {
             return CompletableFuture.completedStage(Optional.empty());
         }
@@ -51,7 +51,7 @@ final class UniqueTable {
         if (there.getLong("version") >= claim.version()) {
             return CompletableFuture.completedStage(Optional.empty());
         }
-        return retries.again(() -> cql.runIf(
+        return retries.retry(() -> cql.runIf(
                         "UPDATE k_unique SET version = ? WHERE noun = ? AND field = ? AND value = ?"
                                 + " IF id = ? AND version < ?",
                         claim.version(),
@@ -73,7 +73,7 @@ final class UniqueTable {
 
     /** See {@link kontor.kernel.port.Store#release}. */
     CompletionStage<Void> release(Claim claim) {
-        return retries.again(() -> cql.runIf(
+        return retries.retry(() -> cql.runIf(
                         "DELETE FROM k_unique WHERE noun = ? AND field = ? AND value = ? IF id = ? AND version <= ?",
                         claim.noun(),
                         claim.field(),

@@ -19,12 +19,12 @@ import kontor.sdk.KontorException;
  */
 final class VectorColumns {
     /** The most lengths of a noun: each is another model. */
-    static final int MOST = 8;
+    static final int MAX_LENGTHS = 8;
 
     private static final Pattern NAME = Pattern.compile("_v([0-9]+)");
 
     private final Cql cql;
-    private final Map<String, CompletableFuture<Void>> made = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<Void>> created = new ConcurrentHashMap<>();
 
     VectorColumns(Cql cql) {
         this.cql = cql;
@@ -66,29 +66,29 @@ final class VectorColumns {
         if (hasIndex(table, length)) {
             return CompletableFuture.completedStage(null);
         }
-        if (known.size() >= MOST && !known.contains(length)) {
+        if (known.size() >= MAX_LENGTHS && !known.contains(length)) {
             return CompletableFuture.failedStage(new KontorException(
                     "KON-3017",
-                    table.noun().name() + " has vectors of " + MOST + " lengths already (" + known + "); one of "
+                    table.noun().name() + " has vectors of " + MAX_LENGTHS + " lengths already (" + known + "); one of "
                             + length
                             + " numbers would be another. Drop the columns _v… of models that are not used any more from "
                             + table.relation() + ", or embed with one of them"));
         }
         var place = table.relation() + " " + length;
-        var done = made.computeIfAbsent(place, _ -> make(table, length).toCompletableFuture());
+        var done = created.computeIfAbsent(place, _ -> create(table, length).toCompletableFuture());
         done.whenComplete((_, failure) -> {
             if (failure != null) {
-                made.remove(place, done);
+                created.remove(place, done);
             }
         });
         return done;
     }
 
-    private CompletionStage<Void> make(NounTable table, int length) {
+    private CompletionStage<Void> create(NounTable table, int length) {
         var relation = Cql.quoted(table.relation());
         var column = Cql.quoted(name(length));
         return new SchemaLock(cql)
-                .with(() -> cql.define("ALTER TABLE " + relation + " ADD IF NOT EXISTS " + column + " vector<float, "
+                .withLock(() -> cql.define("ALTER TABLE " + relation + " ADD IF NOT EXISTS " + column + " vector<float, "
                                 + length + ">")
                         .thenCompose(_ -> cql.define("CREATE INDEX IF NOT EXISTS "
                                 + NounTables.indexName(table.relation(), name(length)) + " ON " + relation + "("

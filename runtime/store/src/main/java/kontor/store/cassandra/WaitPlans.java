@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 /** Plans the waits for messages: by type for whoever accepts one, by shard for its recovery. */
 final class WaitPlans {
     private static final int SPARE = 64;
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     private final int shard;
     private final Slots slots;
     private final Map<String, Wait> waits = new HashMap<>();
     private final Map<String, BitSet> taken = new HashMap<>();
-    private final Map<Wait, byte @Nullable []> waiting = new LinkedHashMap<>();
+    private final Map<Wait, byte @Nullable []> pending = new LinkedHashMap<>();
 
     /** Where a wait is: its slot among those of a type and this shard. */
     private record Wait(String type, int slot) {}
@@ -50,7 +50,7 @@ final class WaitPlans {
     }
 
     void begin(Awaiting event) {
-        over(event.run(), event.step());
+        end(event.run(), event.step());
         var name = name(event.run(), event.step());
         var free = slots(event.type()).nextClearBit(0);
         var wait = new Wait(event.type(), free);
@@ -59,11 +59,11 @@ final class WaitPlans {
         var body = Wire.write(
                 new Waiting(event.run(), event.step(), shard, event.equals(), event.since(), event.type()),
                 Waiting.class);
-        waiting.put(wait, body);
-        slots.put(Kind.WAIT, name, free, 0, body);
+        pending.put(wait, body);
+        slots.put(SlotKind.WAIT, name, free, 0, body);
     }
 
-    void over(String run, int step) {
+    void end(String run, int step) {
         var wait = waits.remove(name(run, step));
         if (wait == null) {
             return;
@@ -71,19 +71,19 @@ final class WaitPlans {
         var left = slots(wait.type());
         left.clear(wait.slot());
         // Emptied for the next one to take; deleted when far more than needed, as in Slots.
-        waiting.put(wait, wait.slot() > 2 * left.cardinality() + SPARE ? null : NOTHING);
-        slots.remove(Kind.WAIT, name(run, step));
+        pending.put(wait, wait.slot() > 2 * left.cardinality() + SPARE ? null : EMPTY);
+        slots.remove(SlotKind.WAIT, name(run, step));
     }
 
-    void flush(List<Change> changes) {
-        waiting.forEach((wait, body) -> {
+    void flush(List<CqlChange> changes) {
+        pending.forEach((wait, body) -> {
             var key = List.of(
-                    Change.cell("type", wait.type()), Change.cell("shard", shard), Change.cell("slot", wait.slot()));
+                    CqlChange.cell("type", wait.type()), CqlChange.cell("shard", shard), CqlChange.cell("slot", wait.slot()));
             changes.add(
                     body == null
-                            ? Change.delete(ShardTables.WAIT, key)
-                            : Change.insert(ShardTables.WAIT, key, List.of(Change.cell("body", body))));
+                            ? CqlChange.delete(ShardTables.WAIT, key)
+                            : CqlChange.insert(ShardTables.WAIT, key, List.of(CqlChange.cell("body", body))));
         });
-        waiting.clear();
+        pending.clear();
     }
 }

@@ -30,7 +30,7 @@ final class CassandraKillTest {
     private static final int ROUNDS = 3;
     private static final int LINES = 400;
     private final CassandraServer server = CassandraServer.shared();
-    private final Promises promises = new Promises();
+    private final AcknowledgedWrites promises = new AcknowledgedWrites();
     private final long seed = Long.getLong("kontor.seed", System.nanoTime());
     private final Random random = new Random(seed);
 
@@ -94,7 +94,7 @@ final class CassandraKillTest {
         assumeTrue(System.getProperty("kontor.cassandra.port") == null, "somebody else's Cassandra is not killed");
         try (var store = Keyspace.store(List.of(THING), SHARDS)) {
             var acknowledged = new AtomicInteger();
-            var writes = new Writes(store, seed, line -> {
+            var writes = new RandomWriter(store, seed, line -> {
                 promises.acknowledged(line);
                 acknowledged.incrementAndGet();
             });
@@ -112,10 +112,10 @@ final class CassandraKillTest {
         }
     }
 
-    private static void write(Writes writes) {
+    private static void write(RandomWriter writes) {
         try {
             while (true) {
-                writes.one();
+                writes.writeOne();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -130,11 +130,11 @@ final class CassandraRingTest {
     /** Each node fails once, for a while: no write fails, and all that was acknowledged is there. */
     @Test
     void anyNodeMayFail() throws Exception {
-        var promises = new Promises();
+        var promises = new AcknowledgedWrites();
         var acknowledged = new AtomicInteger();
         long seed = Long.getLong("kontor.seed", System.nanoTime());
         try (var store = CassandraStore.open(settings(ROLE, Tls.ON), List.of(THING), SHARDS, Meters.NONE)) {
-            var writes = new Writes(store, seed, line -> {
+            var writes = new RandomWriter(store, seed, line -> {
                 promises.acknowledged(line);
                 acknowledged.incrementAndGet();
             });
@@ -150,9 +150,9 @@ final class CassandraRingTest {
         }
     }
 
-    private static void write(Writes writes, AtomicInteger acknowledged, int many) throws InterruptedException {
+    private static void write(RandomWriter writes, AtomicInteger acknowledged, int many) throws InterruptedException {
         for (int until = acknowledged.get() + many; acknowledged.get() < until; ) {
-            writes.one();
+            writes.writeOne();
         }
     }
 }

@@ -22,9 +22,9 @@ public final class CassandraVictim {
         var settings = CassandraSettings.of(List.of(address), CassandraServer.DATACENTER, Keyspace.NAME);
         var out = new PrintStream(new FileOutputStream(FileDescriptor.out), true);
         var store = CassandraStore.open(settings, List.of(THING), SHARDS, Meters.NONE);
-        var writes = new Writes(store, Long.parseLong(arguments[1]), out::println);
+        var writes = new RandomWriter(store, Long.parseLong(arguments[1]), out::println);
         while (true) {
-            writes.one();
+            writes.writeOne();
         }
     }
 }

@@ -1,6 +1,6 @@
 package kontor.store.cassandra;
 
-import static kontor.store.cassandra.Change.cell;
+import static kontor.store.cassandra.CqlChange.cell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -13,28 +13,28 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
 import kontor.sdk.KontorException;
-import kontor.store.cassandra.Change.Cell;
+import kontor.store.cassandra.CqlChange.Cell;
 import org.junit.jupiter.api.Test;
 
 final class EntryCodecTest {
-    private static Entry entry(Change... changes) {
-        return new Entry(7, 1L << 40, 3, 1_700_000_000_000_000L, List.of(changes));
+    private static LogEntry entry(CqlChange... changes) {
+        return new LogEntry(7, 1L << 40, 3, 1_700_000_000_000_000L, List.of(changes));
     }
 
-    private static Entry entryOf(Object value) {
-        return entry(Change.insert("k_thing", List.of(cell("id", "a")), List.of(cell("value", value))));
+    private static LogEntry entryOf(Object value) {
+        return entry(CqlChange.insert("k_thing", List.of(cell("id", "a")), List.of(cell("value", value))));
     }
 
-    private static Entry back(Entry entry) {
+    private static LogEntry back(LogEntry entry) {
         return EntryCodec.decode(ByteBuffer.wrap(EntryCodec.encode(entry)));
     }
 
     @Test
     void anEntryComesBackAsItWas() {
         var entry = entry(
-                Change.insert("k_a", List.of(cell("id", "ü ✓ 𝄞")), List.of(cell("n", 1), cell("empty", null))),
-                Change.update("k_a", List.of(cell("id", "")), List.of(cell("n", -1L))),
-                Change.delete("k_b", List.of(cell("shard", 3), cell("id", "x"))));
+                CqlChange.insert("k_a", List.of(cell("id", "ü ✓ 𝄞")), List.of(cell("n", 1), cell("empty", null))),
+                CqlChange.update("k_a", List.of(cell("id", "")), List.of(cell("n", -1L))),
+                CqlChange.delete("k_b", List.of(cell("shard", 3), cell("id", "x"))));
         assertThat(back(entry)).isEqualTo(entry);
     }
 
@@ -85,7 +85,7 @@ final class EntryCodecTest {
         for (int i = 0; i < 100; i++) {
             cells.add(cell("a_rather_long_name_of_a_column", 1));
         }
-        assertThat(EntryCodec.encode(entry(Change.insert("k_a", List.of(), cells))))
+        assertThat(EntryCodec.encode(entry(CqlChange.insert("k_a", List.of(), cells))))
                 .hasSizeLessThan(400);
     }
 

@@ -46,7 +46,7 @@ final class IndexesTest {
     /** After it. */
     public record Keyed(String id, @Indexed long views) {}
 
-    private static <T> T got(CompletionStage<T> stage) {
+    private static <T> T await(CompletionStage<T> stage) {
         return stage.toCompletableFuture().join();
     }
 
@@ -56,20 +56,20 @@ final class IndexesTest {
 
     // Rows alone, without their histories, which would take ten times as long.
     private void fill(String noun, int rows) {
-        var tables = new Tables(new Cql(session), ShardTables.ALL);
-        var kept = EntityPlans.kept(created("t", "{'id':'t'}", 1).after(), 1);
-        for (var chunk : Together.chunks(IntStream.range(0, rows).boxed().toList(), 4_000)) {
+        var tables = new EntryApplier(new Cql(session), ShardTables.ALL);
+        var kept = EntityPlans.metadataCells(created("t", "{'id':'t'}", 1).after(), 1);
+        for (var chunk : Parallel.chunks(IntStream.range(0, rows).boxed().toList(), 4_000)) {
             var changes = chunk.stream()
-                    .map(i -> Change.insert(
+                    .map(i -> CqlChange.insert(
                             NounTables.relation(noun),
                             NounTable.key("t-%04d".formatted(i)),
                             Stream.concat(
                                             kept.stream(),
                                             Stream.of(
-                                                    Change.cell(NounTable.VERSION, 1L), Change.cell("views", (long) i)))
+                                                    CqlChange.cell(NounTable.VERSION, 1L), CqlChange.cell("views", (long) i)))
                                     .toList()))
                     .toList();
-            got(tables.apply(new Entry(0, 1, 1, 1, changes)));
+            await(tables.apply(new LogEntry(0, 1, 1, 1, changes)));
         }
     }
 
@@ -77,14 +77,14 @@ final class IndexesTest {
     void aFieldIsQueriedAsSoonAsItHasBecomeIndexedAndCountedInPages() {
         var name = "Viewed" + System.nanoTime();
         var asked = new ConcurrentLinkedQueue<String>();
-        try (var store = over(Watched.session(session, asked::add), noun(name, Plain.class))) {
+        try (var store = over(SpyingSession.session(session, asked::add), noun(name, Plain.class))) {
             fill(name, ROWS);
             store.adopt(List.of(noun(name, Keyed.class)));
             // Until the index is built, and answers all of it.
             do {
                 asked.clear();
-                assertThat(got(store.ids(name, SEEN, null, 2))).containsExactly("t-0010", "t-0011");
-                assertThat(got(store.count(name, SEEN))).isEqualTo(ROWS - 10);
+                assertThat(await(store.ids(name, SEEN, null, 2))).containsExactly("t-0010", "t-0011");
+                assertThat(await(store.count(name, SEEN))).isEqualTo(ROWS - 10);
             } while (!asked.stream().allMatch(IndexesTest::needsIndex));
             assertThat(asked).as("requests whose work has no bound").noneMatch(query -> query.contains("count(*)"));
         }
@@ -97,7 +97,7 @@ final class IndexesTest {
     /** Indexes answer so many more queries, and then fail as Cassandra's do while they are built. */
     private CqlSession building(AtomicInteger answers) {
         var node = session.getMetadata().getNodes().values().iterator().next();
-        return Watched.session(session, query -> {
+        return SpyingSession.session(session, query -> {
             if (needsIndex(query) && answers.getAndDecrement() <= 0) {
                 throw new ReadFailureException(
                         node,
@@ -119,12 +119,12 @@ final class IndexesTest {
             fill("Thing", 600);
             for (int answered : List.of(0, 5, 16)) {
                 answers.set(answered);
-                assertThat(got(store.rows("Thing", SEEN, List.of(), 400, null)).items())
+                assertThat(await(store.rows("Thing", SEEN, List.of(), 400, null)).items())
                         .extracting(EntityRow::id)
                         .isEqualTo(StoreFixtures.ids(410).subList(10, 410));
                 for (var filter : List.of(SEEN, either)) {
                     answers.set(answered);
-                    assertThat(got(store.count("Thing", filter))).isEqualTo(590);
+                    assertThat(await(store.count("Thing", filter))).isEqualTo(590);
                 }
             }
         }
@@ -133,9 +133,9 @@ final class IndexesTest {
     @Test
     void tooManyRowsToReadInPlaceOfAnIndexAreNoFaultOfTheQuery() {
         var cql = new Cql(building(new AtomicInteger()));
-        var table = got(NounTables.open(cql, List.of(THING), true)).get("Thing");
+        var table = await(NounTables.open(cql, List.of(THING), true)).get("Thing");
         fill("Thing", 20);
-        assertThatThrownBy(() -> got(new Question(cql, table, SEEN, table.all(), 10).count()))
+        assertThatThrownBy(() -> await(new NounQuery(cql, table, SEEN, table.all(), 10).count()))
                 .cause()
                 .isInstanceOfSatisfying(
                         KontorException.class, e -> assertThat(e.code()).isEqualTo("KON-3081"));
@@ -144,16 +144,16 @@ final class IndexesTest {
     @Test
     void aSearchByMeaningDoesNotWaitForItsIndex() {
         var cql = new Cql(building(new AtomicInteger()));
-        var nouns = got(NounTables.open(cql, List.of(THING), true));
-        var meanings = new Meanings(cql, nouns, new NearestRows.Limits(-1, 4, 10, 100));
+        var nouns = await(NounTables.open(cql, List.of(THING), true));
+        var meanings = new CassandraEmbeddings(cql, nouns, new NearestRows.Limits(-1, 4, 10, 100));
         var vector = new float[] {1, 0};
         fill("Thing", 3);
-        got(meanings.embed("Thing", "t-0001", 1, vector));
+        await(meanings.embed("Thing", "t-0001", 1, vector));
         assertThat(meanings.columns().hasIndex(nouns.get("Thing"), vector.length))
                 .isTrue();
-        assertThat(got(meanings.nearest("Thing", vector, Filter.EVERY, 2)))
+        assertThat(await(meanings.nearest("Thing", vector, Filter.EVERY, 2)))
                 .extracting(one -> one.row().id())
                 .containsExactly("t-0001");
-        assertThat(got(meanings.nearest("Thing", vector, SEEN, 2))).isEmpty();
+        assertThat(await(meanings.nearest("Thing", vector, SEEN, 2))).isEmpty();
     }
 }

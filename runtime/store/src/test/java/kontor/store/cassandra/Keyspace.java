@@ -32,7 +32,7 @@ final class Keyspace {
     private static final int MANY_DELETED = 300;
     private static final ConcurrentHashMap<String, Integer> DELETED = new ConcurrentHashMap<>();
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final ConcurrentHashMap<String, List<String>> KEYS = new ConcurrentHashMap<>();
 
     private Keyspace() {}
@@ -54,7 +54,7 @@ final class Keyspace {
                 null,
                 CassandraSettings.Tls.OFF,
                 Replication.simple(1),
-                PATIENCE,
+                TIMEOUT,
                 usual.queueBytes(),
                 true);
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("slow")
 @Timeout(120)
 final class NewAddressesTest {
-    private static <T> T got(CompletionStage<T> stage) {
+    private static <T> T await(CompletionStage<T> stage) {
         return stage.toCompletableFuture().join();
     }
 
@@ -40,8 +40,8 @@ final class NewAddressesTest {
                         Keyspace.NAME,
                         () -> List.of(pod.get().address()));
                 var store = CassandraStore.over(session, false, Keyspace.settings(), List.of(), SHARDS, Meters.NONE)) {
-            long epoch = got(store.own(0));
-            got(store.write(new ShardRecord(0, 1, epoch, List.of())));
+            long epoch = await(store.own(0));
+            await(store.write(new ShardRecord(0, 1, epoch, List.of())));
 
             pod.get().close();
             var waiting = store.write(new ShardRecord(0, 2, epoch, List.of()));
@@ -50,8 +50,8 @@ final class NewAddressesTest {
             Schema.change(direct, "ALTER TABLE k_log WITH gc_grace_seconds = 10800");
             pod.set(next);
 
-            got(waiting.toCompletableFuture().orTimeout(100, TimeUnit.SECONDS));
-            assertThat(got(store.sequence(0))).isEqualTo(2);
+            await(waiting.toCompletableFuture().orTimeout(100, TimeUnit.SECONDS));
+            assertThat(await(store.sequence(0))).isEqualTo(2);
             assertThat(store.trouble()).isNull();
         }
     }

@@ -50,7 +50,7 @@ class NounTablesTest {
         var first = NounTables.of(List.of(noun(First.class)), List.of()).get("Odd");
         var second = NounTables.of(List.of(noun(Second.class)), kept(first));
         assertThat(second.stale()).containsExactly("Odd");
-        assertThat(second.get("Odd").fields()).extracting(Field::column).containsExactly("name_2", "more");
+        assertThat(second.get("Odd").fields()).extracting(FieldColumn::column).containsExactly("name_2", "more");
         assertThat(second.statements())
                 .containsExactly(
                         "ALTER TABLE \"n_odd\" ADD IF NOT EXISTS \"name_2\" decimal",
@@ -59,7 +59,7 @@ class NounTablesTest {
                         "CREATE INDEX IF NOT EXISTS " + NounTables.indexName("n_odd", "_k_name_2")
                                 + " ON \"n_odd\"(\"_k_name_2\") USING 'sai'");
         var field = second.get("Odd").field("name");
-        assertThat(field).isNotNull().extracting(Field::ready).isEqualTo(false);
+        assertThat(field).isNotNull().extracting(FieldColumn::ready).isEqualTo(false);
     }
 
     @Test

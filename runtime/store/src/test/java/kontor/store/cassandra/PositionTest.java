@@ -54,8 +54,8 @@ class PositionTest {
 
     @Test
     void tellsSoManyShardsApart() {
-        assertThat(Position.checked(1024)).isEqualTo(1024);
-        assertThatThrownBy(() -> Position.checked(1025))
+        assertThat(Position.checkShards(1024)).isEqualTo(1024);
+        assertThatThrownBy(() -> Position.checkShards(1025))
                 .isInstanceOf(KontorException.class)
                 .hasMessageContaining("1024");
     }

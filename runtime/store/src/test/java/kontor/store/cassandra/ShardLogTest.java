@@ -1,6 +1,6 @@
 package kontor.store.cassandra;
 
-import static kontor.store.cassandra.Change.cell;
+import static kontor.store.cassandra.CqlChange.cell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.port.Write;
 import kontor.sdk.KontorException;
-import kontor.store.cassandra.Sea.Boat;
+import kontor.store.cassandra.UnreliableLog.Client;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,32 +35,32 @@ final class ShardLogTest {
     private record Put(int number) implements Write {}
 
     /** Row by row, last value wins; what nobody must see is what an owner remembers of another's time. */
-    private static final class Rows implements ShardRows {
+    private static final class Rows implements WritePlanner {
         @Override
         public CompletionStage<Void> prepare(List<Write> writes) {
             return CompletableFuture.completedStage(null);
         }
 
         @Override
-        public List<Change> plan(Write write) {
+        public List<CqlChange> plan(Write write) {
             int number = ((Put) write).number();
             if (number % UNLUCKY == 0) {
                 throw new KontorException("KON-3009", "breaks the order");
             }
-            return List.of(Change.insert("t", List.of(cell("k", "row-" + number % ROWS)), List.of(cell("v", number))));
+            return List.of(CqlChange.insert("t", List.of(cell("k", "row-" + number % ROWS)), List.of(cell("v", number))));
         }
     }
 
     /** A node: it owns the shard from time to time, and writes when it thinks that it does. */
     private static final class Node {
-        final Boat boat;
+        final Client client;
         final ShardLog log;
         long epoch;
         boolean claiming;
 
-        Node(Sea sea) {
-            boat = sea.new Boat();
-            log = new ShardLog(0, boat, Rows::new, new ShardLog.Limits(3, 1_000, Sea.BUCKET), boat);
+        Node(UnreliableLog storage) {
+            client = storage.new Client();
+            log = new ShardLog(0, client, Rows::new, new ShardLog.Limits(3, 1_000, UnreliableLog.BUCKET), client);
         }
 
         void own() {
@@ -76,16 +76,16 @@ final class ShardLogTest {
 
     private static final class History {
         final Random chance;
-        final Sea sea;
+        final UnreliableLog storage;
         final List<Node> nodes = new ArrayList<>();
         final List<Integer> acknowledged = new ArrayList<>();
         int next = 1;
 
         History(long seed) {
             chance = new Random(seed);
-            sea = new Sea(chance);
+            storage = new UnreliableLog(chance);
             for (int i = 0; i < NODES; i++) {
-                nodes.add(new Node(sea));
+                nodes.add(new Node(storage));
             }
         }
 
@@ -103,12 +103,12 @@ final class ShardLogTest {
             var node = nodes.get(place);
             switch (chance.nextInt(40)) {
                 case 0 -> node.own();
-                case 1 -> node.boat.pause();
-                case 2, 3 -> node.boat.wake();
+                case 1 -> node.client.pause();
+                case 2, 3 -> node.client.resume();
                 case 4 -> {
                     if (chance.nextInt(4) == 0) {
-                        node.boat.sink();
-                        nodes.set(place, new Node(sea));
+                        node.client.kill();
+                        nodes.set(place, new Node(storage));
                     }
                 }
                 case 5, 6, 7, 8, 9, 10, 11, 12 -> {
@@ -117,26 +117,26 @@ final class ShardLogTest {
                     }
                 }
                 case 13 -> node.log.stillOwns(node.epoch);
-                default -> sea.happen();
+                default -> storage.step();
             }
         }
 
         // Everybody wakes, one owns the shard for good, and all that is under way comes to its end.
         void end() {
-            sea.calm();
-            nodes.forEach(node -> node.boat.wake());
-            while (sea.happen()) {
+            storage.calm();
+            nodes.forEach(node -> node.client.resume());
+            while (storage.step()) {
                 // Go on.
             }
             var last = nodes.getFirst();
             last.own();
-            while (sea.happen()) {
+            while (storage.step()) {
                 // Go on.
             }
             assertThat(last.log.owns(last.epoch)).isTrue();
             next += next % UNLUCKY == 0 ? 1 : 0;
             write(last);
-            while (sea.happen()) {
+            while (storage.step()) {
                 // Go on.
             }
             assertThat(acknowledged).contains(next - 1);
@@ -163,7 +163,7 @@ final class ShardLogTest {
     }
 
     private static void check(History history, long seed) {
-        var counted = history.sea.counted();
+        var counted = history.storage.counted();
         assertThat(counted).as("seed %d: nothing counts twice", seed).doesNotHaveDuplicates();
         assertThat(new HashSet<>(counted))
                 .as("seed %d: what was acknowledged counts", seed)
@@ -177,7 +177,7 @@ final class ShardLogTest {
                 .isSorted();
         var rows = new java.util.TreeMap<String, Object>();
         counted.forEach(value -> rows.put("row-" + (Integer) value % ROWS, value));
-        assertThat(history.sea.rows()).as("seed %d", seed).isEqualTo(rows);
+        assertThat(history.storage.rows()).as("seed %d", seed).isEqualTo(rows);
     }
 
     @Test
@@ -194,7 +194,7 @@ final class ShardLogTest {
                         KontorException.class,
                         failure -> assertThat(failure.code()).isEqualTo("KON-3020"));
         assertThat(first.log.owns(first.epoch)).isFalse();
-        assertThat(history.sea.counted()).isEmpty();
+        assertThat(history.storage.counted()).isEmpty();
     }
 
     @Test
@@ -226,24 +226,24 @@ final class ShardLogTest {
         assertThat(before).isCompleted();
         assertThat(wrong.exceptionNow()).isInstanceOf(KontorException.class);
         assertThat(after).isCompleted();
-        assertThat(history.sea.counted()).containsExactly(1, 2);
+        assertThat(history.storage.counted()).containsExactly(1, 2);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aFencedOwnersLateEntryStandsAtAPlaceThatIsNotItsOwn(boolean successorWrites) {
         var firsts = Map.of(1L, 1L, 2L, 2L);
-        var mine = new Entry(0, 1, 1, 10, List.of());
-        var late = new Entry(0, 2, 1, 20, List.of());
-        var theirs = new Entry(0, 2, 2, 30, List.of());
+        var mine = new LogEntry(0, 1, 1, 10, List.of());
+        var late = new LogEntry(0, 2, 1, 20, List.of());
+        var theirs = new LogEntry(0, 2, 2, 30, List.of());
         var tail = successorWrites ? List.of(mine, late, theirs) : List.of(mine, late);
-        assertThat(ShardLog.counting(firsts, 0, tail))
+        assertThat(ShardLog.entriesThatCount(firsts, 0, tail))
                 .isEqualTo(successorWrites ? List.of(mine, theirs) : List.of(mine));
     }
 
     private static History calm() {
         var history = new History(1);
-        history.sea.calm();
+        history.storage.calm();
         return history;
     }
 
@@ -253,7 +253,7 @@ final class ShardLogTest {
     }
 
     private static void settle(History history) {
-        while (history.sea.happen()) {
+        while (history.storage.step()) {
             // Go on.
         }
     }

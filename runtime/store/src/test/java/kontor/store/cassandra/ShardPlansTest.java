@@ -28,16 +28,16 @@ import org.junit.jupiter.api.Test;
 
 /** What a shard's records come to: which rows, and how many; the reading back is {@code ShardContract}'s. */
 class ShardPlansTest {
-    private final ShardPlans plans = new ShardPlans(3, Unasked.cql(), new EntityPlans(3, Unasked.cql(), null));
+    private final ShardPlans plans = new ShardPlans(3, NoCassandra.cql(), new EntityPlans(3, NoCassandra.cql(), null));
     private long sequence;
 
     @BeforeEach
     void aShardWithoutRows() {
         plans.load(List.of());
-        plans.begin(Lookups.Found.NOTHING);
+        plans.begin(Lookups.Result.NOTHING);
     }
 
-    private List<Change> plan(ShardEvent... events) {
+    private List<CqlChange> plan(ShardEvent... events) {
         return plans.plan(new ShardRecord(3, ++sequence, 1, List.of(events)));
     }
 
@@ -48,15 +48,15 @@ class ShardPlansTest {
                         refused -> assertThat(refused.code()).isEqualTo("KON-3009"));
     }
 
-    private static List<String> tables(List<Change> changes) {
-        return changes.stream().map(Change::table).sorted().toList();
+    private static List<String> tables(List<CqlChange> changes) {
+        return changes.stream().map(CqlChange::table).sorted().toList();
     }
 
-    private static List<String> kinds(List<Change> changes) {
+    private static List<String> kinds(List<CqlChange> changes) {
         return changes.stream()
                 .filter(change -> change.table().equals(ShardTables.SHARD))
                 .map(change -> String.valueOf(change.key().get(1).value()))
-                .map(code -> String.valueOf(Kind.of(Integer.parseInt(code))))
+                .map(code -> String.valueOf(SlotKind.of(Integer.parseInt(code))))
                 .sorted()
                 .toList();
     }
@@ -167,16 +167,16 @@ class ShardPlansTest {
         var later = plan(new ShardEvent.Moved(run.with(RunState.SLEEPING, null, at(6000), null, null)));
         assertThat(later)
                 .filteredOn(change -> change.table().equals(ShardTables.DUE))
-                .extracting(Change::kind)
-                .containsExactlyInAnyOrder(Change.Kind.DELETE, Change.Kind.INSERT);
+                .extracting(CqlChange::kind)
+                .containsExactlyInAnyOrder(CqlChange.Kind.DELETE, CqlChange.Kind.INSERT);
         var awake = plan(new ShardEvent.Moved(run.with(RunState.RUNNING, null, null, null, null)));
         // The bucket has nothing left, and goes as a whole.
         assertThat(awake)
                 .filteredOn(change -> change.table().equals(ShardTables.DUE))
                 .singleElement()
                 .satisfies(change -> {
-                    assertThat(change.kind()).isEqualTo(Change.Kind.DELETE);
-                    assertThat(change.key()).extracting(Change.Cell::column).containsExactly("shard", "bucket");
+                    assertThat(change.kind()).isEqualTo(CqlChange.Kind.DELETE);
+                    assertThat(change.key()).extracting(CqlChange.Cell::column).containsExactly("shard", "bucket");
                 });
     }
 
@@ -191,7 +191,7 @@ class ShardPlansTest {
         assertThat(over)
                 .filteredOn(change -> change.table().equals(ShardTables.RUNS))
                 .singleElement()
-                .satisfies(change -> assertThat(change.cells()).containsExactly(Change.cell("state", null)));
+                .satisfies(change -> assertThat(change.cells()).containsExactly(CqlChange.cell("state", null)));
     }
 
     @Test
@@ -241,23 +241,23 @@ class ShardPlansTest {
         accept("r-1", RunState.COMPLETED);
         accept("r-2", RunState.RUNNING);
         var gone = new AtomicLong();
-        var changes = plans.plan(new Pruned(3, List.of(old("r-1", 1), old("r-2", 2)), at(100), gone));
+        var changes = plans.plan(new PruneRequest(3, List.of(old("r-1", 1), old("r-2", 2)), at(100), gone));
         assertThat(gone).hasValue(1);
         assertThat(changes)
                 .filteredOn(change -> !change.table().equals(ShardTables.SHARD))
-                .extracting(Change::kind)
-                .containsOnly(Change.Kind.DELETE);
+                .extracting(CqlChange::kind)
+                .containsOnly(CqlChange.Kind.DELETE);
         assertThat(tables(changes)).containsExactly("k_feed", "k_identity", "k_message", "k_run", "k_runs", "k_shard");
         assertThat(counts(changes)).containsExactly("{\"running\":1}");
     }
 
     // --- how many runs are in a state
 
-    private static List<String> counts(List<Change> changes) {
+    private static List<String> counts(List<CqlChange> changes) {
         return changes.stream()
                 .filter(change -> change.table().equals(ShardTables.SHARD)
                         && change.key().get(1).value() instanceof Integer kind
-                        && kind == Kind.OPEN.code)
+                        && kind == SlotKind.OPEN.code)
                 .flatMap(change -> change.cells().stream())
                 .filter(cell -> cell.column().equals("body"))
                 .map(cell -> ShardTables.text((byte[]) java.util.Objects.requireNonNull(cell.value())))
@@ -278,7 +278,7 @@ class ShardPlansTest {
                 new ShardEvent.Moved(failed),
                 new ShardEvent.Moved(first.with(RunState.COMPLETED, at(3), null, null, null)));
         var gone = plans.plan(
-                new Pruned(3, List.of(old("r-1", 1), old("r-2", 2)), at(100).plus(Retention.FAILED), new AtomicLong()));
+                new PruneRequest(3, List.of(old("r-1", 1), old("r-2", 2)), at(100).plus(Retention.FAILED), new AtomicLong()));
         assertThat(counts(gone)).containsExactly("");
         assertThat(kinds(gone)).containsExactly("OPEN");
         assertThat(counts(plan(new ShardEvent.Accepted(
@@ -287,8 +287,8 @@ class ShardPlansTest {
                 .containsExactly("{\"running\":1}");
     }
 
-    private static Pruned.Old old(String run, long position) {
-        return new Pruned.Old(position, "Thing.asked", Message.EVENTS, "m-" + run, List.of(run));
+    private static PruneRequest.Candidate old(String run, long position) {
+        return new PruneRequest.Candidate(position, "Thing.asked", Message.EVENTS, "m-" + run, List.of(run));
     }
 
     @Test
@@ -301,7 +301,7 @@ class ShardPlansTest {
         for (var changes : List.of(first, over, second)) {
             changes.stream()
                     .filter(change -> change.table().equals(ShardTables.WAIT))
-                    .map(Change::key)
+                    .map(CqlChange::key)
                     .forEach(keys::add);
         }
         assertThat(keys).hasSize(3).containsOnly(keys.getFirst());

@@ -46,10 +46,10 @@ final class TombstonesTest {
     private static final String TYPE = "Thing.asked";
 
     private final Queue<String> asked = new ConcurrentLinkedQueue<>();
-    private final CqlSession session = Watched.session(Keyspace.emptied(), asked::add);
+    private final CqlSession session = SpyingSession.session(Keyspace.emptied(), asked::add);
     private final CassandraStore store =
             CassandraStore.over(session, false, Keyspace.settings(), List.of(), SHARDS, Meters.NONE);
-    private long epoch = got(store.own(SHARD));
+    private long epoch = await(store.own(SHARD));
     private final Object usual = threshold(THRESHOLD);
     private long sequence;
 
@@ -70,16 +70,16 @@ final class TombstonesTest {
         return CassandraServer.shared().set("StorageService", "TombstoneFailureThreshold", value);
     }
 
-    private static <T> T got(CompletionStage<T> stage) {
+    private static <T> T await(CompletionStage<T> stage) {
         return stage.toCompletableFuture().join();
     }
 
     private void write(List<ShardEvent> events) {
-        got(store.write(new ShardRecord(SHARD, ++sequence, epoch, events)));
+        await(store.write(new ShardRecord(SHARD, ++sequence, epoch, events)));
     }
 
     private void write(int from, int before, IntFunction<ShardEvent> event) {
-        Together.chunks(IntStream.range(from, before).mapToObj(event).toList(), 500)
+        Parallel.chunks(IntStream.range(from, before).mapToObj(event).toList(), 500)
                 .forEach(this::write);
     }
 
@@ -109,12 +109,12 @@ final class TombstonesTest {
                     .toList());
         }
 
-        epoch = got(store.own(SHARD));
-        assertThat(got(store.shard(SHARD, at(3_600))).delayed())
+        epoch = await(store.own(SHARD));
+        assertThat(await(store.shard(SHARD, at(3_600))).delayed())
                 .extracting(one -> one.message().id())
                 .containsExactly(id(middle), id(MANY));
         write(List.of(new ShardEvent.Undelayed(id(middle))));
-        assertThat(got(store.due(SHARD, at(-1), at(601)))).extracting(Due::at).containsExactly(at(601));
+        assertThat(await(store.due(SHARD, at(-1), at(601)))).extracting(Due::at).containsExactly(at(601));
     }
 
     @Test
@@ -126,11 +126,11 @@ final class TombstonesTest {
         write(0, last + 1, i -> new ShardEvent.Awaiting("r", i, TYPE, Map.of(), at(0)));
         write(1, last, i -> new ShardEvent.AwaitingOver("r", i));
 
-        epoch = got(store.own(SHARD));
-        assertThat(got(store.waiting(TYPE))).extracting(Waiting::step).containsExactly(0, last);
-        assertThat(got(store.shard(SHARD, at(0))).sequence()).isEqualTo(sequence);
+        epoch = await(store.own(SHARD));
+        assertThat(await(store.waiting(TYPE))).extracting(Waiting::step).containsExactly(0, last);
+        assertThat(await(store.shard(SHARD, at(0))).sequence()).isEqualTo(sequence);
         write(List.of(new ShardEvent.AwaitingOver("r", last)));
-        assertThat(got(store.waiting(TYPE))).extracting(Waiting::step).containsExactly(0);
+        assertThat(await(store.waiting(TYPE))).extracting(Waiting::step).containsExactly(0);
     }
 
     private static ShardEvent accepted(String id, long second, RunState state) {
@@ -143,35 +143,35 @@ final class TombstonesTest {
         write(List.of(accepted("failed", 0, RunState.FAILED)));
         write(0, MANY, i -> accepted(id(i), 100 + i * 600L / MANY, RunState.CANCELLED));
         write(List.of(accepted("next", 800, RunState.COMPLETED), accepted("last", 900, RunState.CANCELLED)));
-        assertThat(got(store.prune(at(750)))).isEqualTo(MANY);
-        assertThat(got(store.prune(at(850)))).isEqualTo(1);
+        assertThat(await(store.prune(at(750)))).isEqualTo(MANY);
+        assertThat(await(store.prune(at(850)))).isEqualTo(1);
 
         for (var type : Arrays.asList(null, TYPE)) {
-            assertThat(got(store.messages(type, null, 10, null)).items())
+            assertThat(await(store.messages(type, null, 10, null)).items())
                     .extracting(one -> one.message().id())
                     .containsExactly("last", "failed");
         }
         for (var rule : Arrays.asList(null, "Rule.of")) {
-            assertThat(got(store.runs(null, rule, 10, null)).items())
+            assertThat(await(store.runs(null, rule, 10, null)).items())
                     .extracting(RunRecord::id)
                     .containsExactly("last", "failed");
         }
-        assertThat(got(store.runs(RunState.CANCELLED, null, 10, null)).items())
+        assertThat(await(store.runs(RunState.CANCELLED, null, 10, null)).items())
                 .extracting(RunRecord::id)
                 .containsExactly("last");
-        assertThat(got(store.messagesAfter(0, 2)))
+        assertThat(await(store.messagesAfter(0, 2)))
                 .extracting(one -> one.message().id())
                 .containsExactly("failed", "last");
-        assertThat(got(store.arrived(TYPE, Map.of(), at(0), 10)))
+        assertThat(await(store.arrived(TYPE, Map.of(), at(0), 10)))
                 .extracting(Message::id)
                 .containsExactly("failed", "last");
 
         long before = reads("k_feed");
-        assertThat(got(store.prune(at(100_000)))).isEqualTo(1);
+        assertThat(await(store.prune(at(100_000)))).isEqualTo(1);
         assertThat(reads("k_feed") - before)
                 .as("one read on each side of what was pruned")
                 .isEqualTo(2);
-        assertThat(Position.time(got(store.lastPosition()))).isEqualTo(at(0).toEpochMilli());
+        assertThat(Position.time(await(store.lastPosition()))).isEqualTo(at(0).toEpochMilli());
     }
 
     private long reads(String table) {
@@ -181,9 +181,9 @@ final class TombstonesTest {
     @Test
     void listsLeaveOutPrunedPartitionsThoughAnOlderMessageStays() {
         write(List.of(accepted("failed", 0, RunState.FAILED), accepted("done", 100_000, RunState.COMPLETED)));
-        assertThat(got(store.prune(at(200_000)))).isEqualTo(1);
+        assertThat(await(store.prune(at(200_000)))).isEqualTo(1);
         for (var what : List.of(ShardTables.MESSAGES, ShardTables.type(TYPE), ShardTables.rule("Rule.of"))) {
-            assertThat(got(new Lists(new Cql(session)).upTo(what, Long.MAX_VALUE)))
+            assertThat(await(new BucketedLists(new Cql(session)).upTo(what, Long.MAX_VALUE)))
                     .extracting(Partition::bucket)
                     .containsExactly(Position.bucket(Position.first(at(0))));
         }
@@ -194,9 +194,9 @@ final class TombstonesTest {
         var cql = new Cql(session);
         threshold(1);
         for (int slot = 0; slot < 2; slot++) {
-            got(cql.run("DELETE FROM k_wait WHERE type = 'gone' AND shard = 0 AND slot = ?", slot));
+            await(cql.run("DELETE FROM k_wait WHERE type = 'gone' AND shard = 0 AND slot = ?", slot));
         }
-        assertThatThrownBy(() -> got(cql.all("SELECT body FROM k_wait WHERE type = 'gone'")))
+        assertThatThrownBy(() -> await(cql.all("SELECT body FROM k_wait WHERE type = 'gone'")))
                 .cause()
                 .isInstanceOfSatisfying(
                         KontorException.class, e -> assertThat(e.code()).isEqualTo("KON-3080"));

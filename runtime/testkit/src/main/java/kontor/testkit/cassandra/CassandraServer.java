@@ -36,7 +36,7 @@ public final class CassandraServer implements AutoCloseable {
     /** The name of the one datacenter. */
     public static final String DATACENTER = "datacenter1";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(180);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(180);
     private static final long PAUSE_MILLIS = 50;
     // The shell kills what it started as soon as nobody holds the other end of its input.
     private static final String WATCHED = """
@@ -141,8 +141,8 @@ public final class CassandraServer implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("Cassandra could not be started in " + folder, e);
         }
-        long until = System.nanoTime() + PATIENCE.toNanos();
-        while (!answers()) {
+        long until = System.nanoTime() + START_TIMEOUT.toNanos();
+        while (!acceptsConnections()) {
             if (server == null || !server.isAlive() || System.nanoTime() > until) {
                 var tail = tail();
                 close();
@@ -281,7 +281,7 @@ public final class CassandraServer implements AutoCloseable {
         server = null;
     }
 
-    private boolean answers() {
+    private boolean acceptsConnections() {
         try (var socket = new Socket()) {
             socket.connect(address(), 1_000);
             return true;

@@ -1,0 +1,41 @@
+package kontor.store.cassandra;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Notes in which partitions there is anything of something, so that lists need not look into the others. A note is written once
+ * for each time that a shard is owned, not for each row.
+ */
+final class BucketIndex {
+    private static final int MAX_CACHED = 10_000;
+
+    private final Set<IndexRow> recorded = new HashSet<>();
+    private final List<CqlChange> pending = new ArrayList<>();
+
+    private record IndexRow(String list, long bucket, int slot) {}
+
+    void add(String list, long bucket, int slot) {
+        if (recorded.size() >= MAX_CACHED) {
+            recorded.clear();
+        }
+        if (recorded.add(new IndexRow(list, bucket, slot))) {
+            pending.add(CqlChange.insert(
+                    ShardTables.HAS,
+                    List.of(CqlChange.cell("what", list), CqlChange.cell("bucket", bucket), CqlChange.cell("slot", slot)),
+                    List.of()));
+        }
+    }
+
+    /** After old notes may have gone from the table. */
+    void clearCache() {
+        recorded.clear();
+    }
+
+    void flush(List<CqlChange> changes) {
+        changes.addAll(pending);
+        pending.clear();
+    }
+}

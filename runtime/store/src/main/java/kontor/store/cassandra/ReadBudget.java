@@ -1,0 +1,47 @@
+package kontor.store.cassandra;
+
+import java.util.concurrent.atomic.AtomicLong;
+import kontor.kernel.model.NounModel;
+import kontor.sdk.KontorException;
+
+/** Counts the rows that a question reads, and gives it up past a bound. */
+final class ReadBudget {
+    private final NounModel noun;
+    private final long maxRows;
+    private final AtomicLong rows = new AtomicLong();
+    private volatile boolean indexMissing;
+
+    ReadBudget(NounModel noun, long maxRows) {
+        this.noun = noun;
+        this.maxRows = maxRows;
+    }
+
+    /** All rows are read in place of an index that does not answer yet: too many are a KON-3081, which passes. */
+    void withoutIndex() {
+        indexMissing = true;
+    }
+
+    /** Notes rows that were read. Refused with KON-3415 when there are too many. */
+    void spend(int more) {
+        if (rows.addAndGet(more) > maxRows) {
+            if (indexMissing) {
+                throw new KontorException(
+                        "KON-3081",
+                        "an index of " + noun.name()
+                                + " does not answer yet, and without it the query would read more than " + maxRows
+                                + " rows. Try again when Cassandra has built it; `nodetool compactionstats` shows how far it is");
+            }
+            var indexed = noun.fields().stream()
+                    .filter(field -> field.indexed())
+                    .map(field -> field.name())
+                    .toList();
+            throw new KontorException(
+                    "KON-3415",
+                    "the question would read more than " + maxRows + " rows of " + noun.name()
+                            + ": too few of its conditions are such as an index answers. Compare an indexed field (createdAt"
+                            + (indexed.isEmpty() ? "" : ", " + String.join(", ", indexed))
+                            + ") with = or, for numbers and times, <, <=, >, >=; or put @Indexed on the field that you"
+                            + " compare; or leave the order of the list out");
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package kontor.store.cassandra;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DriverException;
+import com.datastax.oss.driver.api.core.cql.BoundStatement;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** A session whose statements a test sees before they are sent. */
+final class SpyingSession {
+    private SpyingSession() {}
+
+    /** The watcher gets each statement's text; if it throws a failure of the driver, that is the answer. */
+    static CqlSession session(CqlSession real, Consumer<String> watcher) {
+        return (CqlSession) Proxy.newProxyInstance(
+                SpyingSession.class.getClassLoader(), new Class<?>[] {CqlSession.class}, (_, method, arguments) -> {
+                    try {
+                        if (method.getName().equals("executeAsync")) {
+                            watcher.accept(text(arguments[0]));
+                        }
+                        return method.invoke(real, arguments);
+                    } catch (DriverException e) {
+                        return CompletableFuture.failedStage(e);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
+    }
+
+    private static String text(Object statement) {
+        return switch (statement) {
+            case SimpleStatement simple -> simple.getQuery();
+            case BoundStatement bound -> bound.getPreparedStatement().getQuery();
+            default -> "";
+        };
+    }
+}
