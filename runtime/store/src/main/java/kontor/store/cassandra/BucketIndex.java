@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Notes in which partitions there is anything of something, so that lists need not look into the others. A note is written once
- * for each time that a shard is owned, not for each row.
+ * Records in {@code k_has} which partitions of a list have rows, so that readers can skip the others. An index row is
+ * written once for each ownership of the shard, not for each row of the list.
  */
 final class BucketIndex {
     private static final int MAX_CACHED = 10_000;
@@ -29,7 +29,7 @@ final class BucketIndex {
         }
     }
 
-    /** After old notes may have gone from the table. */
+    /** Clears the cache, because pruning may have deleted old index rows from the table. */
     void clearCache() {
         recorded.clear();
     }

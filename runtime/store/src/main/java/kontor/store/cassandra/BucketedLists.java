@@ -10,15 +10,15 @@ import java.util.function.Function;
 import kontor.store.cassandra.ShardTables.Partition;
 
 /**
- * Reads lists that lie in many partitions, of which each holds a part of a bucket of time: only partitions of which {@code k_has}
- * says that there is something, bucket by bucket, and of each no more rows than are wanted.
+ * Reads lists that are divided into time buckets, each spread over several partitions. Goes bucket by bucket, reads
+ * only the partitions that {@code k_has} lists, and requests no more rows from each than are needed.
  */
 final class BucketedLists {
     private static final String OLDER = "SELECT bucket, slot FROM " + ShardTables.HAS
             + " WHERE what = ? AND bucket <= ? AND bucket >= ? ORDER BY bucket DESC, slot ASC LIMIT ?";
     private static final String NEWER = "SELECT bucket, slot FROM " + ShardTables.HAS
             + " WHERE what = ? AND bucket >= ? AND bucket <= ? ORDER BY bucket ASC, slot DESC LIMIT ?";
-    /** More than a bucket has, so that the first look finds at least one whole. */
+    /** More partitions than a bucket has, so that the first page holds at least one complete bucket. */
     private static final int FIRST_PAGE = ShardTables.FEED_PARTITIONS + 1;
 
     private static final int LATER_PAGES = 64;
@@ -30,15 +30,15 @@ final class BucketedLists {
     }
 
     /**
-     * What is read.
+     * A read of a list.
      *
-     * @param <T> what a row becomes
-     * @param list of what, as {@code k_has} names it
-     * @param newestFirst whether the newest come first
+     * @param <T> the type of the list's items
+     * @param list the list's name in {@code k_has}
+     * @param newestFirst whether the newest items come first
      * @param first the first bucket, inclusive
      * @param last the last bucket, inclusive
-     * @param rows asks a partition for its first rows, at most so many
-     * @param item makes something of a row
+     * @param rows reads the first rows of a partition, up to a limit
+     * @param item converts a row to an item
      * @param order the order of the list
      */
     record Search<T>(
@@ -50,12 +50,12 @@ final class BucketedLists {
             Function<Row, T> item,
             Comparator<T> order) {}
 
-    /** Asks a partition. */
+    /** Reads the first rows of a partition. */
     interface PartitionReader {
         CompletionStage<List<Row>> read(Partition partition, int limit);
     }
 
-    /** The first so many of a list. */
+    /** Returns the first items of a list, up to the limit. */
     <T> CompletionStage<List<T>> read(Search<T> search, int limit) {
         return limit <= 0
                 ? CompletableFuture.completedStage(List.of())
@@ -65,13 +65,13 @@ final class BucketedLists {
     private <T> CompletionStage<List<T>> read(Search<T> search, long from, int maxPartitions, int limit, List<T> found) {
         return partitions(search, from, maxPartitions).thenCompose(all -> {
             var complete = all.size() < maxPartitions;
-            // The last bucket may go on in the next look.
+            // The last bucket may continue on the next page.
             var whole = complete
                     ? all
                     : all.stream()
                             .filter(one -> one.bucket() != all.getLast().bucket())
                             .toList();
-            // Mostly the first bucket has enough, and the others need not be looked at.
+            // The first bucket usually has enough items, and then the others are not read.
             var first = whole.stream()
                     .takeWhile(one -> one.bucket() == whole.getFirst().bucket())
                     .toList();
@@ -83,7 +83,7 @@ final class BucketedLists {
         });
     }
 
-    // Takes what is still wanted out of some partitions.
+    // Adds items from these partitions until the limit is reached.
     private static <T> CompletionStage<Void> take(
             Search<T> search, List<Partition> partitions, int limit, List<T> found) {
         int wanted = limit - found.size();
@@ -107,7 +107,7 @@ final class BucketedLists {
                 .toList());
     }
 
-    /** All partitions of something in buckets up to one, oldest first. */
+    /** Returns all partitions of a list up to a bucket, oldest first. */
     CompletionStage<List<Partition>> upTo(String list, long last) {
         return partitions(
                 new Search<>(list, false, 0, last, (_, _) -> none(), row -> row, (_, _) -> 0), 0, Integer.MAX_VALUE);

@@ -6,22 +6,22 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
 import org.jspecify.annotations.Nullable;
 
-/** What a shard's owner remembers of a run, and what of it is not written yet. */
+/** A run in the memory of its shard's owner, with the changes that are not written yet. */
 final class CachedRun {
-    /** It is not known what its list says of its state. */
+    /** Stands for a state in the list of runs that is not known. */
     static final String UNKNOWN = "?";
 
     final long position;
     final int n;
     final String type;
-    /** Whether all its open steps are remembered, because it was started in this ownership. */
+    /** Whether {@link #openSteps} is complete, because the run was started during this ownership. */
     final boolean hasAllOpenSteps;
 
     RunRecord run;
-    /** Steps under way. */
+    /** Steps in progress, by index. */
     final TreeMap<Integer, StepRecord> openSteps = new TreeMap<>();
 
-    // What the tables say.
+    // The state of the tables.
     boolean stored;
     boolean hasResult;
 
@@ -31,11 +31,11 @@ final class CachedRun {
     @Nullable
     Instant due;
 
-    // What is to be written.
+    // Changes that are not written yet.
     boolean changed;
     final TreeMap<Integer, StepRecord> unwrittenSteps = new TreeMap<>();
 
-    /** A run that starts. */
+    /** Caches a new run. */
     CachedRun(RunRecord run, MessagePlans.Location message, int n) {
         this.run = run;
         this.position = message.position();
@@ -45,7 +45,7 @@ final class CachedRun {
         this.changed = true;
     }
 
-    /** A run that was read. */
+    /** Caches a run that was read from the table. */
     CachedRun(StoredRun storedRun) {
         this.run = storedRun.run();
         this.position = storedRun.position();

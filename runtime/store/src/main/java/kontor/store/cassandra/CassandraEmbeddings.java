@@ -15,13 +15,14 @@ import kontor.store.cassandra.NounTable.Selection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What entities mean: vectors in their rows. They are written by any node, not by a shard's owner, so their timestamps are made
- * of the entity's version first and of the time second: an older meaning has no effect, whenever it comes.
+ * Stores and searches the embeddings of entities, as vectors in their rows. Any node writes them, not only the shard's
+ * owner, so a write timestamp is made of the entity's version first and the time second: the embedding of an older
+ * version has no effect, whenever it arrives.
  */
 final class CassandraEmbeddings {
     private static final long EPOCH_MILLIS = Instant.parse("2020-01-01T00:00:00Z").toEpochMilli();
     private static final int TIME_BITS = 40;
-    // Past so many versions of an entity only the time decides.
+    // Beyond this version, only the time orders the writes.
     private static final long MAX_VERSION = 1L << 22;
 
     private final Cql cql;
@@ -49,7 +50,7 @@ final class CassandraEmbeddings {
         return cql;
     }
 
-    /** Later calls have later stamps, for the same version. */
+    /** Returns a write timestamp. For the same version, later calls return later timestamps. */
     private long writeTimestamp(long version) {
         long now = clock.updateAndGet(last -> Math.max(last + 1, System.currentTimeMillis() - EPOCH_MILLIS));
         return (Math.min(version, MAX_VERSION) << TIME_BITS) | now;
@@ -73,7 +74,7 @@ final class CassandraEmbeddings {
         });
     }
 
-    /** Forgets what an entity meant up to a version. */
+    /** Clears the embedding of an entity, if it is of this version or an earlier one. */
     CompletionStage<Void> clear(NounTable table, String id, long version) {
         return write(table, id, version, new float[0]);
     }
@@ -107,12 +108,15 @@ final class CassandraEmbeddings {
         return CqlVector.newInstance(numbers);
     }
 
-    /** The columns that tell a row's meaning, beside a selection. */
+    /** Adds the columns of the embedding to a selection. */
     static Selection withEmbedding(NounTable table, Selection selection, int length) {
         return table.with(selection, NounTable.EMBEDDED_VERSION, NounTable.LENGTH, VectorColumns.name(length));
     }
 
-    /** A selected row's vector; null when it has none of this length that is of its life. */
+    /**
+     * Returns a selected row's vector, or null unless it has this length and belongs to the entity's current
+     * incarnation.
+     */
     static float @Nullable [] vector(Selection selection, Row row, int length) {
         int first = NounTable.extra(selection, 0);
         if (!NounTable.exists(row)
@@ -144,7 +148,7 @@ final class CassandraEmbeddings {
         });
     }
 
-    /** Ids of entities after an id whose meaning was never kept, or as a vector of another length than this. */
+    /** Returns the ids, after the given one, of entities that have no embedding or one of another length. */
     CompletionStage<List<String>> notEmbedded(String noun, int length, @Nullable String after, int limit) {
         return Cql.catching(() -> {
             var table = nouns.get(noun);

@@ -22,8 +22,9 @@ import kontor.store.journal.PlainJournal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plain events and snapshots. An actor's events are one partition, so that several are added all or none, by a conditional
- * batch; these actors are few, and have few events. {@code k_actor} lists the actors in order.
+ * Stores the events and snapshots of plain persistent actors. An actor's events are one partition, so a conditional
+ * batch adds several of them atomically; these actors are few, and have few events. {@code k_actor} lists the actors in
+ * order.
  */
 final class CassandraJournal implements PlainJournal {
     private static final String COLUMNS = "sequence, time, serializer, type, payload, meta_serializer, meta_type, meta";
@@ -63,7 +64,7 @@ final class CassandraJournal implements PlainJournal {
         return inOrder(actor, () -> listed(actor).thenCompose(_ -> retries.retry(() -> insertAll(entries))));
     }
 
-    // One after the other for each actor: the last one says which sequence is the highest.
+    // An actor's writes run one at a time, because the last one sets the highest sequence.
     private CompletionStage<Void> inOrder(String actor, Supplier<CompletionStage<Void>> write) {
         var next = lastWrites.compute(
                 actor,
@@ -95,7 +96,7 @@ final class CassandraJournal implements PlainJournal {
                         answer -> answer.wasApplied() ? CompletableFuture.completedStage(null) : conflict(entries));
     }
 
-    // What is there may be this very write, which was not answered the first time.
+    // The stored events may be this very write, if the response to an earlier attempt was lost.
     private CompletionStage<Void> conflict(List<Entry> entries) {
         var first = entries.getFirst();
         return read(first.actor(), first.sequence(), entries.getLast().sequence(), entries.size())
@@ -185,7 +186,7 @@ final class CassandraJournal implements PlainJournal {
         return bytes;
     }
 
-    // Conditionally, like the additions: a plain deletion could be dated before them by another clock.
+    // Conditional, like the inserts: another clock could give a plain delete an earlier timestamp than theirs.
     @Override
     public CompletionStage<Void> delete(String actor, long upTo) {
         return inOrder(actor, () -> deleteUpTo(actor, upTo));
@@ -196,7 +197,7 @@ final class CassandraJournal implements PlainJournal {
                 .thenCompose(highest -> highest == 0
                         ? CompletableFuture.completedStage(null)
                         : retries.retry(() -> deleteUpTo(actor, upTo, highest))
-                                // Another node has added something meanwhile.
+                                // Another node has appended in the meantime.
                                 .thenCompose(applied ->
                                         applied ? CompletableFuture.completedStage(null) : deleteUpTo(actor, upTo)));
     }
@@ -271,7 +272,7 @@ final class CassandraJournal implements PlainJournal {
         return new Snapshot(actor, row.getLong("sequence"), row.getLong("time"), payload(row), meta(row));
     }
 
-    /** The snapshots within bounds, newest first. */
+    /** Returns the snapshots within the bounds, newest first. */
     private CompletionStage<List<Row>> within(String columns, String actor, Bounds bounds) {
         var found = new ArrayList<Row>();
         return cql.page(

@@ -18,17 +18,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shards' logs in three tables. {@code k_log} has a partition for so many entries of a shard; what is before the mark is
- * deleted partition by partition. {@code k_owner} is changed conditionally only. {@code k_mark} is written with the sequence as
- * its timestamp, so that the highest mark stays, whenever it comes.
+ * Stores the shards' logs in three tables. {@code k_log} has a partition for each {@link #BUCKET} entries of a shard;
+ * entries before the checkpoint are deleted a partition at a time. {@code k_owner} is changed by conditional writes
+ * only. {@code k_mark} holds the checkpoint, with its sequence as the write timestamp, so the highest checkpoint wins
+ * whenever it arrives.
  *
- * <p>A claim leaves a random owner id beside its epoch, in case Cassandra grants an epoch twice. The id is a negative key of
- * {@code firsts} with a sequence that is never reached: versions without ids take it for an epoch that owns nothing.
+ * <p>A claim stores a random owner id with its epoch, in case Cassandra grants an epoch twice. The id is a negative key
+ * in the column {@code firsts} (the epoch starts), with a sequence that is never reached: versions without ids read it
+ * as an epoch that owns nothing.
  */
 final class CassandraLog implements LogStorage {
-    /** Entries in a partition of the log. */
+    /** The number of entries in a partition of the log. */
     static final int BUCKET = 64;
-    /** Bytes that an entry may have. Cassandra takes 8 MiB even where its commit log has segments of 16. */
+    /** The maximum size of an entry. Cassandra accepts 8 MiB even if its commit log segments have only 16 MiB. */
     static final int MAX_BYTES = 6 * 1024 * 1024;
     // Entries may be a megabyte each.
     private static final int PAGE = 8;
@@ -40,7 +42,7 @@ final class CassandraLog implements LogStorage {
     private final CassandraMetrics metrics;
     private final Map<Integer, EpochClaim> claims = new ConcurrentHashMap<>();
 
-    /** This node's last claim of a shard, and the first entries that it found. */
+    /** This node's last claim of a shard, and the epoch starts that the claim found. */
     private record EpochClaim(long epoch, long id, Map<Long, Long> startsFound) {
         Map<Long, Long> withId(Map<Long, Long> epochStarts) {
             var stored = new HashMap<>(epochStarts);
@@ -57,9 +59,7 @@ final class CassandraLog implements LogStorage {
 
     static List<String> ddl() {
         return List.of(
-                // Deleted partitions need not be remembered for long: an entry that comes back is before the mark, and
-                // nobody
-                // reads it.
+                // Tombstones can expire early: an entry that reappears is before the checkpoint, and is never read.
                 """
                 CREATE TABLE IF NOT EXISTS k_log (shard int, bucket bigint, sequence bigint, epoch bigint, entry blob,
                   PRIMARY KEY ((shard, bucket), sequence, epoch))
@@ -133,7 +133,7 @@ final class CassandraLog implements LogStorage {
                         epochStarts,
                         shard,
                         stored.epoch(),
-                        // An epoch that was claimed without an id and never opened has none.
+                        // The column is null if the epoch was claimed without an id and never opened.
                         stored.epochStarts().isEmpty() ? null : stored.epochStarts());
     }
 
@@ -143,7 +143,7 @@ final class CassandraLog implements LogStorage {
         if (claim == null || claim.epoch() != epoch) {
             return CompletableFuture.completedStage(false);
         }
-        // As the claim left it, or as an earlier try did whose answer was lost.
+        // Expects the value that the claim wrote, or that of an earlier attempt whose response was lost.
         var opened = claim.withId(epochStarts);
         return tracked(
                 shard,
@@ -195,7 +195,7 @@ final class CassandraLog implements LogStorage {
                         ByteBuffer.wrap(bytes)));
     }
 
-    /** What is said of a write that is too large. */
+    /** Returns the refusal of a write that is too large. */
     static KontorException tooLarge(long bytes) {
         return new KontorException(
                 "KON-3015",
@@ -208,7 +208,7 @@ final class CassandraLog implements LogStorage {
         return tracked(shard, tail(shard, after, bucket(after + 1), new ArrayList<>()));
     }
 
-    // Entries have no gaps that matter, so a bucket without its last one is the end.
+    // The entries that count have no gaps, so a bucket without its last entry is the end of the log.
     private CompletionStage<List<LogEntry>> tail(int shard, long after, long bucket, List<LogEntry> found) {
         return cql.page(
                         "SELECT entry FROM k_log WHERE shard = ? AND bucket = ? AND sequence > ?",
@@ -237,7 +237,7 @@ final class CassandraLog implements LogStorage {
                 .thenAccept(_ -> metrics.commitEnded(entry.shard(), entry.changes().size()));
     }
 
-    // --- marks
+    // --- checkpoints
 
     @Override
     public CompletionStage<Checkpoint> checkpoint(int shard) {
@@ -251,7 +251,7 @@ final class CassandraLog implements LogStorage {
     @Override
     public CompletionStage<Void> saveCheckpoint(int shard, Checkpoint checkpoint) {
         long bucket = bucket(checkpoint.sequence() + 1);
-        // Not timed: an owner does not ask again when it fails, and nothing waits for it.
+        // Not tracked: the owner does not retry a failure, and nothing waits for the result.
         return cql.run(
                         "INSERT INTO k_mark (shard, sequence, stamp) VALUES (?, ?, ?) USING TIMESTAMP ?",
                         shard,

@@ -11,7 +11,7 @@ import kontor.kernel.port.Meters;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** What the store does, counted; what waits, bounded; since when nobody answers. */
+/** Collects the store's metrics, limits the size of waiting writes, and tracks how long requests go unanswered. */
 final class CassandraMetrics {
     private static final Duration TROUBLE_AFTER = Duration.ofSeconds(3);
     private final Meters meters;
@@ -34,9 +34,11 @@ final class CassandraMetrics {
         this.maxQueueBytes = maxQueueBytes;
     }
 
-    // --- what waits
+    // --- waiting writes
 
-    /** Counts a write until it ends; refused with KON-3503 when too much waits already. */
+    /**
+     * Counts a write as waiting until {@link #release}. Refused with KON-3503 if too many bytes are waiting already.
+     */
     void admit(long bytes) {
         long now = waitingBytes.addAndGet(bytes);
         if (now > maxQueueBytes && now > bytes) {
@@ -57,10 +59,10 @@ final class CassandraMetrics {
         }
     }
 
-    // --- entries of logs
+    // --- log entries
 
     void commitStarted(int shard, int bytes) {
-        // An entry that is added again began when it was added first.
+        // A retried append is timed from its first attempt.
         if (commitStarts.putIfAbsent(shard, System.nanoTime()) == null) {
             entryBytes.add(bytes);
         }
@@ -77,7 +79,7 @@ final class CassandraMetrics {
         }
     }
 
-    // --- answers
+    // --- responses
 
     void requestSent(int shard) {
         unansweredSince.putIfAbsent(shard, System.nanoTime());
@@ -91,7 +93,7 @@ final class CassandraMetrics {
         unanswered.increment();
     }
 
-    /** Since when a shard's question is not answered, when that is too long; null when all is well. */
+    /** Describes the longest wait of a shard for a response if it is too long, else returns null. */
     @Nullable
     String trouble() {
         long now = System.nanoTime();
@@ -103,7 +105,7 @@ final class CassandraMetrics {
                         + " s; writes wait, and nothing that was acknowledged is lost";
     }
 
-    /** Times a question. */
+    /** Measures the duration of a read. */
     <T> CompletionStage<T> timeRead(CompletionStage<T> request) {
         long from = System.nanoTime();
         return request.whenComplete((_, _) -> {
@@ -114,7 +116,7 @@ final class CassandraMetrics {
         });
     }
 
-    /** Names as Prometheus has them: totals grow, the rest is as it is now. */
+    /** Returns the metrics under Prometheus names: totals are counters, the others are gauges. */
     Map<String, Double> all() {
         var result = new LinkedHashMap<String, Double>();
         result.put("store_writes_total", (double) writes.sum());

@@ -8,18 +8,19 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the cluster's Cassandra is and how it is used.
+ * The address of the cluster's Cassandra, and how to use it.
  *
- * @param contactPoints some of its nodes; the others are found through them. Unresolved ones are looked up again when no node answers
- * @param datacenter the datacenter that is spoken to
- * @param keyspace the keyspace: lower-case letters, digits and {@code _}, a letter first
- * @param credentials who asks, null where Cassandra does not ask
- * @param tls whether connections are encrypted, and whose certificates are taken
- * @param replication how a keyspace that is made here is replicated
- * @param requestTimeout how long one request may take before it is given up, or asked again
- * @param queueBytes bytes of writes that may be waiting in this node; past it they are refused with KON-3503
- * @param createSchema whether what is missing of keyspace and tables is made when the store is opened
- * @param authority a PEM file with the certificates that are trusted for TLS, null for Java's trust store
+ * @param contactPoints some of Cassandra's nodes, through which the others are found. Unresolved names are looked up
+ *     again when no node responds
+ * @param datacenter the local datacenter
+ * @param keyspace the keyspace: lower-case letters, digits and {@code _}, starting with a letter
+ * @param credentials the login, or null if Cassandra requires none
+ * @param tls whether connections are encrypted, and which certificates are accepted
+ * @param replication the replication of the keyspace, if this node creates it
+ * @param requestTimeout how long one request may take before it fails or is retried
+ * @param queueBytes the maximum size of the writes that wait on this node; further writes are refused with KON-3503
+ * @param createSchema whether a missing keyspace and missing tables are created when the store is opened
+ * @param authority a PEM file with the certificates to trust for TLS, or null for Java's trust store
  */
 public record CassandraSettings(
         List<InetSocketAddress> contactPoints,
@@ -36,7 +37,7 @@ public record CassandraSettings(
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final long QUEUE = 64L * 1024 * 1024;
 
-    /** Refused with KON-3007 for a setting that cannot be. */
+    /** Refuses an invalid setting with KON-3007. */
     public CassandraSettings {
         contactPoints = List.copyOf(contactPoints);
         if (contactPoints.isEmpty()) {
@@ -48,7 +49,7 @@ public record CassandraSettings(
         }
     }
 
-    /** Trusting Java's trust store. */
+    /** Creates settings that use Java's trust store. */
     public CassandraSettings(
             List<InetSocketAddress> contactPoints,
             String datacenter,
@@ -72,13 +73,13 @@ public record CassandraSettings(
                 null);
     }
 
-    /** Settings for nodes without access control, in a datacenter, with what is usual. */
+    /** Returns the default settings for a datacenter whose nodes have no access control. */
     public static CassandraSettings of(List<InetSocketAddress> contactPoints, String datacenter, String keyspace) {
         return new CassandraSettings(
                 contactPoints, datacenter, keyspace, null, Tls.OFF, Replication.network(3), TIMEOUT, QUEUE, false);
     }
 
-    /** The same, making what is missing: a keyspace on this many nodes. */
+    /** Returns a copy that creates missing tables, and a missing keyspace with this replication. */
     public CassandraSettings creating(Replication how) {
         return new CassandraSettings(
                 contactPoints,
@@ -93,7 +94,7 @@ public record CassandraSettings(
                 authority);
     }
 
-    /** The same, making nothing: what is missing is told. */
+    /** Returns a copy that creates nothing: a missing keyspace or table is reported. */
     public CassandraSettings asItIs() {
         return new CassandraSettings(
                 contactPoints,
@@ -108,7 +109,7 @@ public record CassandraSettings(
                 authority);
     }
 
-    /** The same with another limit of waiting writes. */
+    /** Returns a copy with another limit for waiting writes. */
     public CassandraSettings withQueueBytes(long bytes) {
         return new CassandraSettings(
                 contactPoints,
@@ -127,17 +128,17 @@ public record CassandraSettings(
         return new KontorException("KON-3007", message);
     }
 
-    /** Whether connections are encrypted. Certificates have to be trusted. */
+    /** Whether connections are encrypted. With TLS, the server's certificate must be trusted. */
     public enum Tls {
-        /** They are not. */
+        /** No encryption. */
         OFF,
-        /** They are, and a certificate has to be for the address that is spoken to. */
+        /** TLS; the certificate must match the address of the connection. */
         ON,
-        /** They are, and a certificate may be for any address: for a trust store that trusts Cassandra's nodes only. */
+        /** TLS; the certificate may be for any address. Meant for a trust store that trusts only Cassandra's nodes. */
         ANYHOST
     }
 
-    /** Who asks. It shows itself without the password. */
+    /** A user and password. {@code toString} omits the password. */
     public record Credentials(String user, String password) {
         @Override
         public String toString() {
@@ -146,13 +147,13 @@ public record CassandraSettings(
     }
 
     /**
-     * How many nodes have a copy of what is written.
+     * The replication of a keyspace.
      *
      * @param strategy {@code SimpleStrategy} for one datacenter in development, else {@code NetworkTopologyStrategy}
-     * @param factor how many; three let one of them fail
+     * @param factor the number of replicas; with three, one may fail
      */
     public record Replication(String strategy, int factor) {
-        /** Refused with KON-3007 for another strategy or a factor that is not positive. */
+        /** Refuses any other strategy, or a factor that is not positive, with KON-3007. */
         public Replication {
             if (!List.of("SimpleStrategy", "NetworkTopologyStrategy").contains(strategy) || factor < 1) {
                 throw refused("keyspaces are made with SimpleStrategy or NetworkTopologyStrategy and one copy or more,"
@@ -160,12 +161,12 @@ public record CassandraSettings(
             }
         }
 
-        /** For development: nodes that follow each other. */
+        /** Returns a replication for development: the replicas are on consecutive nodes of the ring. */
         public static Replication simple(int factor) {
             return new Replication("SimpleStrategy", factor);
         }
 
-        /** For production: nodes of different racks of the datacenter. */
+        /** Returns a replication for production: the replicas are in different racks of the datacenter. */
         public static Replication network(int factor) {
             return new Replication("NetworkTopologyStrategy", factor);
         }

@@ -38,14 +38,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The store of a cluster: a keyspace of Cassandra that every node reads and writes. What a node writes of a shard goes through
- * the shard's log, which only the owner of its newest epoch can add to; see docs/internals/cassandra.md.
+ * The store of a cluster: a Cassandra keyspace that every node reads and writes. A shard's writes go through the
+ * shard's log, to which only the owner of the newest epoch can append; see docs/internals/cassandra.md.
  */
 public final class CassandraStore implements JournalStore {
     private static final Logger LOG = LoggerFactory.getLogger(CassandraStore.class);
     private static final int PROGRESS_EVERY = 10_000;
 
-    /** The largest write of an entity, in a record that also notes a delivery to every other shard. */
+    /** The largest write of an entity, in a record that also holds a delivery to every other shard. */
     private static final int MAX_WRITE = Limits.WRITE + Limits.RECORD / 2;
 
     private static final ShardLog.Limits BATCH = new ShardLog.Limits(512, 256 * 1024, CassandraLog.BUCKET);
@@ -105,16 +105,18 @@ public final class CassandraStore implements JournalStore {
     }
 
     /**
-     * Opens the store of a keyspace. Blocks, for as long as the keyspace and the tables are made where that is wanted, and rows
-     * are made anew because a field has another type or index than before; the nodes of a cluster take turns.
+     * Opens the store in a keyspace. Blocks while the keyspace and its tables are created, if the settings ask for
+     * that, and while rows are rebuilt because a field's type or index has changed. The nodes of a cluster do this one
+     * at a time.
      *
-     * <p>Refused with KON-3002 when it was made with another number of shards, KON-3003 when a newer version made it, KON-3007
-     * when Cassandra is not reached or does not let this node in, KON-3016 when tables are missing that are not to be made.
+     * <p>Refused with KON-3002 if the store was created with another number of shards, KON-3003 if a newer version
+     * created it, KON-3007 if Cassandra is unreachable or rejects this node, and KON-3016 if tables are missing and may
+     * not be created.
      *
-     * @param settings where Cassandra is
-     * @param models the nouns whose entities it keeps
+     * @param settings the connection to Cassandra
+     * @param models the nouns whose entities are stored
      * @param shards the number of shards, fixed for the store's life
-     * @param meters where it tells what it does
+     * @param meters the receiver of the store's measurements
      */
     public static CassandraStore open(
             CassandraSettings settings, Collection<NounModel> models, int shards, Meters meters) {
@@ -128,7 +130,10 @@ public final class CassandraStore implements JournalStore {
         }
     }
 
-    /** Opens it and changes nothing, to look at it: refused as {@link #open} is, and with KON-3016 for what is missing. */
+    /**
+     * Opens the store for inspection, and changes nothing. Refused like {@link #open}, and with KON-3016 if anything is
+     * missing.
+     */
     public static CassandraStore asItIs(CassandraSettings settings, Collection<NounModel> models, int shards) {
         return connect(settings.asItIs(), models, shards, Meters.NONE);
     }
@@ -144,7 +149,7 @@ public final class CassandraStore implements JournalStore {
         }
     }
 
-    /** Over a session in a keyspace whose tables are made. */
+    /** Opens the store over a session whose keyspace already has the store's tables. */
     static CassandraStore over(
             CqlSession session,
             boolean ownsSession,
@@ -166,7 +171,7 @@ public final class CassandraStore implements JournalStore {
         }
     }
 
-    /** Makes rows anew where that has to be done, unless another node has done it meanwhile. Blocks. */
+    /** Rebuilds the rows of stale nouns, unless another node has done so in the meantime. Blocks. */
     void refresh() {
         for (var noun : List.copyOf(nouns.stale())) {
             var done = schemaLock.withLock(() -> nouns.isStale(cql, noun)
@@ -186,7 +191,7 @@ public final class CassandraStore implements JournalStore {
         });
     }
 
-    // --- owning
+    // --- ownership
 
     @Override
     public CompletionStage<Long> own(int shard) {
@@ -312,7 +317,7 @@ public final class CassandraStore implements JournalStore {
         return read(() -> entities.entities(after, limit));
     }
 
-    // --- values that only one entity may have
+    // --- unique values
 
     @Override
     public CompletionStage<Optional<String>> claim(Claim claim) {
@@ -326,7 +331,7 @@ public final class CassandraStore implements JournalStore {
                 () -> pendingWrites.add(unique.release(nouns.get(claim.noun()).stored(claim))));
     }
 
-    // --- meaning
+    // --- embeddings
 
     @Override
     public CompletionStage<Void> embed(String noun, String id, long version, float[] vector) {
@@ -413,7 +418,7 @@ public final class CassandraStore implements JournalStore {
         return journal;
     }
 
-    // --- keeping house
+    // --- maintenance
 
     @Override
     public void adopt(Collection<NounModel> models) {
@@ -437,7 +442,7 @@ public final class CassandraStore implements JournalStore {
         return read(() -> StoredRows.page(cql, noun, cursor));
     }
 
-    /** Deletes what is old in the shards that are this node's; the others' owners do the same. */
+    /** Deletes old messages and runs in the shards that this node owns; each other node does so for its own. */
     @Override
     public CompletionStage<Long> prune(Instant before) {
         return Cql.catching(() -> pruning.prune(before));
@@ -453,13 +458,13 @@ public final class CassandraStore implements JournalStore {
         return Cql.catching(() -> verifier.verify(progress));
     }
 
-    /** Refused with KON-3006: the copies of a cluster's store are made where it is kept. */
+    /** Refused with KON-3006: a cluster's store is backed up on Cassandra's nodes. */
     @Override
     public CompletionStage<Void> backup(String file) {
         return CompletableFuture.failedStage(notCopied());
     }
 
-    /** Why there is no copy of a cluster's store in a file: a KON-3006. */
+    /** Returns the KON-3006 that explains why a cluster's store cannot be copied into a file. */
     public static KontorException notCopied() {
         return new KontorException(
                 "KON-3006",

@@ -6,8 +6,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A question that many ask at once. It is asked once at a time; whoever comes meanwhile gets the answer to the next one, so that
- * every answer is of after its question.
+ * A query that concurrent callers share. At most one execution is in progress. Callers that arrive during it get the
+ * result of the next one, so no result is older than its call.
  */
 final class CoalescedQuery<T> {
     private final Supplier<CompletionStage<T>> query;

@@ -35,20 +35,20 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks Cassandra. Statements are prepared once; consistency is QUORUM, of conditional statements SERIAL and QUORUM.
- * A failure that may pass (no answer, too few replicas, overload) is a KON-3502, a read over too many tombstones a
- * KON-3080, any other a KON-3501.
+ * Sends statements to Cassandra. Statements are prepared once and run at QUORUM; conditional ones at SERIAL and QUORUM.
+ * A transient failure (no response, too few replicas, overload) becomes KON-3502, a read over too many tombstones
+ * KON-3080, and any other failure KON-3501.
  *
- * <p>What follows an answer runs on a virtual thread, so that it holds up no connection.
+ * <p>Callbacks run on virtual threads, so that they never block a connection.
  */
 final class Cql {
-    /** Cassandra does not answer now. */
+    /** The code of a transient failure. */
     static final String UNREACHABLE = "KON-3502";
 
-    /** Cassandra gave a read up because of its tombstones, and will do so again: see {@link Slice}. */
+    /** The code of a read that Cassandra aborted because of tombstones. A retry would fail too: see {@link Slice}. */
     static final String TOMBSTONES = "KON-3080";
 
-    // A replica's reason for a failure, as the native protocol numbers it.
+    // A replica's failure reason, as numbered by the native protocol.
     private static final int READ_TOO_MANY_TOMBSTONES = 1;
 
     private static final ConsistencyLevel QUORUM = DefaultConsistencyLevel.QUORUM;
@@ -66,19 +66,19 @@ final class Cql {
         return session;
     }
 
-    /** Runs a statement that answers nothing. */
+    /** Runs a statement that returns no rows. */
     CompletionStage<Void> run(String cql, @Nullable Object... values) {
         return execute(cql, values, QUORUM).thenApply(_ -> null);
     }
 
-    /** Runs a conditional statement; answers whether its condition held. */
+    /** Runs a conditional statement, and returns whether its condition held. */
     CompletionStage<Boolean> runIf(String cql, @Nullable Object... values) {
         return conditional(cql, values).thenApply(AsyncResultSet::wasApplied);
     }
 
-    /** Runs a conditional statement; its answer has the row that was there when the condition did not hold. */
+    /** Runs a conditional statement. If the condition did not hold, the result has the existing row. */
     CompletionStage<AsyncResultSet> conditional(String cql, @Nullable Object... values) {
-        // Sent once: done twice, its condition would not hold the second time.
+        // Not idempotent: if it were sent twice, its condition would fail the second time.
         return bound(cql, values)
                 .thenCompose(statement -> execute(statement
                         .setConsistencyLevel(QUORUM)
@@ -86,33 +86,33 @@ final class Cql {
                         .setIdempotent(false)));
     }
 
-    /** The first row. */
+    /** Returns the first row. */
     CompletionStage<Optional<Row>> first(String cql, @Nullable Object... values) {
         return execute(cql, values, QUORUM).thenApply(rows -> Optional.ofNullable(rows.one()));
     }
 
-    /** The first row, linearizable: what conditional statements have made of it. */
+    /** Returns the first row with a linearizable read, which sees the outcome of conditional statements. */
     CompletionStage<Optional<Row>> serial(String cql, @Nullable Object... values) {
         return execute(cql, values, SERIAL).thenApply(rows -> Optional.ofNullable(rows.one()));
     }
 
-    /** All rows, page by page; for what is known to be few. */
+    /** Returns all rows, from all pages. Only for results that are known to be small. */
     CompletionStage<List<Row>> all(String cql, @Nullable Object... values) {
         return execute(cql, values, QUORUM).thenCompose(rows -> collect(rows, new ArrayList<>()));
     }
 
-    /** The first page of rows, with the driver's means to ask for the next. */
+    /** Returns the first page of rows; {@link #next} fetches the following one. */
     CompletionStage<AsyncResultSet> page(String cql, int size, @Nullable Object... values) {
         return bound(cql, values)
                 .thenCompose(statement -> execute(statement.setPageSize(size).setConsistencyLevel(QUORUM)));
     }
 
-    /** The first page of rows of a statement that is not worth preparing: of those that users compose there are many. */
+    /** Returns the first page without preparing the statement: users compose too many different queries for that. */
     CompletionStage<AsyncResultSet> composed(String cql, int size, List<Object> values) {
         return composed(cql, size, values, QUORUM);
     }
 
-    /** The rows nearest to a vector, from one replica: Cassandra asks no more than one. */
+    /** Returns the rows nearest to a vector, from one replica: Cassandra allows no more for such a query. */
     CompletionStage<List<Row>> nearest(String cql, int limit, List<Object> values) {
         return composed(cql, limit, values, DefaultConsistencyLevel.LOCAL_ONE)
                 .thenCompose(rows -> collect(rows, new ArrayList<>()));
@@ -127,7 +127,7 @@ final class Cql {
         return execute(statement);
     }
 
-    /** Runs a statement that changes the schema, which takes long, and waits until all nodes that are up have the change. */
+    /** Runs a schema change, which is slow, and waits until all live nodes have it. */
     CompletionStage<Void> define(String cql) {
         return execute(SimpleStatement.newInstance(cql).setIdempotent(false).setTimeout(Duration.ofMinutes(2)))
                 .thenCompose(done -> {
@@ -136,7 +136,7 @@ final class Cql {
                 });
     }
 
-    /** The next page. */
+    /** Fetches the next page. */
     static CompletionStage<AsyncResultSet> next(AsyncResultSet page) {
         return onVirtualThread(page.fetchNextPage());
     }
@@ -146,7 +146,7 @@ final class Cql {
         return each(page, found::add).thenApply(_ -> found);
     }
 
-    /** Does something with each row of a page and of those after it, in order. */
+    /** Calls the action for each row of a page and of all later pages, in order. */
     static CompletionStage<Void> each(AsyncResultSet page, Consumer<Row> action) {
         page.currentPage().forEach(action);
         return page.hasMorePages()
@@ -163,14 +163,14 @@ final class Cql {
                 .thenCompose(outcome -> outcome);
     }
 
-    /** Binds a statement, to be run with settings of the caller's. */
+    /** Binds a statement, for a caller that runs it with its own settings. */
     CompletionStage<BoundStatement> bound(String cql, @Nullable Object... values) {
         return prepared(cql)
                 .thenApply(statement -> statement.bind(values))
                 .exceptionallyCompose(failure -> CompletableFuture.failedStage(failure(failure)));
     }
 
-    /** Runs a statement with settings of the caller's. */
+    /** Runs a statement with the settings that it has. */
     CompletionStage<AsyncResultSet> execute(Statement<?> statement) {
         return onVirtualThread(session.executeAsync(statement));
     }
@@ -180,7 +180,7 @@ final class Cql {
         return bound(cql, values).thenCompose(statement -> execute(statement.setConsistencyLevel(consistency)));
     }
 
-    /** A statement, prepared once. */
+    /** Prepares a statement, or returns the cached one. */
     CompletionStage<PreparedStatement> prepared(String cql) {
         var known = prepared.get(cql);
         if (known != null) {
@@ -210,7 +210,7 @@ final class Cql {
         }
     }
 
-    /** What a failure of the driver is for whoever asked. */
+    /** Translates a failure of the driver into a {@link KontorException}. */
     static KontorException failure(Throwable failure) {
         var cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof KontorException refused) {
@@ -229,8 +229,8 @@ final class Cql {
     }
 
     /**
-     * Whether a query by an index may have failed because the index is being built. Replicas name that reason only once gossip has
-     * spread it, so any failure of theirs counts.
+     * Returns whether a query may have failed because its index is still being built. Replicas report that reason only
+     * after gossip has spread it, so any failure of a replica counts.
      */
     static boolean lacksIndex(Throwable failure) {
         var known = failure(failure);

@@ -4,30 +4,30 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of one row, or the deletion of all rows under a key's beginning. Entries of a shard's log are made of these:
- * carried out again, under the same timestamp, they come to the same.
+ * A change of one row, or the deletion of all rows under a key prefix. The entries of a shard's log consist of changes.
+ * A change is idempotent: applying it again under the same timestamp has no further effect.
  *
  * @param table the table
- * @param kind what happens
- * @param key the whole key of the row; for a deletion it may be a beginning of it that has the whole partition key
- * @param cells the other columns that are written; none of a deletion
+ * @param kind the operation
+ * @param key the row's full key; for a deletion it may be a prefix that includes the whole partition key
+ * @param cells the other columns to write; empty for a deletion
  */
 record CqlChange(String table, Kind kind, List<Cell> key, List<Cell> cells) {
-    /** What happens to a row. */
+    /** The operation on the row. */
     enum Kind {
-        /** The row is there afterwards, with these cells; others stay. */
+        /** Creates the row if necessary and sets these cells; other cells are unchanged. */
         INSERT,
-        /** The cells change. A row that was never inserted is there only while it has one. */
+        /** Sets the cells. A row that was never inserted exists only while it has a cell. */
         UPDATE,
-        /** The row is gone, or all rows under the key. */
+        /** Deletes the row, or all rows under the key. */
         DELETE
     }
 
     /**
      * A column and its value.
      *
-     * @param value text, int, long, double, boolean, {@link java.math.BigDecimal}, {@link java.time.Instant}, byte[] or a
-     *     list of float (a vector); null clears
+     * @param value text, int, long, double, boolean, {@link java.math.BigDecimal}, {@link java.time.Instant}, byte[] or
+     *     a list of floats (a vector); null clears the cell
      */
     record Cell(String column, @Nullable Object value) {}
 

@@ -12,14 +12,14 @@ import kontor.kernel.message.Wire;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans what a shard has to do later: parked runs and delayed messages by the time when they are due. The shard remembers how many
- * rows each bucket of time has, so that nobody reads one where there is nothing left.
+ * Plans the changes of a shard's timers: suspended runs and delayed messages, by due time. The shard stores the number
+ * of rows in each time bucket, so that an empty bucket is never read.
  */
 final class DuePlans {
     static final String OF_RUN = "run";
     static final String OF_MESSAGE = "message";
 
-    /** How many delayed messages are remembered. */
+    /** The number of delayed messages whose due times are cached. */
     static final int MAX_CACHED = 4_096;
 
     private final int shard;
@@ -30,7 +30,7 @@ final class DuePlans {
 
     private record Key(Instant due, String kind, String id) {}
 
-    /** A row to put, with a message as its body if there is one, or to delete. */
+    /** A row to insert or delete. The row of a delayed message has the message as its body. */
     private record Row(boolean exists, byte @Nullable [] body) {}
 
     DuePlans(int shard, Slots slots) {
@@ -38,7 +38,7 @@ final class DuePlans {
         this.slots = slots;
     }
 
-    /** A batch begins; these of its delayed messages were found in the table. */
+    /** Begins a batch, with the due times of the delayed messages that were read for it. */
     void begin(Map<String, Instant> found) {
         var oldest = delayed.keySet().iterator();
         while (delayed.size() > MAX_CACHED && oldest.hasNext()) {
@@ -52,13 +52,13 @@ final class DuePlans {
         return delayed.containsKey(message);
     }
 
-    /** When the delayed message that was sent last was due; null before the first. */
+    /** Returns the due time of the delayed message that was sent last, or null before the first. */
     @Nullable
     Instant lastUndelayed() {
         return lastUndelayed;
     }
 
-    /** The buckets with rows, in order. */
+    /** Returns the buckets that have rows, in order. */
     List<Long> buckets() {
         return slots.names(SlotKind.DUE).stream().map(Long::valueOf).sorted().toList();
     }
@@ -118,7 +118,7 @@ final class DuePlans {
         pending.clear();
     }
 
-    // A bucket without rows goes as a whole: one tombstone instead of one for each row.
+    // An empty bucket is deleted as a whole: one tombstone instead of one for each row.
     private Set<Long> emptied() {
         var empty = pending.keySet().stream()
                 .map(key -> ShardTables.dueBucket(key.due()))

@@ -5,18 +5,18 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * The minutes of a partition of the message list in which pruning has found nothing left. One failed run keeps its partition for a
- * year; without this, every pass would read all tombstones around it again.
+ * The minutes of a partition of the message list that pruning has found empty. One failed run retains its partition for
+ * a year; without this record, every pass would read all the tombstones around it again.
  */
 final class EmptyRanges {
-    // Of 65.5 seconds each.
+    // Each of these "minutes" has 65.5 seconds.
     private static final int MINUTES = 512;
 
     private final long first;
     private final long width;
     private final BitSet empty = new BitSet(MINUTES);
 
-    /** Positions, both ends included. */
+    /** A range of positions, both ends included. */
     record Range(long from, long to) {}
 
     EmptyRanges(long bucket) {
@@ -24,7 +24,7 @@ final class EmptyRanges {
         this.width = (Position.lastOf(bucket) - first + 1) / MINUTES;
     }
 
-    /** Notes that there is no message from one position of the bucket up to another, which is not included. */
+    /** Records that the bucket has no message from one position (included) to another (excluded). */
     synchronized void markEmpty(long from, long before) {
         int start = (int) Math.ceilDiv(from - first, width);
         int end = (int) ((before - first) / width);
@@ -33,7 +33,7 @@ final class EmptyRanges {
         }
     }
 
-    /** Where messages before a position may be left, in ascending order. */
+    /** Returns the ranges before a position that may still have messages, in ascending order. */
     synchronized List<Range> remaining(long before) {
         var left = new ArrayList<Range>();
         int start = empty.nextClearBit(0);

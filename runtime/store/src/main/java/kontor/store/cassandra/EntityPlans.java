@@ -17,11 +17,11 @@ import kontor.store.cassandra.CqlChange.Cell;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How writes of entities become changes: the row, the event, and how many rows the shard has. It remembers the versions of the
- * entities that were written last, and the counts of its shard.
+ * Turns the writes of entities into changes: the row, the event, and the shard's row count. Caches the versions of
+ * recently written entities, and the counts of its shard.
  */
 final class EntityPlans {
-    /** Versions that a shard remembers between two batches: 65,536 on a node that has all 128 shards. */
+    /** The number of versions that a shard caches between batches: 65,536 on a node that owns all 128 shards. */
     static final int MAX_CACHED = 512;
 
     private static final int CONCURRENCY = 64;
@@ -40,9 +40,9 @@ final class EntityPlans {
         this.nouns = nouns;
     }
 
-    /** Reads the versions of the entities that are written, where they are not known. */
+    /** Reads the versions and row counts that these writes need and that are not cached. */
     CompletionStage<Void> prepare(List<Stored> writes) {
-        // Not while a batch is planned, which needs the versions of all its entities.
+        // Evicts only here: planning a batch needs the versions of all its entities.
         while (versions.size() > MAX_CACHED) {
             versions.pollFirstEntry();
         }
@@ -50,7 +50,7 @@ final class EntityPlans {
         var counted = new LinkedHashSet<String>();
         for (var write : writes) {
             var key = new Key(nouns.get(write.noun()).storedName(), write.id());
-            // Asked for, so that it is not the next to be forgotten.
+            // get() marks the entry as recently used, so that it is not evicted next.
             if (versions.get(key) == null) {
                 keys.add(key);
             }
@@ -85,19 +85,19 @@ final class EntityPlans {
                 });
     }
 
-    /** The version of an entity that was prepared. */
+    /** Returns the version of an entity that was prepared. */
     long version(String noun, String id) {
         return Objects.requireNonNull(
                 versions.get(new Key(nouns.get(noun).storedName(), id)), "the entity was not prepared");
     }
 
-    /** The changes; without the row where a later write has {@code overwritten} it. */
+    /** Returns the changes for a write. The row is omitted if a later write has {@code overwritten} it. */
     List<CqlChange> plan(Stored stored, boolean overwritten) {
         var table = nouns.get(stored.noun());
         var key = new Key(table.storedName(), stored.id());
         var event = stored.event();
         var changes = new ArrayList<CqlChange>(3);
-        // The event's change comes after the row's: a rebuild may use the timestamp between two changes of a row.
+        // The event's change follows the row's, which leaves a rebuild a free timestamp between two changes of a row.
         if (!overwritten) {
             changes.add(row(table, stored));
         }
@@ -150,7 +150,7 @@ final class EntityPlans {
         };
     }
 
-    /** What a row has beside its version and its fields. */
+    /** Returns the cells of a row other than its version and its fields. */
     static List<Cell> metadataCells(EntityState entity, long born) {
         var created = entity.createdAt();
         return List.of(

@@ -31,9 +31,9 @@ import kontor.sdk.words.Sort;
 import kontor.store.journal.JournalStore.EntityId;
 import org.jspecify.annotations.Nullable;
 
-/** Reads entities: as they stand, their history, their rows, figures of them. See {@link kontor.kernel.port.Store}. */
+/** Reads entities: their current state, history, rows and aggregates. See {@link kontor.kernel.port.Store}. */
 final class EntityReads {
-    /** The most rows that a question reads: a few seconds. */
+    /** The maximum number of rows that one query reads, which takes a few seconds. */
     static final long MAX_ROWS_READ = 500_000;
 
     private static final int CONCURRENCY = 16;
@@ -101,7 +101,7 @@ final class EntityReads {
                                 row.get().getLong(1))));
     }
 
-    // Newest first, a few at a time: mostly it is one of the last.
+    // Reads newest first, in small pages, because the event is usually a recent one.
     private CompletionStage<Optional<EntityEvent>> applied(
             String noun, String id, StepKey key, Instant since, long last) {
         if (last < 1) {
@@ -162,7 +162,7 @@ final class EntityReads {
                 });
     }
 
-    // All that match are looked at, the first ones are kept.
+    // Reads all matching rows, and retains only the first ones in the sort order.
     private CompletionStage<Page<EntityRow>> sorted(
             NounTable table, RowOrder order, Filter where, List<Sort<?>> sort, int limit, @Nullable Place from) {
         var paths = IndexFilter.fields(where);
@@ -185,11 +185,11 @@ final class EntityReads {
                 });
     }
 
-    // A piece of them at a time, until the page is full.
+    // Reads the whole rows, a few at a time, until the page is full.
     private CompletionStage<Page<EntityRow>> reread(
             NounTable table, List<Place> places, Filter where, int from, PageItems<EntityRow> page, boolean more) {
         if (from == places.size()) {
-            // All are on the page, or have gone meanwhile.
+            // Each row is on the page or no longer matches.
             var next = more ? RowCursors.of(places.getLast()) : null;
             return CompletableFuture.completedStage(new Page<>(page.items(), next));
         }
@@ -206,7 +206,7 @@ final class EntityReads {
         });
     }
 
-    // As they are now: what has changed meanwhile so that it is none of them any more is left out.
+    // Reads the rows as they are now. Rows that no longer match are dropped.
     private CompletionStage<Map<String, EntityRow>> reread(NounTable table, List<Place> places, Filter where) {
         var all = table.all();
         var rows = new HashMap<String, EntityRow>();
@@ -272,7 +272,7 @@ final class EntityReads {
         });
     }
 
-    /** Ids of entities of all nouns, deleted ones included, after one of them in their order. */
+    /** Returns the ids of entities of all nouns, deleted ones included, in order, starting after the given one. */
     CompletionStage<List<EntityId>> entities(@Nullable EntityId after, int limit) {
         return entities(nouns.inOrder(), 0, after, limit, new ArrayList<>());
     }

@@ -6,7 +6,7 @@ import java.util.List;
 final class EntityTables {
     private EntityTables() {}
 
-    /** What makes them. */
+    /** Returns the statements that create the tables. */
     static List<String> ddl() {
         return List.of(
                 "CREATE TABLE IF NOT EXISTS k_column(noun text, field text, kind text, name text, key text,"

@@ -15,8 +15,8 @@ import kontor.store.journal.JournalStore.EntityId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks entities: hash chains, rows, claims of unique values. Nodes may go on writing meanwhile: a change reaches the tables
- * row by row, so what looks wrong is looked at again before it is told.
+ * Verifies entities: hash chains, rows, and claims of unique values. Nodes may write concurrently, and a write reaches
+ * the tables row by row, so a suspected fault is checked again before it is reported.
  */
 final class EntityVerifier {
     private static final int PAGE = 500;
@@ -79,7 +79,7 @@ final class EntityVerifier {
                         : check(entity, row.get(), EntityState.NONE));
     }
 
-    // Its events up to the row's version, piece by piece.
+    // Folds the entity's events up to the row's version, a page at a time.
     private CompletionStage<Optional<String>> check(EntityId entity, EntityState row, EntityState folded) {
         var name = entity.noun() + " '" + entity.id() + "'";
         if (folded.version() == row.version()) {

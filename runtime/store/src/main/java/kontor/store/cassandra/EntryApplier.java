@@ -30,19 +30,19 @@ import kontor.store.cassandra.CqlChange.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries changes out. Each has the timestamp of its place in the entry. All changes of a partition go together, so that a
- * reader sees all of them or none; partitions go beside each other, small ones in one request.
+ * Applies the changes of log entries to the tables. Each change has the timestamp of its place in the entry. The
+ * changes of a partition are sent together, so a reader sees all of them or none. Partitions are written in parallel,
+ * and small ones share a request.
  *
- * <p>A column that a change leaves out stays as it is. There is one statement for a table and a kind of change, with all the
- * columns that were seen so far: a noun with many optional fields does not have one for each combination.
+ * <p>A column that a change omits is left unchanged. There is one statement for each table and kind of change, with all
+ * columns seen so far, so a noun with many optional fields does not need one for each combination.
  */
 final class EntryApplier {
-    // A batch of one partition is one mutation; Cassandra takes up to half a commit log segment: 16 MiB, as it is
-    // delivered.
+    // A batch for one partition is one mutation. Cassandra accepts up to half a commit log segment: 16 MiB by default.
     private static final int BATCH_BYTES = 1024 * 1024;
     private static final int BATCH_CHANGES = 1_000;
     private static final int CELL_BYTES = 16;
-    // Of batches of several partitions Cassandra warns in its log where they are larger, or of more than ten.
+    // Cassandra logs a warning for a multi-partition batch that is larger, or spans more than ten partitions.
     private static final int SHARED_BYTES = 4 * 1024;
     private static final int SHARED_PARTITIONS = 10;
 
@@ -50,14 +50,14 @@ final class EntryApplier {
     private final Set<String> shardTables;
     private final ConcurrentHashMap<StatementKey, Set<String>> columns = new ConcurrentHashMap<>();
 
-    /** Changes that one statement can carry out. */
+    /** Identifies the changes that one statement can apply. */
     private record StatementKey(String table, Kind kind, List<String> key) {
         static StatementKey of(CqlChange change) {
             return new StatementKey(change.table(), change.kind(), names(change.key()));
         }
     }
 
-    /** A statement, and where its columns are; 0 is the first. */
+    /** A statement, and the indexes of its bind markers, from 0. */
     private record Prepared(PreparedStatement statement, Map<String, Integer> indexes, int timestampIndex) {}
 
     /** The changes of {@code shardTables} are applied after all others. */
@@ -66,10 +66,10 @@ final class EntryApplier {
         this.shardTables = shardTables;
     }
 
-    /** Carries an entry out; at a quorum when it completes. Failures are those of {@link Cql}. */
+    /** Applies an entry, and completes when a quorum has its changes. Fails as {@link Cql} does. */
     CompletionStage<Void> apply(LogEntry entry) {
         return applyOnce(entry).exceptionallyCompose(failure -> {
-            // A column that is no more, in a statement made when it was.
+            // The statement may name a column that has been dropped since it was prepared.
             if (Cql.failure(failure).getCause() instanceof InvalidQueryException) {
                 columns.clear();
                 return applyOnce(entry);
@@ -78,7 +78,7 @@ final class EntryApplier {
         });
     }
 
-    // Entities first: whoever reads that a run has ended must find what it wrote.
+    // Entities first: a reader that sees that a run has ended must find the run's writes.
     private CompletionStage<Void> applyOnce(LogEntry entry) {
         return prepare(entry.changes())
                 .thenCompose(prepared ->
@@ -170,7 +170,7 @@ final class EntryApplier {
 
     // --- values
 
-    /** Statements that go together, and how large they are. */
+    /** Statements that are sent together, and their size. */
     private static final class Batch {
         final List<BoundStatement> statements = new ArrayList<>();
         int partitions = 1;
@@ -224,7 +224,7 @@ final class EntryApplier {
                 .toList();
     }
 
-    // A request costs more than the few hundred bytes that a partition gets most often: several share one.
+    // A request costs more than the few hundred bytes that a partition usually gets, so several partitions share one.
     private static List<Batch> combine(Collection<ArrayList<Batch>> partitions) {
         var result = new ArrayList<Batch>();
         for (var batches : partitions) {

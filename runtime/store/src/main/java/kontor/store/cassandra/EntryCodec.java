@@ -19,8 +19,8 @@ import kontor.store.cassandra.CqlChange.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Entries as bytes: a byte for the format, the entry's numbers, its changes, and a CRC-32C of all that. Whole numbers take as
- * few bytes as they need; names of tables and columns are spelled once and then numbered.
+ * Encodes log entries: a format byte, the entry's numbers, its changes, and a CRC-32C of all that. Integers have a
+ * variable length. Each table or column name is written once, and then referred to by number.
  */
 final class EntryCodec {
     private static final byte FORMAT = 1;
@@ -61,7 +61,7 @@ final class EntryCodec {
         return writer.out.toByteArray();
     }
 
-    /** Refused with KON-3003 for a newer format, KON-3014 for bytes that are damaged. */
+    /** Decodes an entry. Refused with KON-3003 for a newer format, and KON-3014 for damaged bytes. */
     static LogEntry decode(ByteBuffer bytes) {
         var buffer = bytes.duplicate();
         if (buffer.remaining() <= CHECK + 1) {
@@ -104,7 +104,7 @@ final class EntryCodec {
         final ByteArrayOutputStream out = new ByteArrayOutputStream(1024);
         private final Map<String, Integer> names = new HashMap<>();
 
-        // Seven bits a byte, the sign lowest.
+        // A zigzag varint: seven bits in each byte, with the sign in the lowest bit.
         void number(long value) {
             long rest = (value << 1) ^ (value >> 63);
             while ((rest & ~0x7fL) != 0) {

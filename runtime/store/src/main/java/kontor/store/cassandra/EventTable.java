@@ -13,9 +13,9 @@ import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
 import org.jspecify.annotations.Nullable;
 
-/** Events of entities in k_event: partitions of {@link #PART} versions, so that none grows without end. */
+/** The events of entities, in {@code k_event}. A partition holds {@link #PART} versions, which bounds its size. */
 final class EventTable {
-    /** How many versions a partition holds. */
+    /** The number of versions in a partition. */
     static final int PART = 1_000;
 
     static final String TABLE = "k_event";
@@ -25,7 +25,7 @@ final class EventTable {
 
     private EventTable() {}
 
-    /** The part of a version. */
+    /** Returns the partition of an entity's history that holds a version. */
     static int part(long version) {
         return (int) ((version - 1) / PART);
     }

@@ -15,15 +15,15 @@ import kontor.store.StoredNames;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A field of a noun in its table.
+ * A noun's field as it is stored in the noun's table.
  *
- * @param name the field
- * @param shape what it holds
- * @param kind how it is kept
- * @param column its column
- * @param key what it is looked up by, null without an index
- * @param ready whether the rows have their keys: an index over a field that was there before holds all only after a rebuild
- * @param storedName its name in {@code k_column} and in claims, which a rename does not change
+ * @param name the field's name
+ * @param shape the field's type
+ * @param kind the representation in the column
+ * @param column the column's name
+ * @param key the kind of index key, or null without an index
+ * @param ready whether all rows have their keys: an index on an existing field is complete only after a rebuild
+ * @param storedName the name in {@code k_column} and in claims, which a rename does not change
  * @param suffix see {@link StoredNames#suffix}
  */
 record FieldColumn(
@@ -35,16 +35,16 @@ record FieldColumn(
         boolean ready,
         String storedName,
         String suffix) {
-    /** How a field is kept. */
+    /** The representation of a field in its column. The constants' names are stored. */
     enum Kind {
         TEXT("text"),
         WHOLE("bigint"),
         BOOL("boolean"),
-        /** To the letter: 1.0 and 1.00 are two. */
+        /** Exact, including the scale: 1.0 and 1.00 differ. */
         DECIMAL("decimal"),
-        /** ISO 8601, to the letter. */
+        /** ISO 8601 text, exactly as written. */
         TIME("text"),
-        /** Lists, records and what may be anything. */
+        /** Lists, records and untyped values. */
         JSON("text");
 
         private final String type;
@@ -53,12 +53,12 @@ record FieldColumn(
             this.type = type;
         }
 
-        /** The column's type. */
+        /** Returns the CQL type of the column. */
         String type() {
             return type;
         }
 
-        /** How a shape is kept. */
+        /** Returns the representation of a shape. */
         static Kind of(Shape shape) {
             return switch (shape) {
                 case Shape.Text _, Shape.Choice _ -> TEXT;
@@ -71,17 +71,20 @@ record FieldColumn(
         }
     }
 
-    /** Whether a node with an earlier release leaves one of its cells without the value that it should have. */
+    /** Returns whether a node with an earlier release fails to fill one of this field's cells correctly. */
     boolean isDerived() {
         return !suffix.isEmpty() || !column.equals(storedName) || !keyColumn().equals(column);
     }
 
-    /** The column that holds the key. */
+    /** Returns the column that holds the index key. */
     String keyColumn() {
         return key == null || key.usesFieldColumn() ? column : "_k_" + column;
     }
 
-    /** The value for the column. What does not fit (written when the field had another type) is left out. */
+    /**
+     * Returns the value for the column, or null if the JSON does not fit because the field had another type when it was
+     * written.
+     */
     @Nullable
     Object value(@Nullable JsonNode node) {
         if (node == null || node.isNull()) {
@@ -96,7 +99,7 @@ record FieldColumn(
         };
     }
 
-    /** The JSON of a column's value, as a parser would have read it. */
+    /** Returns a column's value as the JSON node that a parser would have produced. */
     JsonNode json(Row row, int place) {
         if (row.isNull(place)) {
             return NullNode.getInstance();

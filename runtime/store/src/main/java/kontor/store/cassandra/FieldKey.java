@@ -18,24 +18,26 @@ import kontor.kernel.text.TimeText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an indexed field is looked up by. Equal values have equal keys, and keys never contradict the order of values: what a
- * question finds by key is a superset of what matches.
+ * The kind of key by which an indexed field is looked up. Equal values have equal keys, and keys never contradict the
+ * order of values, so a lookup by key finds a superset of the matches.
  */
 enum FieldKey {
     /** The field's own column. */
     WHOLE("bigint"),
     /** The field's own column. */
     FLAG("boolean"),
-    /** Text, of long one its beginning and a hash: an index refuses long terms, and the write with them. */
+    /**
+     * The text itself, or the prefix and a hash of a long text: an index rejects long terms, and the write with them.
+     */
     WORD("text"),
     /** A time as a number. */
     NUMBER("bigint"),
     /** A decimal rounded to a double, or a duration in seconds. */
     REAL("double");
 
-    /** The most bytes of a text that is its own key. */
+    /** The maximum size of a text that is its own key. */
     static final int MAX_BYTES = 512;
-    /** The key of no letters, which an index would not hold. */
+    /** The key of the empty string, which an index would not hold. */
     static final String EMPTY = "\u0000";
 
     private static final int PREFIX_LENGTH = 64;
@@ -48,22 +50,22 @@ enum FieldKey {
         this.type = type;
     }
 
-    /** The type of the key's column. */
+    /** Returns the CQL type of the key's column. */
     String type() {
         return type;
     }
 
-    /** Whether the key is the field's column itself. */
+    /** Returns whether the key is the field's column itself. */
     boolean usesFieldColumn() {
         return this == WHOLE || this == FLAG;
     }
 
-    /** Whether keys have the order of values. */
+    /** Returns whether keys have the same order as values. */
     boolean ordered() {
         return this == WHOLE || this == NUMBER || this == REAL;
     }
 
-    /** The kind of key for a shape, null when it cannot be indexed. */
+    /** Returns the kind of key for a shape, or null if the shape cannot be indexed. */
     static @Nullable FieldKey of(Shape shape) {
         return switch (shape) {
             case Shape.Text _, Shape.Choice _ -> WORD;
@@ -89,7 +91,9 @@ enum FieldKey {
                 : null;
     }
 
-    /** The key of a value that fits the field; null where it has none. Whole numbers only where they are whole. */
+    /**
+     * Returns the key of a value of the field, or null if it has none. A {@link #WHOLE} key exists only for integers.
+     */
     @Nullable
     Object key(Shape shape, @Nullable JsonNode value) {
         if (value == null || value.isNull()) {
@@ -118,7 +122,7 @@ enum FieldKey {
                         + Ids.hash(text);
     }
 
-    // Beyond what a double holds the farthest one; nought without a sign.
+    // Clamps to the range of a double. Adding 0.0 turns -0.0 into 0.0.
     private static double real(BigDecimal number) {
         return Math.clamp(number.doubleValue(), -Double.MAX_VALUE, Double.MAX_VALUE) + 0.0;
     }
@@ -144,7 +148,7 @@ enum FieldKey {
         }
     }
 
-    /** Milliseconds since 1970, for any instant. */
+    /** Returns the milliseconds since 1970, clamped so that no instant overflows. */
     static long millis(Instant time) {
         return Math.clamp(time.getEpochSecond(), -MAX_SECONDS, MAX_SECONDS) * MILLIS + time.getNano() / 1_000_000;
     }

@@ -18,20 +18,20 @@ import kontor.sdk.words.Condition.Operator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a condition that Cassandra answers. What it finds is a superset of what matches: each row is tested with the
- * kernel's {@code Matching} afterwards, unless the part is exact.
+ * The part of a filter that Cassandra can evaluate. It finds a superset of the matches: unless it is exact, each row is
+ * then tested with the kernel's {@code Matching}.
  *
- * @param ids the only entities that can match, null when they are not known by id
- * @param branches alternatives that indexes answer, each of conditions that all hold; one without conditions reads all rows, no
- *     branch at all finds nothing
- * @param exact whether every row is found by just one branch, and every row that is found matches
+ * @param ids the only entities that can match, or null if the filter does not name them
+ * @param branches alternatives that indexes answer, each a conjunction of restrictions. An empty branch reads all rows;
+ *     no branch at all finds nothing
+ * @param exact whether every row that is found matches, and is found by only one branch
  */
 record IndexFilter(@Nullable Set<String> ids, List<List<Restriction>> branches, boolean exact) {
-    /** Past so many alternatives all rows are read. */
+    /** With more alternatives than this, all rows are read. */
     static final int MAX_BRANCHES = 16;
-    /** Past so many ids all rows are read. */
+    /** With more ids than this, all rows are read. */
     static final int MAX_IDS = 1_000;
-    /** Conditions of one question; indexes are put together two at a time anyway. */
+    /** The maximum number of restrictions in one query. Cassandra intersects only two indexes at a time anyway. */
     private static final int MAX_RESTRICTIONS = 3;
 
     private static final IndexFilter ALL = new IndexFilter(null, List.of(List.of()), true);
@@ -44,7 +44,10 @@ record IndexFilter(@Nullable Set<String> ids, List<List<Restriction>> branches, 
     /** A condition that an index answers: a column, {@code =}, {@code >=} or {@code <=}, and a value. */
     record Restriction(String column, String operator, Object value) {}
 
-    /** Splits a condition. Refused with KON-3430 when it names a field that the noun has not. */
+    /**
+     * Extracts the part of a filter that Cassandra can evaluate. Refused with KON-3430 if the filter names an unknown
+     * field.
+     */
     static IndexFilter of(NounTable table, Filter filter) {
         return switch (filter) {
             case Filter.Compare compare -> compare(table, compare);
@@ -59,22 +62,22 @@ record IndexFilter(@Nullable Set<String> ids, List<List<Restriction>> branches, 
         };
     }
 
-    /** Whether every row matches. */
+    /** Returns whether every row matches. */
     boolean matchesAll() {
         return exact && isFullScan();
     }
 
-    /** Whether no row can match. */
+    /** Returns whether no row can match. */
     boolean matchesNone() {
         return ids == null ? branches.isEmpty() : ids.isEmpty();
     }
 
-    /** Whether all rows are to be read. */
+    /** Returns whether all rows must be read. */
     boolean isFullScan() {
         return ids == null && branches.size() == 1 && branches.getFirst().isEmpty();
     }
 
-    // --- putting together
+    // --- combining
 
     private static IndexFilter all(List<IndexFilter> parts) {
         if (parts.stream().anyMatch(IndexFilter::matchesNone)) {
@@ -114,7 +117,7 @@ record IndexFilter(@Nullable Set<String> ids, List<List<Restriction>> branches, 
         return new IndexFilter(null, result, exact);
     }
 
-    // Equalities first: they let the fewest rows pass. Of a column Cassandra takes one of them, or a bound on each
+    // Equalities come first, as the most selective. For one column Cassandra accepts one equality, or one bound on each
     // side.
     private static List<Restriction> mostSelective(Set<Restriction> parts) {
         var chosen = new LinkedHashMap<String, Restriction>();
@@ -196,7 +199,6 @@ record IndexFilter(@Nullable Set<String> ids, List<List<Restriction>> branches, 
         return ids.size() > MAX_IDS ? SCAN : new IndexFilter(ids, List.of(), false);
     }
 
-    /** An indexed column. */
     private record IndexedColumn(String column, FieldKey key, Shape shape) {
         IndexFilter split(Operator operator, JsonNode value) {
             return switch (operator) {
@@ -219,7 +221,7 @@ record IndexFilter(@Nullable Set<String> ids, List<List<Restriction>> branches, 
             return wanted == null ? SCAN : one("=", wanted, exact(wanted));
         }
 
-        // The keys of a text that is no text, and of values that are rounded, are those of others, too.
+        // The keys of empty or long texts, and of rounded values, can also be the keys of other values.
         private boolean exact(Object wanted) {
             return switch (key) {
                 case FLAG -> true;
@@ -260,7 +262,7 @@ record IndexFilter(@Nullable Set<String> ids, List<List<Restriction>> branches, 
 
         private IndexFilter whole(Operator operator, BigDecimal bound) {
             boolean up = operator == Operator.GT || operator == Operator.GTE;
-            // Beyond all numbers of the column: all that there are, or none.
+            // A bound outside the column's range matches all values or none.
             if (bound.compareTo(MIN_LONG) < 0 || bound.compareTo(MAX_LONG) > 0) {
                 boolean all = up == (bound.signum() < 0);
                 return all ? one(up ? ">=" : "<=", up ? Long.MIN_VALUE : Long.MAX_VALUE, true) : NONE;
@@ -290,7 +292,7 @@ record IndexFilter(@Nullable Set<String> ids, List<List<Restriction>> branches, 
                 : new IndexedColumn(field.keyColumn(), field.key(), field.shape());
     }
 
-    /** The fields that a condition looks at, as paths. */
+    /** Returns the paths of the fields that a filter reads. */
     static Set<String> fields(Filter filter) {
         var found = new LinkedHashSet<String>();
         fields(filter, found);

@@ -4,48 +4,48 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Values of a clustering column, and how a {@link Slice} of them is cut. */
+/** A range of values of a clustering column, which can be split to narrow a {@link Slice}. */
 sealed interface KeyRange {
     String column();
 
-    /** The range as CQL that follows other conditions. */
+    /** Returns the range as CQL, to be appended to other conditions. */
     String condition();
 
-    /** The values of the condition's markers. */
+    /** Returns the values for the condition's bind markers. */
     List<Object> values();
 
-    /** Narrower ranges with the same values, in ascending order; none if it cannot be cut. */
+    /** Splits the range into narrower ones, in ascending order. Returns none if it cannot be split. */
     List<KeyRange> parts();
 
     default boolean isEmpty() {
         return false;
     }
 
-    /** Of a {@code bigint} column, both ends included. */
+    /** Returns a range of a {@code bigint} column, both ends included. */
     static KeyRange longs(String column, long from, long to) {
         return new Numbers(column, true, from, to);
     }
 
-    /** Of an {@code int} column, both ends included. */
+    /** Returns a range of an {@code int} column, both ends included. */
     static KeyRange ints(String column, int from, int to) {
         return new Numbers(column, false, from, to);
     }
 
-    /** Of an {@code int} column whose values are given out from 0 upwards. */
+    /** Returns all values of an {@code int} column whose values are assigned from 0 upwards. */
     static KeyRange counting(String column) {
         return ints(column, 0, Integer.MAX_VALUE);
     }
 
-    /** All values of a text column, which must be the last one of the key. */
+    /** Returns all values of a text column, which must be the last column of the key. */
     static KeyRange texts(String column) {
         return new Texts(column, "", null, true);
     }
 
-    /** Whole numbers, both ends included. */
+    /** Integers, both ends included. */
     record Numbers(String column, boolean bigint, long from, long to) implements KeyRange {
-        // A read that is given up costs as much as hundreds of empty ones, so halves would be slower.
+        // An aborted read costs as much as hundreds of empty ones, so splitting in halves would be slower.
         private static final int PARTS = 16;
-        // Where there is no upper end, the rows are at the lower one.
+        // In a range without an upper bound, the rows are near the lower bound.
         private static final int OPEN_WIDTH = 1 << 16;
 
         @Override
@@ -80,7 +80,8 @@ sealed interface KeyRange {
             var parts = new ArrayList<KeyRange>();
             long start = from;
             if (from == 0) {
-                // Timers that share an instant mostly share a whole second: they are found by one cut instead of eight.
+                // Timers that share an instant are mostly due at a whole second: this finds them in one split, not
+                // eight.
                 parts.add(new Numbers(column, bigint, 0, 0));
                 start = 1;
             }
@@ -116,9 +117,9 @@ sealed interface KeyRange {
     }
 
     /**
-     * Texts, cut by their next character where that is printable ASCII, as in all ids that Kontor makes.
+     * Texts, split by their next character if that is printable ASCII, as it is in all ids that Kontor generates.
      *
-     * @param before the end, not included; null for none
+     * @param before the exclusive upper bound, or null for none
      * @param prefix whether these are the texts that begin with {@code from}
      */
     record Texts(String column, String from, @Nullable String before, boolean prefix) implements KeyRange {

@@ -7,13 +7,13 @@ import java.util.concurrent.CompletionStage;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** Where a page of messages or runs ended, opaque to whoever passes it back. */
+/** Cursors for pages of messages or runs. A cursor says where a page ended, and is opaque to the caller. */
 final class ListCursors {
     private static final int BASE = 36;
 
     private ListCursors() {}
 
-    /** The place of a page's last item: what comes next is before it. */
+    /** The place of a page's last item. The next page holds the items before it. */
     record Before(long position, int n) {
         static final Before NEWEST = new Before(Long.MAX_VALUE, 0);
     }
@@ -23,7 +23,7 @@ final class ListCursors {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Where to go on; fails with KON-3422 for what is no cursor. */
+    /** Decodes a cursor; null means the first page. Fails with KON-3422 if the cursor is invalid. */
     static CompletionStage<Before> of(@Nullable String cursor) {
         if (cursor == null) {
             return CompletableFuture.completedStage(Before.NEWEST);

@@ -5,48 +5,48 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Where shards' logs are kept. A stage that fails with KON-3502 may have had its effect; it is asked again. Any other failure
- * is final.
+ * The storage under the shards' logs. A request that fails with KON-3502 may have taken effect, and is retried. Any
+ * other failure is final.
  */
 interface LogStorage {
-    /** Who owns a shard, from a quorum; what is being changed meanwhile may be seen or not. */
+    /** Reads the owner record from a quorum. A concurrent change may or may not be seen. */
     CompletionStage<Owner> owner(int shard);
 
     /**
-     * Begins the epoch after {@code seen}'s, if that still is the owner, to the last of its firsts; answers whether it is ours.
-     * Linearizable.
+     * Compare-and-set: starts the next epoch if the owner record, including its epoch starts, still equals
+     * {@code seen}. Returns whether it succeeded. Linearizable.
      */
     CompletionStage<Boolean> claim(int shard, Owner seen);
 
     /**
-     * Says which entry is the first of an epoch, if the epoch still is the shard's, and forgets those of epochs that do not
-     * matter any more; answers whether it is. Linearizable.
+     * Replaces the epoch starts if {@code epoch} is still the shard's epoch, and returns whether it is. The new starts
+     * include this epoch's, and omit those that no longer matter. Linearizable.
      */
     CompletionStage<Boolean> open(int shard, long epoch, Map<Long, Long> epochStarts);
 
-    /** The shard's epoch, from a quorum, read after this was asked. */
+    /** Reads the shard's epoch from a quorum. The read begins after this call. */
     CompletionStage<Long> epoch(int shard);
 
-    /** Adds an entry; at a quorum when it completes. The same entry may be added again. */
+    /** Appends an entry, and completes when a quorum has it. Idempotent. */
     CompletionStage<Void> append(LogEntry entry);
 
-    /** All entries of the log after a sequence, whoever wrote them, in order of sequence and epoch. */
+    /** Returns the entries of all epochs after a sequence, ordered by sequence and epoch. */
     CompletionStage<List<LogEntry>> tail(int shard, long after);
 
-    /** Carries an entry's changes out; at a quorum when it completes. An entry may be carried out again. */
+    /** Applies an entry's changes to the tables, and completes when a quorum has them. Idempotent. */
     CompletionStage<Void> apply(LogEntry entry);
 
-    /** Up to where entries have been carried out, at least. */
+    /** Returns the checkpoint: at least the entries up to it have been applied. */
     CompletionStage<Checkpoint> checkpoint(int shard);
 
-    /** Remembers up to where entries have been carried out; an older mark than the kept one has no effect. */
+    /** Stores a checkpoint. A checkpoint older than the stored one has no effect. */
     CompletionStage<Void> saveCheckpoint(int shard, Checkpoint checkpoint);
 
     /**
-     * The owner of a shard.
+     * The owner record of a shard.
      *
-     * @param epoch its epoch, 0 when there never was one
-     * @param epochStarts the first entry of each epoch that wrote some and still matters
+     * @param epoch the current epoch, or 0 if the shard has never been claimed
+     * @param epochStarts the first sequence of each opened epoch that still matters
      */
     record Owner(long epoch, Map<Long, Long> epochStarts) {
         static final Owner NONE = new Owner(0, Map.of());
@@ -55,8 +55,8 @@ interface LogStorage {
     /**
      * A place in the log.
      *
-     * @param sequence an entry
-     * @param writeTimestamp the timestamp of its last change, in microseconds since 1970
+     * @param sequence the sequence of an entry
+     * @param writeTimestamp the timestamp of that entry's last change, in microseconds since 1970
      */
     record Checkpoint(long sequence, long writeTimestamp) {
         static final Checkpoint START = new Checkpoint(0, 0);

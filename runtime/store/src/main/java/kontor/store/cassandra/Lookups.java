@@ -23,9 +23,9 @@ import kontor.kernel.shard.ShardRecord;
 import kontor.store.cassandra.MessagePlans.Location;
 import kontor.store.cassandra.PagePlans.Counts;
 
-/** Reads what a batch needs for its planning: whether its messages are there, and runs that are not remembered. */
+/** Reads the data needed to plan a batch: whether its messages are already stored, and the runs that are not cached. */
 final class Lookups {
-    /** How many keys one statement asks for. */
+    /** The maximum number of keys in one statement. */
     static final int KEYS_PER_QUERY = 50;
 
     private static final String IDENTITIES =
@@ -55,13 +55,13 @@ final class Lookups {
     record RunStep(String run, StepRecord step) {}
 
     /**
-     * What was found.
+     * The data that was read for a batch.
      *
-     * @param messages by identity
-     * @param runs runs
-     * @param steps steps
-     * @param delayed when delayed messages are due, by id
-     * @param pages counts of pages that have no open run, by position
+     * @param messages the stored messages, by identity
+     * @param runs the runs that were not cached
+     * @param steps the steps that were not cached
+     * @param delayed the due times of delayed messages, by id
+     * @param pages the counts of pages that have no open run, by position
      */
     record Result(
             Map<String, Location> messages,
@@ -81,7 +81,7 @@ final class Lookups {
         this.pages = pages;
     }
 
-    /** Reads what these writes need. */
+    /** Reads the data that these writes need. */
     CompletionStage<Result> read(List<? extends Write> writes) {
         writes.forEach(this::collect);
         var identities = identities();
@@ -188,8 +188,8 @@ final class Lookups {
                         .toList());
     }
 
-    // Messages are undelayed in the order of their times, so the search begins at the last one, behind the
-    // tombstones of those before it. Those that are met on the way are remembered: they come next.
+    // Delayed messages are removed in the order of their due times, so the search starts at the last one removed, past
+    // the tombstones of the earlier ones. Other messages found on the way are cached, because they come next.
     private CompletionStage<Map<String, Instant>> delayed() {
         if (undelayed.isEmpty()) {
             return CompletableFuture.completedStage(Map.of());
@@ -219,7 +219,8 @@ final class Lookups {
         }
     }
 
-    // A row's run is tried again after all of its page's runs had ended: the page's counts are nowhere but in them.
+    // When a run of an each page is retried after all runs of the page have ended, the page's counts are no longer
+    // stored, and are computed from the runs.
     private CompletionStage<Map<Long, Counts>> pages(List<StoredRun> found) {
         var closed = new ArrayList<Long>();
         for (var stored : found) {

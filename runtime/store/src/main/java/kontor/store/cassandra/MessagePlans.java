@@ -11,7 +11,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
 import org.jspecify.annotations.Nullable;
 
-/** Plans a shard's part of the message log. */
+/** Plans the changes of a shard's part of the message log. */
 final class MessagePlans {
     private static final String LAST = "last";
 
@@ -23,7 +23,7 @@ final class MessagePlans {
     private final Set<String> added = new HashSet<>();
     private final Map<String, String> pendingTypes = new HashMap<>();
 
-    /** Where a message is. */
+    /** The position and type of a message, which together locate its row. */
     record Location(long position, String type) {}
 
     MessagePlans(int shard, Slots slots, BucketIndex bucketIndex) {
@@ -32,7 +32,7 @@ final class MessagePlans {
         this.bucketIndex = bucketIndex;
     }
 
-    /** A batch begins; these of its messages are in the store. */
+    /** Begins a batch, with those of its messages that are already stored. */
     void begin(Map<String, Location> found) {
         added.clear();
         stored.clear();
@@ -75,12 +75,12 @@ final class MessagePlans {
         return new Location(position, type);
     }
 
-    /** A pending message that is in the table. */
+    /** Loads a pending message that is in the table. */
     void load(String identity, String type) {
         pendingTypes.put(identity, type);
     }
 
-    /** A pending message gets its runs; null when it is not pending. */
+    /** Removes a message from the pending ones and returns its location, or null if it is not pending. */
     @Nullable
     Location dispatch(String identity) {
         var type = pendingTypes.remove(identity);

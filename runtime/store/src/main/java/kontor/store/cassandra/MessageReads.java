@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads the message log, on any node. */
 final class MessageReads {
     /**
-     * Messages become visible in another order than that of their positions, as nodes write beside each other. Whoever follows the
-     * log reads what is newer than this only later, so that it passes nothing over.
+     * Nodes write in parallel, so messages do not become visible in the order of their positions. A follower of the log
+     * gets a message only when it is older than this, so that it skips none.
      */
     private static final Duration SETTLE_TIME = Duration.ofMillis(500);
 
@@ -91,7 +91,7 @@ final class MessageReads {
                 .thenApply(row -> row.map(MessageReads::found));
     }
 
-    /** The message at a place; empty when it has gone. */
+    /** Returns the message at a location, or empty if it has been pruned. */
     CompletionStage<Optional<Message>> at(Location location) {
         return found(location).thenApply(found -> found.map(PositionedMessage::message));
     }
@@ -109,7 +109,7 @@ final class MessageReads {
                                 .toList()));
     }
 
-    /** The ids of the runs of the message at a position, in order. */
+    /** Returns the ids of the runs of the message at a position, in order. */
     CompletionStage<List<String>> runs(long position) {
         return cql.all(RUNS, Position.bucket(position), ShardTables.feedPartition(Position.shard(position)), position)
                 .thenApply(rows -> rows.stream()
@@ -122,7 +122,7 @@ final class MessageReads {
         return Parallel.all(found, this::logged);
     }
 
-    // A message may go between its place in a list and its body.
+    // A message may be pruned between the read of the list and the read of its body.
     private CompletionStage<List<PositionedMessage>> bodies(List<Location> locations) {
         return Parallel.all(locations, this::found)
                 .thenApply(found -> found.stream().flatMap(Optional::stream).toList());
@@ -168,7 +168,7 @@ final class MessageReads {
                 });
     }
 
-    /** A place in a list, and the message there; none when it has just gone. */
+    /** A position in a list and its message, which is absent if it has just been pruned. */
     private record ListItem(long position, Optional<PositionedMessage> found) {}
 
     private CompletionStage<List<ListItem>> olderOfAll(long before, long from, int limit) {
@@ -234,7 +234,7 @@ final class MessageReads {
         });
     }
 
-    // --- following
+    // --- following the log
 
     CompletionStage<List<LoggedMessage>> messagesAfter(long position, int limit) {
         return newer(position, limit).thenCompose(read -> {
@@ -255,7 +255,7 @@ final class MessageReads {
         });
     }
 
-    // The messages of these places, as many as a page has room for.
+    // Reads the messages at these locations until the page is full.
     private CompletionStage<List<LoggedMessage>> logged(List<Location> locations, PageItems<LoggedMessage> page) {
         if (locations.isEmpty() || page.isFull()) {
             return CompletableFuture.completedStage(page.items());

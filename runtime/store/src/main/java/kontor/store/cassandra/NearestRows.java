@@ -22,8 +22,9 @@ import kontor.store.SearchSize;
 import kontor.store.cassandra.NounTable.Selection;
 
 /**
- * The nearest rows that match a filter. Of few rows all are looked at. Of many the vectors' index tells candidates, best first,
- * among those that the other indexes let pass; when too few of them match, all that match are looked at.
+ * Finds the rows that match a filter and are nearest to a vector. A small table is scanned. In a large one, the vector
+ * index supplies candidates, best first, among the rows that pass the other indexes; if too few candidates match, all
+ * matching rows are scanned.
  */
 final class NearestRows {
     private static final int CONCURRENCY = 16;
@@ -39,12 +40,12 @@ final class NearestRows {
     private volatile SearchSize size;
 
     /**
-     * How much is looked at.
+     * The limits of a search.
      *
-     * @param exactUpTo up to so many rows of a noun all are looked at
-     * @param minCandidates candidates that are asked for at first, at least
-     * @param maxCandidates candidates that are asked for at most: Cassandra gives no more than 1,000
-     * @param maxScanned rows whose vectors are read at most
+     * @param exactUpTo the number of rows up to which a noun is scanned
+     * @param minCandidates the minimum number of candidates in the first request
+     * @param maxCandidates the maximum number of candidates: Cassandra returns at most 1,000
+     * @param maxScanned the maximum number of rows whose vectors are read
      */
     record Limits(long exactUpTo, int minCandidates, int maxCandidates, long maxScanned) {
         static final Limits DEFAULT = new Limits(4_000, 64, 1_000, 100_000);
@@ -79,7 +80,7 @@ final class NearestRows {
                 .thenCompose(found -> found.isEmpty() ? emptyOrWrongLength() : CompletableFuture.completedStage(found));
     }
 
-    // --- all that match
+    // --- scanning
 
     private CompletionStage<List<Scored>> scan(boolean inPlaceOfIndex) {
         size = new SearchSize(table.noun().name(), limit);
@@ -109,7 +110,7 @@ final class NearestRows {
                 .toList();
     }
 
-    // As they are now, at a quorum; with the score of the vector that is there.
+    // Reads the rows as they are now, at a quorum, and scores their current vectors.
     private CompletionStage<Map<String, Scored>> reread(List<String> ids, Map<String, Scored> into) {
         return Parallel.each(
                         ids,
@@ -132,12 +133,12 @@ final class NearestRows {
                 .thenApply(_ -> into);
     }
 
-    // What is left of an entity that was deleted is in the way of others: it is forgotten when it is met.
+    // The vector of a deleted entity displaces other candidates, so it is cleared when a search finds it.
     private void clearIfStale(Row row) {
         int embedded = NounTable.extra(wholeRows, 0);
         long until = NounTable.exists(row) ? NounTable.born(row) - 1 : row.getLong(1);
         if (!row.isNull(embedded) && !row.isNull(embedded + 2) && row.getLong(embedded) <= until) {
-            // Nobody waits for it: the next search tries again.
+            // Not awaited: after a failure, the next search clears it.
             embeddings.clear(table, NounTable.id(row), until).exceptionally(_ -> null);
         }
     }
@@ -176,7 +177,7 @@ final class NearestRows {
                 });
     }
 
-    // Best first, a piece at a time, until there are enough.
+    // Checks the candidates best first, a few at a time, until enough of them match.
     private CompletionStage<Map<String, Scored>> checkCandidates(List<String> ids, int from, Map<String, Scored> found) {
         if (from >= ids.size() || found.size() >= limit) {
             return CompletableFuture.completedStage(found);
@@ -207,7 +208,7 @@ final class NearestRows {
 
     // --- vectors of another length
 
-    // Nothing was found: is that because another model made all the vectors?
+    // Nothing was found: checks whether that is because another model computed all the vectors.
     private CompletionStage<List<Scored>> emptyOrWrongLength() {
         return hasVectors(wanted.length).thenCompose(ours -> {
             if (ours) {

@@ -25,16 +25,16 @@ import kontor.store.cassandra.NounTable.Selection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the rows of a noun that match a condition: what indexes find, partition by partition, tested by the kernel. In the order
- * of ids, a little at a time; or all of them, in any order.
+ * Reads the rows of a noun that match a filter. Indexes find candidates partition by partition, and the kernel tests
+ * each one. Rows are returned in pages in the order of ids, or all of them in any order.
  *
- * <p>Cassandra builds an index in the background and fails its queries until then. Such a query goes on by reading all rows.
+ * <p>Cassandra builds an index in the background, and fails its queries until then. Such a query falls back to a scan.
  */
 final class NounQuery {
-    /** How many rows are read at a time, where all are. */
+    /** The page size for reading all matches. */
     private static final int PAGE = 1_000;
 
-    /** The same where rows are read whole: there are as many partitions, and a row may have a megabyte. */
+    /** The page size for whole rows: as many partitions are read at once, and a row may have a megabyte. */
     private static final int WHOLE_ROWS_PAGE = 16;
 
     private static final int CONCURRENCY = 4;
@@ -58,7 +58,7 @@ final class NounQuery {
         this.budget = new ReadBudget(table.noun(), maxRows);
     }
 
-    /** The same, asked in place of an index that does not answer yet. */
+    /** Marks this query as a substitute for an index that is not ready, and returns it. */
     NounQuery asIndexFallback() {
         budget.withoutIndex();
         return this;
@@ -83,7 +83,7 @@ final class NounQuery {
 
     // --- by id
 
-    /** The rows of these ids that there are, deleted ones included, in the order of ids. */
+    /** Returns the stored rows with these ids, deleted ones included, in the order of ids. */
     private CompletionStage<List<Row>> byId(Set<String> ids) {
         var rows = new ArrayList<Row>();
         return Parallel.each(
@@ -101,7 +101,7 @@ final class NounQuery {
                 });
     }
 
-    /** The row of an id, a deleted one too. */
+    /** Returns the row of an entity, even of a deleted one. */
     static CompletionStage<java.util.Optional<Row>> readRow(Cql cql, Selection selection, String id) {
         return cql.first(selection.cql() + " WHERE \"" + NounTable.SLOT + "\" = ? AND id = ?", NounTable.slot(id), id)
                 .thenApply(row -> row.filter(NounTable::isEntity));
@@ -109,21 +109,21 @@ final class NounQuery {
 
     // --- in the order of ids
 
-    /** A page of the rows that match and come after an id. */
+    /** Returns a page of the matching rows after an id. */
     CompletionStage<PageItems<EntityRow>> rows(@Nullable String after, int limit) {
         var page = PageItems.ofRows(limit);
-        // One more row than there is room for tells that there is another page.
+        // One extra row shows whether there is another page.
         return inOrder(after, limit + 1, WHOLE_ROWS_PAGE, this::matches, row -> page.add(table.row(selection, row)))
                 .thenApply(_ -> page);
     }
 
-    /** Ids of rows that match and come after an id, at most so many. */
+    /** Returns the ids of the matching rows after an id, up to the limit. */
     CompletionStage<List<String>> ids(@Nullable String after, int limit) {
         return inOrder(after, limit, this::matches)
                 .thenApply(rows -> rows.stream().map(NounTable::id).toList());
     }
 
-    /** Ids of entities after an id, deleted ones included. */
+    /** Returns the ids of the entities after an id, deleted ones included. */
     CompletionStage<List<String>> allIds(@Nullable String after, int limit) {
         return inOrder(after, limit, NounTable::isEntity)
                 .thenApply(rows -> rows.stream().map(NounTable::id).toList());
@@ -134,7 +134,10 @@ final class NounQuery {
         return inOrder(after, limit, PAGE, test, rows::add).thenApply(_ -> rows);
     }
 
-    /** Hands over rows in order until there are enough, or one is not taken; reads at most so many of a partition at once. */
+    /**
+     * Passes rows to the taker in order, until the limit is reached or the taker declines one. Reads at most
+     * {@code maxPage} rows of a partition at once.
+     */
     private CompletionStage<Void> inOrder(
             @Nullable String after, int limit, int maxPage, Predicate<Row> test, Predicate<Row> taker) {
         if (limit <= 0 || where.matchesNone()) {
@@ -166,7 +169,7 @@ final class NounQuery {
         return sources;
     }
 
-    /** A partition's rows of a branch, in the order of ids. */
+    /** The rows that one branch finds in one partition, in the order of ids. */
     private final class Source {
         private final int slot;
         private final List<IndexFilter.Restriction> branch;
@@ -206,7 +209,7 @@ final class NounQuery {
         }
     }
 
-    /** Puts sources together. */
+    /** Merges sources in the order of ids. */
     private static final class Merge {
 
         private final Predicate<Row> test;
@@ -257,9 +260,9 @@ final class NounQuery {
         }
     }
 
-    // --- all
+    // --- all matches
 
-    /** Each row that matches, in any order; one at a time. */
+    /** Passes each matching row to the consumer, one at a time and in any order. */
     CompletionStage<Void> each(Consumer<Row> consumer) {
         if (where.matchesNone()) {
             return CompletableFuture.completedStage(null);
@@ -272,7 +275,7 @@ final class NounQuery {
     }
 
     private CompletionStage<Void> each(int slot, Consumer<Row> consumer) {
-        // A row is found again by another branch, or by the scan after an index has failed.
+        // Another branch, or the scan after an index has failed, can find a row again.
         var seen = where.isFullScan() ? null : new HashSet<String>();
         Consumer<Row> taken = row -> {
             if (matches(row)) {
@@ -313,7 +316,7 @@ final class NounQuery {
 
     // --- counting
 
-    /** How many rows match. */
+    /** Counts the matching rows. */
     CompletionStage<Long> count() {
         if (where.matchesNone()) {
             return CompletableFuture.completedStage(0L);
@@ -328,14 +331,14 @@ final class NounQuery {
         return counted.thenApply(_ -> count.get());
     }
 
-    /** How many rows there are, as the owners of shards keep it. */
+    /** Returns the noun's number of rows, as stored by the shards' owners. */
     static CompletionStage<Long> storedCount(Cql cql, NounTable table) {
         return cql.all("SELECT total FROM k_count WHERE noun = ?", table.storedName())
                 .thenApply(
                         rows -> rows.stream().mapToLong(row -> row.getLong(0)).sum());
     }
 
-    // Ids are counted here, a page a request: all pages of a count(*) would share one request's deadline.
+    // Counts ids on this side, one page per request: all pages of a count(*) would share one request's deadline.
     private CompletionStage<Void> count(int slot, AtomicLong total) {
         var found = new AtomicLong();
         var indexed = Parallel.each(where.branches(), CONCURRENCY, branch -> {

@@ -21,12 +21,12 @@ import kontor.store.cassandra.CqlChange.Cell;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A noun's table: the columns that every entity has, and one (or two) for each field. Its rows are in {@link #SLOTS}
- * partitions, in the order of ids within each. The row of a deleted entity has its last state in one column, and no fields:
- * no index finds it.
+ * A noun's table: the columns that every entity has, and one or two for each field. The rows are spread over
+ * {@link #SLOTS} partitions, and ordered by id within each. The row of a deleted entity holds its last state in one
+ * column and has no fields, so no index finds it.
  */
 final class NounTable {
-    /** How many partitions a noun has. */
+    /** The number of partitions of a noun. */
     static final int SLOTS = 16;
 
     static final String SLOT = "_slot";
@@ -38,12 +38,12 @@ final class NounTable {
     static final String UPDATED = "_updated";
     static final String HASH = "_hash";
     static final String GONE = "_gone";
-    /** As of which version its meaning is, and how many numbers that has. */
+    /** The entity version that the embedding is of; {@link #LENGTH} holds the length of its vector. */
     static final String EMBEDDED_VERSION = "_meant";
 
     static final String LENGTH = "_length";
 
-    // In the order in which a selection begins.
+    // Every selection begins with these columns, in this order.
     private static final List<String> COMMON_COLUMNS = List.of(ID, VERSION, CREATED, UPDATED, HASH, GONE, BORN);
     private static final int FIRST_FIELD = COMMON_COLUMNS.size();
 
@@ -65,23 +65,23 @@ final class NounTable {
         return noun;
     }
 
-    /** The noun's name in events, counts and claims, which a rename does not change. */
+    /** Returns the noun's name in events, counts and claims, which a rename does not change. */
     String storedName() {
         return storedName;
     }
 
-    /** The same for a field. */
+    /** Returns a field's stored name, which a rename does not change. */
     String storedName(String field) {
         var known = field(Translation.path(noun.shape(), field));
         return known == null ? field : known.storedName();
     }
 
-    /** A claim under these names. */
+    /** Returns a claim with the stored names of its noun and field. */
     Claim stored(Claim claim) {
         return new Claim(storedName, storedName(claim.field()), claim.value(), claim.id(), claim.version());
     }
 
-    /** The table's name, as changes name it. */
+    /** Returns the table's name. */
     String relation() {
         return relation;
     }
@@ -90,12 +90,12 @@ final class NounTable {
         return fields;
     }
 
-    /** The field of a name; null when the record has none. */
+    /** Returns the field with this name, or null if the record has none. */
     synchronized @Nullable FieldColumn field(String name) {
         return byName.get(name);
     }
 
-    /** All rows have their keys now. */
+    /** Notes that all rows now have their keys. */
     synchronized void markReady() {
         fields = fields.stream()
                 .map(field -> new FieldColumn(
@@ -113,39 +113,39 @@ final class NounTable {
 
     // --- keys
 
-    /** The partition of an entity. */
+    /** Returns the partition of an entity. */
     static int slot(String id) {
         return Ids.shard(id, SLOTS);
     }
 
-    /** The whole key of an entity's row. */
+    /** Returns the full key of an entity's row. */
     static List<Cell> key(String id) {
         return List.of(CqlChange.cell(SLOT, slot(id)), CqlChange.cell(ID, id));
     }
 
     // --- selecting
 
-    /** Which fields are read of rows. */
+    /** The fields to read, and a SELECT for them to which a WHERE can be appended. */
     record Selection(List<FieldColumn> fields, String cql) {}
 
-    /** Whole rows; a WHERE follows. */
+    /** Selects whole rows. */
     Selection all() {
         return select(fields);
     }
 
-    /** Rows with some fields only, named by paths; those that every entity has are always there. */
+    /** Selects the common columns, and only the fields that these paths begin with. */
     Selection some(Collection<String> paths) {
         var names = paths.stream().map(path -> path.split("\\.", 2)[0]).collect(Collectors.toSet());
         return select(
                 fields.stream().filter(field -> names.contains(field.name())).toList());
     }
 
-    /** The same, and at their end other columns, which are {@link #extra}. */
+    /** Appends columns to a selection; {@link #extra} returns their indexes. */
     Selection with(Selection selection, String... columns) {
         return select(selection.fields(), List.of(columns));
     }
 
-    /** The place of a column that was selected beside the fields. */
+    /** Returns the index of a column that was appended to a selection. */
     static int extra(Selection selection, int number) {
         return FIRST_FIELD + selection.fields().size() + number;
     }
@@ -164,27 +164,27 @@ final class NounTable {
                         + Cql.quoted(relation));
     }
 
-    /** The id of a selected row. */
+    /** Returns the id of a selected row. */
     static String id(Row row) {
         return row.getString(0);
     }
 
-    /** Whether a selected row is that of an entity, which may have been deleted. */
+    /** Returns whether a selected row holds an entity, deleted or not. */
     static boolean isEntity(Row row) {
         return !row.isNull(1);
     }
 
-    /** Whether a selected row is that of an entity that exists. */
+    /** Returns whether a selected row holds an entity that is not deleted. */
     static boolean exists(Row row) {
         return isEntity(row) && row.isNull(FIRST_FIELD - 2);
     }
 
-    /** The version at which a selected row's entity was last created. */
+    /** Returns the version at which a selected row's entity was last created. */
     static long born(Row row) {
         return row.getLong(FIRST_FIELD - 1);
     }
 
-    /** An entity from a selected row, with the fields that were selected. */
+    /** Returns the entity of a selected row, with the selected fields. */
     EntityState entity(Selection selection, Row row) {
         var gone = row.getString(FIRST_FIELD - 2);
         var state = gone == null ? Json.object() : (ObjectNode) Json.parse(gone);
@@ -208,14 +208,14 @@ final class NounTable {
         return text == null ? null : Instant.parse(text);
     }
 
-    /** An entity and its id. */
+    /** Returns the entity of a selected row, with its id. */
     EntityRow row(Selection selection, Row row) {
         return new EntityRow(id(row), entity(selection, row));
     }
 
     // --- writing
 
-    /** The cells of fields as a state has them; of none all are cleared. */
+    /** Returns the cells of these fields for a state. A null state clears all of them. */
     static List<Cell> cells(Collection<FieldColumn> fields, @Nullable ObjectNode state) {
         var cells = new ArrayList<Cell>();
         for (var field : fields) {

@@ -23,8 +23,8 @@ import kontor.store.StoredNames;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nouns' tables, and what must be made so that they hold today's records: what is new is added, what is gone is kept. A
- * field of another type than before gets another column, which is empty until a rebuild.
+ * The tables of the nouns, and the schema changes that the current records need. New fields get columns; the columns of
+ * removed fields are retained. A field whose type has changed gets a new column, which is empty until a rebuild.
  */
 final class NounTables {
     private static final Pattern SIMPLE = Pattern.compile("[A-Z][A-Za-z0-9]{0,30}");
@@ -38,7 +38,7 @@ final class NounTables {
     private final List<String> statements = new ArrayList<>();
     private final List<Column> columns = new ArrayList<>();
 
-    /** A row of k_column: how a field was kept when its column was made. */
+    /** A row of {@code k_column}: how a field was stored when its column was created. */
     record Column(
             String noun,
             String field,
@@ -49,7 +49,7 @@ final class NounTables {
 
     private NounTables() {}
 
-    /** Reads what the nouns' columns are. */
+    /** Reads the columns of all nouns from {@code k_column}. */
     static CompletionStage<List<Column>> read(Cql cql) {
         return cql.all("SELECT noun, field, kind, name, key, ready FROM k_column")
                 .thenApply(rows -> rows.stream()
@@ -69,10 +69,10 @@ final class NounTables {
     }
 
     /**
-     * The tables for some nouns, made or extended where they must be.
+     * Returns the tables of these nouns, after creating or altering them where necessary.
      *
      * @param models the nouns
-     * @param mayCreate whether they may be; else KON-3016 when it is needed
+     * @param mayCreate whether the schema may be changed; if not, a necessary change fails with KON-3016
      */
     static CompletionStage<NounTables> open(Cql cql, Collection<NounModel> models, boolean mayCreate) {
         return read(cql).thenCompose(known -> {
@@ -92,7 +92,7 @@ final class NounTables {
         });
     }
 
-    // Read again: another node may have made them while this one waited.
+    // Reads the columns again: another node may have created the tables while this one waited for the lock.
     private static CompletionStage<NounTables> createMissing(Cql cql, Collection<NounModel> models) {
         return read(cql).thenCompose(known -> {
             var tables = of(models, known);
@@ -103,11 +103,10 @@ final class NounTables {
     }
 
     /**
-     * The tables for some nouns, and what is to be done for them.
-     *
+     * Returns the tables of these nouns, with the schema changes that they need.
      *
      * @param models the nouns
-     * @param known what {@link #read} found
+     * @param known the result of {@link #read}
      */
     static NounTables of(Collection<NounModel> models, List<Column> known) {
         var tables = new NounTables();
@@ -125,18 +124,18 @@ final class NounTables {
         return tables;
     }
 
-    /** Goes on with these tables. Those before stay within reach of the writes that are under way. */
+    /** Switches to these tables. Earlier names stay resolvable for the writes in progress. */
     void use(List<NounTable> next) {
         next.forEach(table -> table.noun().names().forEach(name -> byName.put(name, table)));
         current = List.copyOf(next);
     }
 
-    /** Statements to be run, in order, before the tables can be used; none when they are as they should be. */
+    /** Returns the statements to run, in order, before the tables can be used; none if the schema is up to date. */
     List<String> statements() {
         return statements;
     }
 
-    /** Notes what the statements have made; after them. */
+    /** Records the new columns in {@code k_column}. Called after the statements have run. */
     CompletionStage<Void> recordColumns(Cql cql) {
         return Parallel.each(
                 columns,
@@ -151,7 +150,7 @@ final class NounTables {
                         column.ready()));
     }
 
-    /** Nouns whose rows must be made anew from the events: {@link Rebuild}. */
+    /** Returns the nouns whose rows must be rebuilt from their events. */
     Set<String> stale() {
         return current.stream()
                 .filter(table -> !table.fields().stream().allMatch(FieldColumn::ready))
@@ -159,7 +158,7 @@ final class NounTables {
                 .collect(Collectors.toSet());
     }
 
-    /** Whether a noun's rows still must be made anew; another node may have done so meanwhile. */
+    /** Returns whether a noun still needs a rebuild; another node may have done it in the meantime. */
     CompletionStage<Boolean> isStale(Cql cql, String noun) {
         var table = get(noun);
         return read(cql).thenApply(known -> {
@@ -175,7 +174,7 @@ final class NounTables {
         });
     }
 
-    /** The noun's table. Refused with KON-3404 when there is no such noun. */
+    /** Returns a noun's table. Refused with KON-3404 if there is no such noun. */
     NounTable get(String noun) {
         var table = byName.get(noun);
         if (table == null) {
@@ -185,14 +184,14 @@ final class NounTables {
         return table;
     }
 
-    /** All tables, by the names of nouns. */
+    /** Returns all tables, ordered by the names of their nouns. */
     List<NounTable> inOrder() {
         return current.stream()
                 .sorted(Comparator.comparing(table -> table.noun().name()))
                 .toList();
     }
 
-    /** Forgets that a noun's rows must be made anew. */
+    /** Records that a noun no longer needs a rebuild. */
     CompletionStage<Void> markRebuilt(Cql cql, NounTable table) {
         return Parallel.each(
                         table.fields(),
@@ -204,7 +203,7 @@ final class NounTables {
                 .thenAccept(_ -> table.markReady());
     }
 
-    // --- making them
+    // --- schema changes
 
     private NounTable table(NounModel model, String stored, Map<String, Column> existing) {
         var relation = relation(stored);
@@ -242,7 +241,7 @@ final class NounTables {
         var kind = FieldColumn.Kind.of(shape.shape());
         var key = shape.indexed() ? FieldKey.of(shape.shape()) : null;
         if (before == null) {
-            // A field that is new has no values yet, so nothing is missing but its default.
+            // A new field has no values yet, so only its default can be missing.
             return new FieldColumn(
                     shape.name(),
                     shape.shape(),
@@ -267,7 +266,7 @@ final class NounTables {
     }
 
     private static String freeName(String field, Set<String> taken) {
-        // An index takes a column of plain letters only; those that begin with _ are the store's own.
+        // An index needs a column with a plain name. Names that begin with _ are reserved for the store.
         var base = PLAIN.matcher(field).matches() ? field : "f_" + Ids.hash(field);
         var name = base;
         for (int i = 2; !taken.add(name); i++) {
@@ -334,12 +333,14 @@ final class NounTables {
                 + Cql.quoted(column) + ") USING 'sai'";
     }
 
-    /** The name of an index: a keyspace has no two of the same. */
+    /** Returns the name of an index, which is unique in the keyspace. */
     static String indexName(String relation, String column) {
         return "i_" + Ids.hash(relation, column);
     }
 
-    /** The name of a noun's table. Two nouns never share one, though Cassandra's folders do not tell cases apart. */
+    /**
+     * Returns the name of a noun's table. Two nouns never share one, although Cassandra's folders are case-insensitive.
+     */
     static String relation(String noun) {
         if (SIMPLE.matcher(noun).matches()) {
             var snake = CAPITAL.matcher(noun).replaceAll("_$1").toLowerCase(Locale.ROOT);

@@ -7,7 +7,7 @@ import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Wire;
 import kontor.kernel.shard.ShardEvent.Posted;
 
-/** Plans what a shard sends to others and has taken from them. */
+/** Plans the changes of a shard's outbox, and of its watermarks for other shards. */
 final class OutboxPlans {
     private final Slots slots;
     private final Map<Integer, TreeSet<Long>> outbox = new HashMap<>();
@@ -20,7 +20,7 @@ final class OutboxPlans {
         return to + ":" + sequence;
     }
 
-    /** An envelope that is in the table. */
+    /** Loads an envelope that is in the table. */
     void load(int to, long sequence) {
         outbox.computeIfAbsent(to, _ -> new TreeSet<>()).add(sequence);
     }

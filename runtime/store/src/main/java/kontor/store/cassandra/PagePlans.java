@@ -4,17 +4,17 @@ import java.util.HashMap;
 import java.util.Map;
 import kontor.kernel.run.RunState;
 
-/** Plans the pages of {@code each} steps: how many of their runs are open, completed, failed. */
+/** Plans the counts of open, completed and failed runs for the pages of {@code each} steps. */
 final class PagePlans {
     private final Slots slots;
     private final Map<Long, Counts> found = new HashMap<>();
 
     /**
-     * A page's runs.
+     * The numbers of a page's runs.
      *
-     * @param open how many are not ended
-     * @param completed how many completed
-     * @param failed how many failed or were cancelled
+     * @param open runs that have not ended
+     * @param completed runs that completed
+     * @param failed runs that failed or were cancelled
      */
     record Counts(int open, int completed, int failed) {
         static final Counts NONE = new Counts(0, 0, 0);
@@ -28,7 +28,7 @@ final class PagePlans {
                     : new Counts(open, completed, failed + change);
         }
 
-        /** The second number of a page's row. */
+        /** Returns the column m of the page's row. */
         long packed() {
             return (long) completed << Integer.SIZE | failed;
         }
@@ -42,7 +42,7 @@ final class PagePlans {
         this.slots = slots;
     }
 
-    /** A batch begins; these pages, which had no open run, may get one again. */
+    /** Begins a batch, with the counts of pages that have no open run and may get one again. */
     void begin(Map<Long, Counts> counts) {
         found.clear();
         found.putAll(counts);

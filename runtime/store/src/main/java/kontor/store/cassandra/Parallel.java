@@ -10,13 +10,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Asks for many things, some of them at a time. */
+/** Runs many asynchronous requests, with a limit on how many are in progress. */
 final class Parallel {
     private static final int CONCURRENCY = 64;
 
     private Parallel() {}
 
-    /** What all stages complete with, in their order; fails when one does. */
+    /** Returns the results of all stages, in their order. Fails if any stage fails. */
     static <T> CompletionStage<List<T>> all(Collection<? extends CompletionStage<T>> stages) {
         var futures = stages.stream().map(CompletionStage::toCompletableFuture).toList();
         return CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new))
@@ -27,7 +27,7 @@ final class Parallel {
                 });
     }
 
-    /** The answers to questions about these, in their order; fails when one does. */
+    /** Sends a request for each item, and returns the results in the items' order. Fails if any request fails. */
     static <T, R> CompletionStage<List<R>> all(Collection<T> items, Function<T, CompletionStage<R>> request) {
         var list = List.copyOf(items);
         @SuppressWarnings("unchecked")
@@ -40,7 +40,7 @@ final class Parallel {
                 .thenApply(_ -> new ArrayList<>(Arrays.asList(results)));
     }
 
-    /** Does something for each item, for a few at once; fails when one of them fails. */
+    /** Runs an action for each item, at most {@code concurrency} at once. Fails if any action fails. */
     static <T> CompletionStage<Void> each(
             Collection<T> items, int concurrency, Function<? super T, ? extends CompletionStage<?>> action) {
         var rest = List.copyOf(items).iterator();
@@ -62,14 +62,14 @@ final class Parallel {
                 item = rest.next();
             }
             CompletableFuture<?> done = action.apply(item).toCompletableFuture();
-            // Stages that are done at once must not make the stack deeper.
+            // Stages that are already complete must not deepen the stack.
             if (!done.isDone() || done.isCompletedExceptionally()) {
                 return done.thenCompose(_ -> worker(rest, action));
             }
         }
     }
 
-    /** Cut into lists of at most so many. */
+    /** Splits the items into lists of at most {@code size}. */
     static <T> List<List<T>> chunks(Collection<T> items, int size) {
         var all = List.copyOf(items);
         var chunks = new ArrayList<List<T>>();

@@ -5,13 +5,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The writes of entities that are under way: what follows the last one of an entity waits for it. */
+/** Tracks the last write in progress of each entity, so that work that must follow it can wait for it. */
 final class PendingEntityWrites {
     private final Map<Key, CompletableFuture<?>> writes = new ConcurrentHashMap<>();
 
     private record Key(String noun, String id) {}
 
-    /** Knows of a write until it ends; answers it. */
+    /** Tracks a write until it ends, and returns it. */
     <T> CompletionStage<T> add(String noun, String id, CompletionStage<T> write) {
         var key = new Key(noun, id);
         var future = write.toCompletableFuture();
@@ -20,7 +20,7 @@ final class PendingEntityWrites {
         return write;
     }
 
-    /** Completes when the entity's writes that are under way now have ended, well or not: they end in their order. */
+    /** Completes when the entity's writes that are now in progress have succeeded or failed. They end in order. */
     CompletionStage<Void> settled(String noun, String id) {
         var last = writes.get(new Key(noun, id));
         return last == null ? CompletableFuture.completedStage(null) : last.handle((_, _) -> (Void) null);

@@ -5,11 +5,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Writes that are under way. */
+/** Tracks the writes in progress. */
 final class PendingWrites {
     private final Set<CompletableFuture<?>> writes = ConcurrentHashMap.newKeySet();
 
-    /** Knows of a write until it ends. */
+    /** Tracks a write until it ends, and returns it. */
     <T> CompletionStage<T> add(CompletionStage<T> write) {
         var future = write.toCompletableFuture();
         writes.add(future);
@@ -17,7 +17,7 @@ final class PendingWrites {
         return write;
     }
 
-    /** Completes when all that are under way now have ended, well or not. */
+    /** Completes when all writes that are now in progress have succeeded or failed. */
     CompletionStage<Void> settled() {
         return CompletableFuture.allOf(
                 writes.stream().map(write -> write.handle((_, _) -> null)).toArray(CompletableFuture[]::new));

@@ -4,14 +4,14 @@ import java.time.Instant;
 import kontor.sdk.KontorException;
 
 /**
- * Places in the message log: milliseconds since 2020 in 41 bits, the shard in 10, a counter in 12. Positions of a shard grow, those
- * of all shards are different, and nobody has to ask another for the next one.
+ * Positions in the message log: 41 bits of milliseconds since 2020, 10 bits for the shard, and a 12-bit counter. A
+ * shard's positions increase, differ from those of all other shards, and are assigned without coordination.
  *
- * <p>No message has a position below {@link #first} of the time at which it was accepted; one above it may have been accepted
- * before, when the clock was set back.
+ * <p>A message's position is never below {@link #first} of the time at which it was accepted. A message with a higher
+ * position may have been accepted earlier, if the clock was set back.
  */
 final class Position {
-    /** How many shards there can be. */
+    /** The maximum number of shards. */
     static final int SHARDS = 1024;
 
     private static final long EPOCH_SECONDS = 1_577_836_800L;
@@ -20,12 +20,14 @@ final class Position {
     private static final long LAST_MILLI = (1L << 41) - 1;
     private static final long THOUSAND = 1_000;
     private static final int MILLION = 1_000_000;
-    /** Positions of 2^25 milliseconds, which are 9.3 hours, lie in one bucket. */
+    /** A bucket holds the positions of 2^25 milliseconds, or 9.3 hours. */
     private static final int BUCKET_SHIFT = TIME_SHIFT + 25;
 
     private Position() {}
 
-    /** The position of a message of a shard whose newest one has {@code last}, 0 when it has none. */
+    /**
+     * Returns the position of a shard's next message. {@code last} is the shard's newest position, or 0 if it has none.
+     */
     static long next(long last, Instant accepted, int shard) {
         long from = first(accepted) | (long) shard << COUNTER_BITS;
         if (last < from) {
@@ -35,7 +37,7 @@ final class Position {
         return shard(next) == shard ? next : ((last >> TIME_SHIFT) + 1 << TIME_SHIFT) | (long) shard << COUNTER_BITS;
     }
 
-    /** The first position that a message accepted at this time can have. */
+    /** Returns the lowest position that a message accepted at this time can have. */
     static long first(Instant accepted) {
         return millis(accepted) << TIME_SHIFT;
     }
@@ -50,32 +52,30 @@ final class Position {
                 : Math.min(LAST_MILLI, seconds * THOUSAND + time.getNano() / MILLION);
     }
 
-    /** The time that a position stands for, in milliseconds since 1970. */
+    /** Returns the time of a position, in milliseconds since 1970. */
     static long time(long position) {
         return (position >> TIME_SHIFT) + EPOCH_SECONDS * THOUSAND;
     }
 
-    /** The shard of a position's message. */
     static int shard(long position) {
         return (int) (position >> COUNTER_BITS) & SHARDS - 1;
     }
 
-    /** The bucket of a position. */
     static long bucket(long position) {
         return position >> BUCKET_SHIFT;
     }
 
-    /** The first position of a bucket. */
+    /** Returns the first position of a bucket. */
     static long firstOf(long bucket) {
         return bucket << BUCKET_SHIFT;
     }
 
-    /** The last position of a bucket. */
+    /** Returns the last position of a bucket. */
     static long lastOf(long bucket) {
         return firstOf(bucket) | ((1L << BUCKET_SHIFT) - 1);
     }
 
-    /** The given number of shards, when positions can tell so many apart. */
+    /** Returns the number of shards. Refused with KON-3002 if positions have no room for that many. */
     static int checkShards(int shards) {
         if (shards > SHARDS) {
             throw new KontorException(

@@ -6,13 +6,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import kontor.kernel.port.Write;
 
 /**
- * Old messages of a shard are to go with their runs, as far as these ended long enough ago. It goes through the shard's log, so that no run
- * is tried again at the same time.
+ * A request to delete old messages of a shard with their runs, provided that the runs ended long enough ago. It goes
+ * through the shard's log, so that no run is retried at the same time.
  *
  * @param shard the shard
  * @param candidates the messages
- * @param before when their runs must have ended
- * @param deleted counts those that go
+ * @param before the time before which their runs must have ended
+ * @param deleted counts the messages that are deleted
  */
 record PruneRequest(int shard, List<Candidate> candidates, Instant before, AtomicLong deleted) implements Write {
     /** A message and its runs. */

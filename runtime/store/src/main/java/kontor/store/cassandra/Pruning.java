@@ -19,8 +19,8 @@ import kontor.store.cassandra.PruneRequest.Candidate;
 import kontor.store.cassandra.ShardTables.Partition;
 
 /**
- * Finds old messages and lets them go. Each node does so for the shards that it owns, through their logs: what is open is known
- * there.
+ * Finds old messages and deletes them. Each node prunes the shards that it owns, through their logs, because only the
+ * owner knows which runs are open.
  */
 final class Pruning {
     private static final int PAGE = 200;
@@ -43,7 +43,7 @@ final class Pruning {
         this.messages = new MessageReads(cql);
     }
 
-    /** Deletes messages whose runs ended before an instant, with those runs; answers how many messages. */
+    /** Deletes the messages whose runs ended before an instant, with those runs. Returns the number of messages. */
     CompletionStage<Long> prune(Instant before) {
         var deleted = new AtomicLong();
         long end = Position.first(before);
@@ -73,11 +73,11 @@ final class Pruning {
             this.empty = emptyRanges.computeIfAbsent(partition, _ -> new EmptyRanges(partition.bucket()));
         }
 
-        /** Answers how many messages it has deleted. */
+        /** Returns the number of deleted messages. */
         CompletionStage<Long> run() {
             long end = Position.first(before);
             return Parallel.each(empty.remaining(end), 1, range -> rows(range.from(), range.to()))
-                    // Nobody adds to a bucket that is over: its end is hours away from now.
+                    // Nothing is added to a past bucket: it ended hours ago.
                     .thenCompose(_ -> deleted.get() >= seen.get() && partition.bucket() < Position.bucket(end)
                             ? unlistIfEmpty(partition)
                             : CompletableFuture.completedStage(null))
@@ -136,12 +136,12 @@ final class Pruning {
         return logs.writeAsOwner(
                         shard, new PruneRequest(shard, List.copyOf(candidates), before, deleted), (long) PRUNED_BYTES * candidates.size())
                 .exceptionallyCompose(failure -> Cql.failure(failure).code().equals(ShardLog.FENCED)
-                        // The shard has gone to another node meanwhile, which prunes it too.
+                        // The shard has moved to another node, which will prune it.
                         ? CompletableFuture.completedStage(null)
                         : CompletableFuture.failedStage(failure));
     }
 
-    // Reads all of it once more: what is remembered only saves work, and never hides a message from the lists.
+    // Reads the whole partition again: the empty ranges only save work, and must never hide a message from the lists.
     private CompletionStage<Void> unlistIfEmpty(Partition partition) {
         emptyRanges.remove(partition);
         return ShardSlices.feed(cql, partition, 0, Long.MAX_VALUE)
@@ -155,7 +155,8 @@ final class Pruning {
         return cql.run(UNLIST, list, partition.bucket(), partition.slot());
     }
 
-    // Lists of types, rules and states need not read the tombstones of partitions whose messages are all gone.
+    // Removes fully pruned partitions from the lists of types, rules and states, so that they need not read the
+    // tombstones.
     private CompletionStage<Void> unlistPruned(long end) {
         long last = Position.bucket(end) - 1;
         return lists.upTo(ShardTables.MESSAGES, last)

@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import kontor.kernel.model.NounModel;
 import kontor.sdk.KontorException;
 
-/** Counts the rows that a question reads, and gives it up past a bound. */
+/** Counts the rows that a query reads, and aborts the query beyond a limit. */
 final class ReadBudget {
     private final NounModel noun;
     private final long maxRows;
@@ -16,12 +16,14 @@ final class ReadBudget {
         this.maxRows = maxRows;
     }
 
-    /** All rows are read in place of an index that does not answer yet: too many are a KON-3081, which passes. */
+    /**
+     * Notes that a scan replaces an index that is not ready. Exceeding the limit is then KON-3081, which is transient.
+     */
     void withoutIndex() {
         indexMissing = true;
     }
 
-    /** Notes rows that were read. Refused with KON-3415 when there are too many. */
+    /** Counts rows that were read. Refused with KON-3415 beyond the limit. */
     void spend(int more) {
         if (rows.addAndGet(more) > maxRows) {
             if (indexMissing) {

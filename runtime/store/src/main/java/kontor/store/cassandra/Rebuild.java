@@ -26,8 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes rows anew from events, while owners go on writing: a row is written under the timestamp after that of its last change,
- * which no change of the row has, for the next change of the shard is the event's. So whatever an owner writes later wins.
+ * Rebuilds rows from their events while owners continue to write. A row is written with the timestamp that follows the
+ * one of its last change. No change of the row has that timestamp, because the shard's next change is the event's; so
+ * any later write of an owner wins.
  */
 final class Rebuild {
     private static final Logger LOG = LoggerFactory.getLogger(Rebuild.class);
@@ -129,7 +130,7 @@ final class Rebuild {
                                                 .thenCompose(_ -> claim(table, id, incarnation.entity()))));
     }
 
-    // What it gives up meanwhile stays claimed at worst: whoever wants it asks the entity.
+    // At worst, a value that the entity releases in the meantime stays claimed: the next claimant asks the entity.
     private CompletionStage<Void> claim(NounTable table, String id, EntityState entity) {
         var noun = table.noun();
         return Parallel.each(

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A session that finds Cassandra again when all its nodes have come back under other addresses. The driver learns addresses only
- * from a node that it is connected to, and never returns to its contact points; so its session is replaced.
+ * A session that finds Cassandra again when all its nodes have come back at other addresses. The driver learns
+ * addresses only from a connected node, and never returns to its contact points, so the driver's session is replaced.
  */
 final class RenewingSession implements CqlSession {
     private static final Logger LOG = LoggerFactory.getLogger(RenewingSession.class);
@@ -43,7 +43,7 @@ final class RenewingSession implements CqlSession {
         this.current = connect.apply(addresses.get());
     }
 
-    /** Connects, and watches the connections until it is closed. Blocks. */
+    /** Connects, and monitors the connections until the session is closed. Blocks. */
     static CqlSession open(
             Supplier<List<InetSocketAddress>> addresses, Function<List<InetSocketAddress>, CqlSession> connect) {
         var session = new RenewingSession(addresses, connect);
@@ -74,7 +74,7 @@ final class RenewingSession implements CqlSession {
         var known = getMetadata().getNodes().values().stream()
                 .map(node -> node.getEndPoint().resolve())
                 .toList();
-        // The driver tries those again by itself.
+        // The driver reconnects to known addresses by itself.
         if (known.containsAll(found)) {
             return;
         }
@@ -100,10 +100,10 @@ final class RenewingSession implements CqlSession {
             return false;
         }
         var old = current;
-        // Statements stay in use, and a session prepares only those again whose text it has.
+        // Prepared statements stay in use, and a session can re-prepare only those whose text it has.
         ((DefaultSession) fresh).getRepreparePayloads().putAll(((DefaultSession) old).getRepreparePayloads());
         current = fresh;
-        // Not at once: a request on its way into the old one must fail as unanswered, not as closed.
+        // Delayed, so that a request on its way into the old session fails as unanswered, not as closed.
         LATER.execute(old::close);
         return true;
     }

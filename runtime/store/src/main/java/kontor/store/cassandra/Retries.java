@@ -8,14 +8,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import kontor.sdk.KontorException;
 
-/** Asks again what was not answered, as long as the store is open; for what may be done twice. */
+/** Retries unanswered requests for as long as the store is open. Only for requests that are safe to repeat. */
 final class Retries {
     private static final long FIRST_MILLIS = 50;
     private static final long MAX_MILLIS = 2_000;
     private static final int DOUBLINGS = 10;
     private volatile boolean closed;
 
-    /** Asks until it is answered or refused. */
+    /** Sends a request until it succeeds or fails permanently. */
     <T> CompletionStage<T> retry(Supplier<CompletionStage<T>> request) {
         return retry(request, 0);
     }
@@ -33,7 +33,7 @@ final class Retries {
         });
     }
 
-    /** How long is waited after so many failures. */
+    /** Returns the delay before a retry: 50 ms for the first (0), doubling up to 2 s. */
     static Duration delay(int failures) {
         return Duration.ofMillis(Math.min(MAX_MILLIS, FIRST_MILLIS << Math.min(failures, DOUBLINGS)));
     }
@@ -42,7 +42,7 @@ final class Retries {
         return CompletableFuture.delayedExecutor(delay(failures).toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Asks nothing again from now on. */
+    /** Stops retrying. */
     void close() {
         closed = true;
     }

@@ -6,11 +6,14 @@ import java.util.Objects;
 import kontor.kernel.model.Json;
 import kontor.kernel.run.RunState;
 
-/** How many runs of a rule are in each state, in one shard. The shard's owner keeps them; they are never counted anew. */
+/**
+ * The number of a rule's runs in each state, in one shard. The shard's owner maintains the counts; they are never
+ * recomputed.
+ */
 final class RunCounts {
     private final long[] counts = new long[RunState.values().length];
 
-    /** As they are stored. */
+    /** Decodes stored counts. */
     static RunCounts of(byte[] body) {
         var read = new RunCounts();
         if (body.length > 0) {
@@ -22,7 +25,7 @@ final class RunCounts {
         return read;
     }
 
-    /** Some more, or fewer, in a state. */
+    /** Changes the count of a state. */
     void add(RunState state, long change) {
         counts[state.ordinal()] = Math.max(0, counts[state.ordinal()] + change);
     }
@@ -31,7 +34,7 @@ final class RunCounts {
         return counts[state.ordinal()];
     }
 
-    /** How many are not ended. */
+    /** Returns the number of runs that have not ended. */
     long open() {
         return Arrays.stream(RunState.values())
                 .filter(state -> !state.ended())
@@ -39,12 +42,11 @@ final class RunCounts {
                 .sum();
     }
 
-    /** Whether there are none at all. */
     boolean isEmpty() {
         return Arrays.stream(counts).allMatch(count -> count == 0);
     }
 
-    /** As they are to be stored: the states that have some. */
+    /** Encodes the counts that are not zero. */
     byte[] body() {
         var stored = Json.object();
         for (var state : RunState.values()) {

@@ -18,7 +18,7 @@ import kontor.kernel.run.StepRecord;
 import kontor.store.cassandra.CqlChange.Cell;
 import org.jspecify.annotations.Nullable;
 
-/** Plans a shard's runs and their steps. */
+/** Plans the changes of a shard's runs and their steps. */
 final class RunPlans {
     private static final int MAX_CACHED = 1_024;
 
@@ -41,7 +41,7 @@ final class RunPlans {
         this.pages = pages;
     }
 
-    /** Before a batch is looked at: forgets what was not needed for long, and runs that have ended. */
+    /** Evicts ended runs and the least recently used ones. Called before the lookups of a batch. */
     void trim() {
         ended.forEach(run -> {
             var one = cache.get(run);
@@ -57,13 +57,13 @@ final class RunPlans {
         }
     }
 
-    /** A batch begins; these runs were read for it. */
+    /** Begins a batch, with the runs that were read for it. */
     void begin(Collection<StoredRun> found) {
         found.forEach(stored -> cache.putIfAbsent(stored.run().id(), new CachedRun(stored)));
         found.forEach(stored -> noteEnd(stored.run()));
     }
 
-    /** An open step of a run, read for this batch. */
+    /** Caches a step that was read for this batch, if it is open. */
     void begin(String run, StepRecord step) {
         var one = cache.get(run);
         if (one != null && step.outcome() == null) {
@@ -81,7 +81,7 @@ final class RunPlans {
         return cache.containsKey(run);
     }
 
-    /** Whether a step of a run that is known has to be read, to see whether it is under way. */
+    /** Returns whether a step must be read to find out if it is open. */
     boolean needsRead(String run, int step) {
         var one = cache.get(run);
         return one == null || !one.hasAllOpenSteps && !one.openSteps.containsKey(step);
@@ -118,7 +118,7 @@ final class RunPlans {
         noteEnd(next);
     }
 
-    /** Takes over how many runs a rule has. */
+    /** Loads the stored counts of a rule's runs. */
     void load(String rule, byte[] stored) {
         counts.put(rule, RunCounts.of(stored));
     }
@@ -147,7 +147,7 @@ final class RunPlans {
         }
     }
 
-    /** Whether all of these runs ended long enough ago. */
+    /** Returns whether all of these runs ended long enough ago to be pruned. */
     boolean areExpired(List<String> runs, Instant before) {
         return runs.stream().allMatch(run -> {
             var one = cache.get(run);
@@ -205,7 +205,7 @@ final class RunPlans {
         return cells;
     }
 
-    // A state is noted in the list when few runs have it; that one has another again, only at its end.
+    // Only rare states are written to the list. The entry is cleared when the run completes.
     private void updateList(CachedRun one, List<CqlChange> changes) {
         var state = one.run.state();
         var cells = new ArrayList<Cell>();

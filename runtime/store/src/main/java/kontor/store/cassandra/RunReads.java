@@ -49,17 +49,17 @@ final class RunReads {
     private final MessageReads messages;
     private final CoalescedQuery<List<Row>> runCounts = new CoalescedQuery<>(() -> ofKind(SlotKind.OPEN));
 
-    /** A run that a list has, and that may have gone on meanwhile. */
+    /** A run that a list names. Its state may have changed since. */
     private record Candidate(long position, int n, String run) {
         boolean isBefore(Before before) {
             return position < before.position() || position == before.position() && n < before.n();
         }
     }
 
-    /** A run in its place. */
+    /** A run and its place in the list. */
     private record ListItem(Candidate at, RunRecord run) {}
 
-    /** A run with its steps, in the order of its start. */
+    /** A stored run with its steps and its message. */
     record RunDetails(
             StoredRun stored, List<StepRecord> steps, @Nullable Message message) {
         ActiveRun active() {
@@ -90,7 +90,7 @@ final class RunReads {
                         found -> found.filter(details -> details.message() != null).map(RunDetails::active));
     }
 
-    /** A run with its steps and its message. */
+    /** Reads a run with its steps and its message. */
     CompletionStage<Optional<RunDetails>> details(String id) {
         return cql.all(WHOLE, id).thenCompose(rows -> {
             var itself = rows.stream()
@@ -147,7 +147,7 @@ final class RunReads {
                 });
     }
 
-    // Runs that are running are what the shards have in memory: each has a row of the shard's own.
+    // Each running run is in its shard's memory, and has a row in k_shard.
     private CompletionStage<List<Candidate>> running() {
         return ofKind(SlotKind.RUN)
                 .thenApply(rows -> rows.stream()
@@ -207,7 +207,7 @@ final class RunReads {
                 || partition.slot() != ShardTables.feedPartition(Position.shard(before.position()))) {
             return earlier.first(max, true, FILTERED);
         }
-        // The page before may have ended among the runs of one message.
+        // The previous page may have ended among the runs of one message.
         values.addAll(List.of(before.position(), before.n(), max));
         return cql.all(select + " AND position = ? AND n < ?" + FILTERED, values.toArray())
                 .thenCompose(same -> earlier.first(max - same.size(), true, FILTERED)
@@ -215,7 +215,7 @@ final class RunReads {
                                 Stream.concat(same.stream(), rest.stream()).toList()));
     }
 
-    // A list says where to look; what a run's state is, its own row says.
+    // A list can be stale, so the run's own row decides what its state is.
     private CompletionStage<Void> addMatching(
             List<Candidate> some, @Nullable RunState state, @Nullable String rule, PageItems<ListItem> page) {
         return Parallel.all(some, one -> cql.first(StoredRun.BY_ID, one.run())).thenAccept(rows -> {
@@ -230,7 +230,7 @@ final class RunReads {
         });
     }
 
-    // --- what all shards tell
+    // --- across all shards
 
     private CompletionStage<List<Row>> ofKind(SlotKind kind) {
         return Parallel.all(IntStream.range(0, shards).boxed().toList(), shard -> ShardSlices.own(cql, shard, kind))
@@ -250,7 +250,7 @@ final class RunReads {
         });
     }
 
-    /** How many runs are in a state, as the shards' owners have counted. */
+    /** Returns the number of runs in a state, from the counts that the shards' owners store. */
     CompletionStage<Counted> count(RunState state, @Nullable String rule, int max) {
         return runCounts.get().thenApply(rows -> {
             long all = rows.stream()
@@ -283,7 +283,7 @@ final class RunReads {
                         new ScheduleRow(rule, schedule.paused(), ticks, schedule.skipped(), schedule.changes()));
     }
 
-    /** The state of a run, empty when there is none. */
+    /** Returns the state of a run, or empty if there is no such run. */
     CompletionStage<Optional<RunState>> state(@Nullable String run) {
         return run == null
                 ? CompletableFuture.completedStage(Optional.empty())

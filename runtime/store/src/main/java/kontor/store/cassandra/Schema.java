@@ -17,7 +17,7 @@ import kontor.sdk.KontorException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The keyspace and its tables: made once, checked whenever a store is opened. */
+/** Creates the keyspace and its tables once, and checks them whenever a store is opened. */
 final class Schema {
     /** The format of the tables. A store in a newer format is not opened. */
     static final int FORMAT = 1;
@@ -40,10 +40,10 @@ final class Schema {
     }
 
     /**
-     * Opens a session in the keyspace of a store with so many shards, making what is missing where that is wanted. Blocks.
+     * Opens a session in a store's keyspace, and creates whatever is missing if the settings allow it. Blocks.
      *
-     * <p>Refused with KON-3002 for another number of shards, KON-3003 for a newer format, KON-3007 when Cassandra cannot be
-     * used, KON-3016 when something is missing that is not to be made here.
+     * <p>Refused with KON-3002 for another number of shards, KON-3003 for a newer format, KON-3007 if Cassandra cannot
+     * be used, and KON-3016 if something is missing and may not be created.
      */
     static CqlSession open(CassandraSettings settings, int shards) {
         var session = connect(settings);
@@ -77,7 +77,7 @@ final class Schema {
         }
     }
 
-    /** What a store says that may not make what it needs. */
+    /** Returns the refusal of a store that may not create what it needs. */
     static KontorException missing(String what) {
         return new KontorException(
                 "KON-3016",
@@ -128,13 +128,13 @@ final class Schema {
                 result.put(row.getString("name"), row.getString("value"));
             }
         } catch (InvalidQueryException e) {
-            // Another node makes it just now: it is listed a moment before it can be read.
+            // Another node is creating the table, which is listed a moment before it can be read.
             LOG.debug("k_meta cannot be read yet", e);
         }
         return result;
     }
 
-    // Two nodes that make the same table at once would make two of them: one at a time.
+    // Under a lock: two nodes that create the same table at once would create it twice.
     private static Map<String, String> createTables(CqlSession session, CassandraSettings settings, int shards) {
         change(session, "CREATE TABLE IF NOT EXISTS k_meta (name text PRIMARY KEY, value text)");
         var token = UUID.randomUUID().toString();

@@ -18,8 +18,8 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until all nodes of Cassandra that are up have the schema of one: until then another may say that a table that was made is
- * not there. The driver asks the node that it watches, which may not have heard of the change either.
+ * Waits until all live Cassandra nodes have the schema of a given node; until then, they may deny that a new table
+ * exists. The driver's own check queries its control node, which may not have heard of the change either.
  */
 final class SchemaAgreement {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -36,7 +36,9 @@ final class SchemaAgreement {
         this.node = node;
     }
 
-    /** Completes once the others have what this node has; fails with KON-3502 when they have not after a minute. */
+    /**
+     * Completes when the other nodes have this node's schema. Fails with KON-3502 if they still differ after a minute.
+     */
     static CompletionStage<Void> await(Cql cql, Node node) {
         return new SchemaAgreement(cql, node).poll();
     }

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Lets one node at a time change the nouns' tables: two that make the same table at once may make two of it. A node that dies
- * meanwhile gives it free after two minutes.
+ * A lock that lets one node at a time change the nouns' tables: two nodes that create the same table at once may create
+ * it twice. If the holder dies, the lock expires after two minutes.
  */
 final class SchemaLock {
     private static final Executor RETRY = CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS);
@@ -24,7 +24,7 @@ final class SchemaLock {
         this.cql = cql;
     }
 
-    /** Does something while no other node does, however long it takes; waits for its turn. */
+    /** Waits for the lock, and holds it while the action runs, however long that takes. */
     <T> CompletionStage<T> withLock(Supplier<CompletionStage<T>> action) {
         return cql.runIf(
                         "INSERT INTO k_column(noun, field, name) VALUES('-', 'lock', ?) IF NOT EXISTS USING TTL 120",
@@ -40,7 +40,7 @@ final class SchemaLock {
         return done;
     }
 
-    // Long work must not lose it.
+    // Renews the lock, so that it does not expire during long work.
     private void renewUntil(CompletableFuture<?> done) {
         RENEWAL.execute(() -> {
             if (!done.isDone()) {

@@ -19,12 +19,15 @@ public final class ServerSettings {
     /**
      * A setting that weakens a guarantee, or could not be read.
      *
-     * @param found what was found, and on which node
-     * @param advice what to do about it
+     * @param found the finding, and the node that it concerns
+     * @param advice the remedy
      */
     public record Warning(String found, String advice) {}
 
-    /** Asks each node of the datacenter; empty when all is well. Blocks. Refused with KON-3007 when none is reached. */
+    /**
+     * Checks each node of the datacenter, and returns no warnings if all is well. Blocks. Refused with KON-3007 if no
+     * node is reachable.
+     */
     public static List<Warning> check(CassandraSettings settings) {
         try (var session = Sessions.open(settings, null)) {
             return check(session, settings.datacenter());

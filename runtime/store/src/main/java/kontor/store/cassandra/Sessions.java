@@ -22,30 +22,30 @@ import org.jspecify.annotations.Nullable;
 
 /** Connects to Cassandra. */
 final class Sessions {
-    // One request of a shard's writing is under way at a time; the rest are reads.
+    // A shard's writer has one request in progress at a time; the rest are reads.
     private static final int MAX_REQUESTS = 1024;
     private static final int MAX_QUEUED = 32 * 1024;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
-    // A node that is slow, in a pause for one, is not waited for: what is asked of another meanwhile may be done twice.
+    // After this delay, as in a pause of a node, a request also goes to another node, so it may be executed twice.
     private static final Duration SPECULATIVE_DELAY = Duration.ofMillis(500);
 
     private Sessions() {}
 
     /**
-     * Opens a session, in a keyspace or in none. Blocks. Refused with KON-3007 when Cassandra is not reached or does not let
-     * us in; a keyspace that is not there is the driver's {@code InvalidKeyspaceException}.
+     * Opens a session, with or without a keyspace. Blocks. Refused with KON-3007 if Cassandra is unreachable or rejects
+     * the login. A missing keyspace throws the driver's {@code InvalidKeyspaceException}.
      */
     static CqlSession open(CassandraSettings settings, @Nullable String keyspace) {
         return open(settings, keyspace, () -> resolved(settings.contactPoints()));
     }
 
-    /** The same, with a way to find the contact points' present addresses. */
+    /** Opens a session, with a supplier of the contact points' current addresses. */
     static CqlSession open(
             CassandraSettings settings, @Nullable String keyspace, Supplier<List<InetSocketAddress>> addresses) {
         return RenewingSession.open(addresses, found -> connect(settings, keyspace, found));
     }
 
-    // The driver would take a name for one node, though a service's name stands for another one at each lookup.
+    // The driver would treat a name as one node, but a service's name can resolve to another node at each lookup.
     private static List<InetSocketAddress> resolved(List<InetSocketAddress> points) {
         return points.stream()
                 .flatMap(point -> point.isUnresolved() ? resolved(point) : Stream.of(point))
@@ -55,7 +55,7 @@ final class Sessions {
     private static Stream<InetSocketAddress> resolved(InetSocketAddress point) {
         try {
             var all = InetAddress.getAllByName(point.getHostString());
-            // Of the preferred IP version only: the other has the same nodes again.
+            // Only the preferred IP version: the other one would list the same nodes again.
             return Stream.of(all)
                     .filter(one -> one.getClass() == all[0].getClass())
                     .map(one -> new InetSocketAddress(one, point.getPort()));
@@ -126,7 +126,7 @@ final class Sessions {
                 .withString(DefaultDriverOption.REQUEST_CONSISTENCY, "QUORUM")
                 .withString(DefaultDriverOption.REQUEST_SERIAL_CONSISTENCY, "SERIAL")
                 .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, timeout)
-                // What is no conditional statement may be sent again: see Cql.
+                // Any statement that is not conditional may be resent: see Cql.
                 .withBoolean(DefaultDriverOption.REQUEST_DEFAULT_IDEMPOTENCE, true)
                 .withClass(
                         DefaultDriverOption.SPECULATIVE_EXECUTION_POLICY_CLASS,
@@ -141,17 +141,18 @@ final class Sessions {
                 .withDuration(DefaultDriverOption.CONNECTION_SET_KEYSPACE_TIMEOUT, connect)
                 .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, connect)
                 .withDuration(DefaultDriverOption.METADATA_SCHEMA_REQUEST_TIMEOUT, connect)
-                // A connection is not given up before its requests are.
+                // A connection must not time out before its requests do.
                 .withDuration(DefaultDriverOption.HEARTBEAT_TIMEOUT, connect)
                 .withStringList(DefaultDriverOption.METADATA_SCHEMA_REFRESHED_KEYSPACES, List.of(settings.keyspace()))
-                // A change of the schema is answered once it is known here, which waits for others for this long.
+                // A schema change returns once the driver's metadata has it; the driver waits this long for further
+                // changes.
                 .withDuration(DefaultDriverOption.METADATA_SCHEMA_WINDOW, Duration.ofMillis(10))
                 // A node that is back is used again within seconds.
                 .withDuration(DefaultDriverOption.RECONNECTION_BASE_DELAY, Duration.ofMillis(500))
                 .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, Duration.ofSeconds(5))
-                // As that a list is counted over several partitions: it is.
+                // The warnings are about intended use, such as counting a list over several partitions.
                 .withBoolean(DefaultDriverOption.REQUEST_LOG_WARNINGS, false)
-                // Without native libraries.
+                // Avoids native libraries.
                 .withBoolean(DefaultDriverOption.TIMESTAMP_GENERATOR_FORCE_JAVA_CLOCK, true)
                 .withBoolean(DefaultDriverOption.NETTY_DAEMON, true)
                 .build();

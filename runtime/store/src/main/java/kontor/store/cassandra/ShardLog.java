@@ -17,14 +17,24 @@ import kontor.store.cassandra.LogStorage.Owner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log of one shard as this node sees it. Only the owner of the shard's newest epoch adds to it, and what is added is what
- * counts: the tables follow.
+ * The log of one shard, as this node sees it. Only the owner of the shard's newest epoch appends to it. The log is the
+ * source of truth, and the tables follow it.
  *
- * <p>A batch of writes becomes one entry. It is added to the log, then the epoch is read: when it still is ours, nobody had
- * claimed the shard by the time the entry was at a quorum, so every later owner finds the entry. Only then are its changes
- * carried out, and only after that is it acknowledged. Whoever claims the shard carries out once more what it finds after the
- * mark, so an owner may die anywhere. An owner that was claimed from meanwhile learns so from the epoch; its entry is before or
- * after the first of the next epoch, where it counts or not, and its changes are not carried out by it.
+ * <p>A batch of writes becomes one entry. The owner (1) appends the entry, (2) reads the epoch and stops if it has
+ * changed, (3) applies the entry to the tables, and (4) acknowledges the writes. A new owner starts the next epoch,
+ * reads the log after the checkpoint, records the sequence at which its epoch starts, and applies the entries that
+ * count again.
+ *
+ * <b>Nothing is lost.</b> The epoch is read (2) after a quorum has the entry (1). If the epoch is unchanged, any later
+ * claim comes after the append. The claimant reads the log after its claim, so it finds the entry and applies it. An
+ * owner may therefore die at any step.
+ *
+ * <b>Nothing is repeated or comes back.</b> An owner that has lost the shard learns so at step 2. Its entry counts only
+ * if its sequence precedes the next epoch's first entry ({@link #entriesThatCount}). Either way the old owner neither
+ * applies nor acknowledges it. Applying an entry late or twice is harmless, because its changes carry their own
+ * timestamps, and a new owner's timestamps start above those of the last entry that counts.
+ *
+ * <p>See docs/internals/cassandra.md.
  */
 final class ShardLog {
     /** The code of a write that is refused because its epoch is over. */
@@ -42,30 +52,30 @@ final class ShardLog {
     private boolean closed;
 
     /**
-     * How much goes into an entry, and how often a mark is set.
+     * The size of an entry, and the frequency of checkpoints.
      *
-     * @param writes writes at most
-     * @param bytes of the writes, at most, unless one alone is larger
-     * @param checkpointInterval entries from one mark to the next
+     * @param writes the maximum number of writes in an entry
+     * @param bytes the maximum size of those writes, unless a single one is larger
+     * @param checkpointInterval the number of entries from one checkpoint to the next
      */
     record Limits(int writes, long bytes, int checkpointInterval) {}
 
-    /** Time and threads. */
+    /** The clock, the timer and the monitoring, which a simulation replaces. */
     interface Environment {
-        /** Microseconds since 1970. */
+        /** Returns the microseconds since 1970. */
         long micros();
 
-        /** Calls back after a while, on a thread that may not be blocked. */
+        /** Runs an action after a delay, on a thread that must not be blocked. */
         void schedule(Duration pause, Runnable action);
 
-        /** The storage has not answered for the first, second, … time; 0 when it answers again. */
+        /** Reports how many times in a row the storage has not responded, or 0 when it responds again. */
         void unanswered(int shard, int failures);
     }
 
-    /** A write that waits, and how many bytes it has. */
+    /** A write in the queue, with its size. */
     private record QueuedWrite(Write write, long epoch, long bytes, CompletableFuture<Void> done) {}
 
-    /** What an owner keeps. */
+    /** The state of this node's ownership during one epoch. */
     private static final class Ownership {
         final long epoch;
         final WritePlanner rows;
@@ -90,9 +100,9 @@ final class ShardLog {
         this.environment = environment;
     }
 
-    // --- owning
+    // --- ownership
 
-    /** Claims the shard for this node; answers its epoch once everything that counts before it is carried out. */
+    /** Claims the shard for this node. Returns the new epoch once all earlier entries that count have been applied. */
     CompletionStage<Long> own() {
         loseOwnership(fenced("the shard is being claimed anew"));
         var hint = retry(() -> storage.checkpoint(shard));
@@ -103,8 +113,8 @@ final class ShardLog {
                                 : own()));
     }
 
-    // The owner before may go on marking and deleting until it learns of the claim. What was read after a mark is all
-    // there is only where that still is the last mark once it has been read.
+    // The previous owner may move the checkpoint and delete entries until it learns of the claim. The tail is complete
+    // only if the checkpoint is unchanged after the tail was read.
     private CompletionStage<Long> recover(Owner owner, Checkpoint checkpoint) {
         return retry(() -> storage.tail(shard, checkpoint.sequence()))
                 .thenCompose(tail -> retry(() -> storage.checkpoint(shard))
@@ -143,7 +153,7 @@ final class ShardLog {
                 : retry(() -> storage.apply(entries.get(from))).thenCompose(_ -> applyAll(entries, from + 1));
     }
 
-    /** The entries that count: of each place the one whose epoch owned it, up to the first gap. */
+    /** Returns the entries that count: for each sequence, the entry of the epoch that owned it, up to the first gap. */
     static List<LogEntry> entriesThatCount(Map<Long, Long> epochStarts, long after, List<LogEntry> tail) {
         var bySequence = new HashMap<Long, LogEntry>();
         for (var entry : tail) {
@@ -166,7 +176,7 @@ final class ShardLog {
                 .orElse(0);
     }
 
-    // Of the epochs that began before the mark's end only the last can own what comes after it.
+    // Of the epochs that start at or before the entry after the checkpoint, only the last can own later sequences.
     private static Map<Long, Long> relevantStarts(Map<Long, Long> epochStarts, long checkpointed) {
         long last = ownerOf(epochStarts, checkpointed + 1);
         var result = new HashMap<>(epochStarts);
@@ -174,12 +184,12 @@ final class ShardLog {
         return result;
     }
 
-    /** Whether an epoch is this node's, as far as it knows. */
+    /** Returns whether this node owns an epoch, as far as it knows. */
     synchronized boolean owns(long epoch) {
         return ownership != null && ownership.epoch == epoch;
     }
 
-    /** Whether an epoch still is this node's, asked of the storage. */
+    /** Queries the storage whether this node still owns an epoch. */
     CompletionStage<Boolean> stillOwns(long epoch) {
         if (!owns(epoch)) {
             return CompletableFuture.completedStage(false);
@@ -234,7 +244,7 @@ final class ShardLog {
                 continue;
             }
             var written = write(owner, batch).toCompletableFuture();
-            // A store that answers at once must not make the stack deeper with each batch.
+            // A storage that responds synchronously must not deepen the stack with each batch.
             if (written.isDone()) {
                 complete(owner, batch, written);
                 continue;
@@ -290,7 +300,8 @@ final class ShardLog {
                 });
     }
 
-    // Also asked where all writes of a batch are refused: a later owner's may be what they do not follow.
+    // Also called if all writes of a batch are refused: they may be out of order only because a later owner has
+    // written.
     private CompletionStage<Void> checkEpoch(Ownership owner) {
         return retry(() -> storage.epoch(shard))
                 .thenCompose(epoch -> epoch == owner.epoch
@@ -298,7 +309,7 @@ final class ShardLog {
                         : CompletableFuture.failedStage(superseded(epoch, owner.epoch)));
     }
 
-    // A write that breaks the order fails alone.
+    // A write that is out of order fails alone.
     private List<CqlChange> plan(Ownership owner, List<QueuedWrite> batch) {
         var changes = new ArrayList<CqlChange>();
         for (var one : batch) {
@@ -315,7 +326,7 @@ final class ShardLog {
         return changes;
     }
 
-    // Later marks only save a later owner work; one that fails is set again soon, so that what is before it is deleted.
+    // Checkpoints only save a later owner work. A failed one is repeated soon, so that old entries get deleted.
     private void checkpointIfDue(Ownership owner) {
         long before = owner.checkpointed;
         if (owner.sequence - before >= limits.checkpointInterval()) {
@@ -342,7 +353,7 @@ final class ShardLog {
         batch.forEach(one -> one.done().completeExceptionally(reason));
     }
 
-    /** Takes no more writes; those that wait fail. */
+    /** Accepts no more writes, and fails the waiting ones. */
     void close() {
         synchronized (this) {
             closed = true;
@@ -352,7 +363,7 @@ final class ShardLog {
 
     // --- failures
 
-    // What may have failed only for now is asked again until it is answered: nobody can say what became of it before.
+    // A transient failure is retried until there is a response, because the request's outcome is unknown until then.
     private <T> CompletionStage<T> retry(Supplier<CompletionStage<T>> request) {
         return retry(request, 0);
     }

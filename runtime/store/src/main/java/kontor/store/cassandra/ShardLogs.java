@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The logs of the shards that this node has owned. A shard that is written to before it was owned is owned first. */
+/** The logs of the shards that this node has claimed. A write to a shard that it has never claimed triggers a claim. */
 final class ShardLogs {
     private static final Logger LOG = LoggerFactory.getLogger(ShardLogs.class);
     private static final int WARN_EVERY = 20;
@@ -77,12 +77,12 @@ final class ShardLogs {
         return known.log.write(write, known.epoch, bytes);
     }
 
-    /** Takes no more writes; those that wait fail. */
+    /** Accepts no more writes, and fails the waiting ones. */
     void close() {
         shards.values().forEach(shard -> shard.log.close());
     }
 
-    /** A write that waits until its shard is owned for the first time. */
+    /** A write that waits for the first claim of its shard. */
     private record DeferredWrite(Write write, long epoch, long bytes, CompletableFuture<Void> done) {}
 
     private final class Shard {
@@ -97,7 +97,7 @@ final class ShardLogs {
             this.log = new ShardLog(shard, storage, () -> planners.apply(shard), limits, new SystemEnvironment());
         }
 
-        // One claim after the other: each takes the shard from the one before.
+        // Claims run one at a time, because each takes the shard from the previous one.
         synchronized CompletionStage<Long> own() {
             claimStarted = true;
             lastClaim = lastClaim.exceptionally(_ -> 0L).thenCompose(_ -> log.own());
@@ -131,7 +131,7 @@ final class ShardLogs {
                 return;
             }
             epoch = claimedEpoch;
-            // In their order, and before what comes after them.
+            // Under the lock, so that the deferred writes stay in order and precede later ones.
             synchronized (this) {
                 for (var request : deferred) {
                     log.write(request.write(), request.epoch(), request.bytes()).whenComplete((_, refused) -> {

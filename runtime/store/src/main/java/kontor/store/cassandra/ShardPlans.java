@@ -27,8 +27,8 @@ import kontor.kernel.shard.ShardEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shard's rows in Cassandra: collects what {@link RowChanges} puts and deletes as changes for the log. It remembers the shard's
- * own rows from the first batch on; nobody else changes them while the shard is owned.
+ * A shard's rows in Cassandra: collects the puts and deletes of {@link RowChanges} as changes for the log. Caches the
+ * shard's own rows from the first batch on, since no other node changes them during the ownership.
  */
 final class ShardPlans implements WritePlanner, RowAccess<RuntimeException> {
     static final String HEAD = "head";
@@ -61,7 +61,7 @@ final class ShardPlans implements WritePlanner, RowAccess<RuntimeException> {
         this.outbox = new OutboxPlans(slots);
     }
 
-    // --- reading what planning needs
+    // --- lookups
 
     @Override
     public CompletionStage<Void> prepare(List<Write> writes) {
@@ -79,7 +79,7 @@ final class ShardPlans implements WritePlanner, RowAccess<RuntimeException> {
                 .thenAcceptBoth(entities.prepare(stored), (found, _) -> begin(found));
     }
 
-    /** Takes over the shard's rows. */
+    /** Loads the shard's own rows. */
     void load(List<Row> rows) {
         rows.forEach(this::load);
         loaded = true;
@@ -104,12 +104,12 @@ final class ShardPlans implements WritePlanner, RowAccess<RuntimeException> {
             case WAIT -> waits.load(Wire.read(body, Waiting.class), (int) read.n());
             case OPEN -> runs.load(name, body);
             case HEAD, LANE, DUE, RUN, EACH, PAGE, FLOW -> {
-                // Their numbers are all there is to know.
+                // The slots hold all that is needed of these kinds.
             }
         }
     }
 
-    /** Takes over what was read for a batch. */
+    /** Begins a batch, with the data that was read for it. */
     void begin(Lookups.Result found) {
         messages.begin(found.messages());
         due.begin(found.delayed());
@@ -150,7 +150,7 @@ final class ShardPlans implements WritePlanner, RowAccess<RuntimeException> {
         return messages.isPending(MessagePlans.identity(source, id));
     }
 
-    // New runs are not looked up: their ids are made of their message's identity, which is.
+    // New runs are not looked up: their ids derive from their message's identity, which is looked up.
     @Override
     public boolean hasRun(String id) {
         return runs.has(id);
@@ -276,7 +276,7 @@ final class ShardPlans implements WritePlanner, RowAccess<RuntimeException> {
 
     // --- old messages
 
-    /** Deletes old messages; those whose runs are open, ended lately or are not started yet stay. */
+    /** Deletes old messages, except those whose runs are open, ended recently, or have not started yet. */
     private void prune(PruneRequest request) {
         long deleted = 0;
         for (var candidate : request.candidates()) {
@@ -302,8 +302,8 @@ final class ShardPlans implements WritePlanner, RowAccess<RuntimeException> {
         return changes;
     }
 
-    // A message with runs may have its sender's stamp. Its place is where the log ends now, or followers of the log
-    // would miss it.
+    // A message with runs may carry its sender's timestamp. It must be placed at the current end of the log, or
+    // followers of the log would miss it.
     private static Instant arrival(Message message, List<RunRecord> runs) {
         return runs.isEmpty() || runs.getFirst().startedAt().isBefore(message.accepted())
                 ? message.accepted()

@@ -30,7 +30,7 @@ import kontor.kernel.shard.ShardSnapshot.ScheduleState;
 import kontor.store.cassandra.MessagePlans.Location;
 import kontor.store.cassandra.PagePlans.Counts;
 
-/** Reads shards for their recovery, what is due, and who waits for a message. */
+/** Reads a shard's state for its recovery, its due timers, and the runs that wait for a message. */
 final class ShardReads {
     private static final String DUE = "second, nano, kind, id, body";
     private static final Comparator<Waiting> BY_RUN =
@@ -41,7 +41,7 @@ final class ShardReads {
     private final RunReads runs;
     private final MessageReads messages;
 
-    /** A row of the shard's own. */
+    /** A row of {@code k_shard}. */
     private record SlotRow(SlotKind kind, String name, long n, long m, byte[] body) {
         static Optional<SlotRow> of(Row row) {
             var kind = SlotKind.of(row.getInt("kind"));
@@ -53,7 +53,7 @@ final class ShardReads {
         }
     }
 
-    /** All that a shard's rows point at. */
+    /** The data in other tables that a shard's own rows refer to. */
     private record ReferencedRows(
             List<ActiveRun> active, List<Message> pending, List<OpenPage> pages, List<ScheduleState> schedules) {}
 
@@ -202,7 +202,7 @@ final class ShardReads {
         return delayed;
     }
 
-    // --- what is due
+    // --- timers
 
     CompletionStage<List<Due>> due(int shard, Instant after, Instant until) {
         return ShardSlices.own(cql, shard, SlotKind.DUE)
@@ -242,7 +242,7 @@ final class ShardReads {
                 : new Due(at, null, Wire.read(ShardTables.bytes(row, "body"), Message.class));
     }
 
-    // --- for every shard
+    // --- across all shards
 
     CompletionStage<List<Waiting>> waiting(String type) {
         return ShardSlices.waits(cql, type, shards)
@@ -254,7 +254,7 @@ final class ShardReads {
                         .toList());
     }
 
-    /** The number of a shard's last record, 0 when there is none. */
+    /** Returns the sequence of a shard's last record, or 0 if it has none. */
     CompletionStage<Long> sequence(int shard) {
         return ShardSlices.own(cql, shard, SlotKind.HEAD)
                 .thenApply(rows -> rows.stream()
@@ -264,7 +264,7 @@ final class ShardReads {
                         .orElse(0L));
     }
 
-    /** The shards that have records, in order. */
+    /** Returns the shards that have records, in order. */
     CompletionStage<List<Integer>> shards() {
         return Parallel.all(
                         IntStream.range(0, shards).boxed().toList(),

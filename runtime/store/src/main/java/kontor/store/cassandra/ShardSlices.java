@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import kontor.store.cassandra.ShardTables.Partition;
 
-/** The reads of {@link ShardTables} that may pass any number of deleted rows. */
+/** The reads of {@link ShardTables} that may encounter any number of tombstones. */
 final class ShardSlices {
     private static final String OWN =
             "SELECT kind, slot, name, n, m, body FROM " + ShardTables.SHARD + " WHERE shard = ?";
@@ -19,25 +19,25 @@ final class ShardSlices {
 
     private ShardSlices() {}
 
-    /** A shard's own rows. */
+    /** Reads a shard's own rows. */
     static CompletionStage<List<Row>> own(Cql cql, int shard) {
         return Slice.of(cql, OWN, List.of(shard), KeyRange.ints("kind", 0, SlotKind.values().length - 1), SLOTS)
                 .all();
     }
 
-    /** Those of one kind. */
+    /** Reads a shard's own rows of one kind. */
     static CompletionStage<List<Row>> own(Cql cql, int shard, SlotKind kind) {
         return Slice.of(cql, OWN, List.of(shard), KeyRange.ints("kind", kind.code, kind.code), SLOTS)
                 .all();
     }
 
-    /** All shards' waits for a type. */
+    /** Reads the waits of all shards for a message type. */
     static CompletionStage<List<Row>> waits(Cql cql, String type, int shards) {
         return Slice.of(cql, WAITS, List.of(type), KeyRange.ints("shard", 0, shards - 1), SLOTS)
                 .all();
     }
 
-    /** A bucket's timers, from the whole second of one time to the whole second of another. */
+    /** Reads a bucket's timers, from the whole second of one time to the whole second of another. */
     static CompletionStage<List<Row>> due(Cql cql, String columns, int shard, long bucket, Instant from, Instant to) {
         long first = Math.max(from.getEpochSecond(), bucket << ShardTables.DUE_BITS);
         long last = Math.min(to.getEpochSecond(), ((bucket + 1) << ShardTables.DUE_BITS) - 1);
@@ -52,13 +52,13 @@ final class ShardSlices {
                 .all();
     }
 
-    /** Positions and types of a partition's messages between two positions, both included. */
+    /** Selects the positions and types of a partition's messages between two positions, both included. */
     static Slice feed(Cql cql, Partition partition, long from, long to) {
         return Slice.of(
                 cql, FEED, List.of(partition.bucket(), partition.slot()), positions(partition.bucket(), from, to));
     }
 
-    /** Positions and bodies of a partition's messages of a type between two positions, both included. */
+    /** Selects the positions and bodies of a partition's messages of a type between two positions, both included. */
     static Slice ofType(Cql cql, String type, Partition partition, long from, long to) {
         return Slice.of(
                 cql,

@@ -21,13 +21,13 @@ final class ShardTables {
     static final String HAS = "k_has";
     static final Set<String> ALL = Set.of(SHARD, DUE, WAIT, MESSAGE, IDENTITY, FEED, RUNS, RUN, HAS);
 
-    /** The run's own row among its steps. */
+    /** The step number of the run's own row in {@code k_run}. */
     static final int RUN_ROW = -1;
-    /** The bodies of a bucket's messages of one type lie in so many partitions. */
+    /** The number of partitions for a bucket's messages of one type. */
     private static final int TYPE_PARTITIONS = 4;
-    /** A bucket's lists lie in so many partitions. */
+    /** The number of partitions for a bucket of the lists of messages and runs. */
     static final int FEED_PARTITIONS = 16;
-    /** What is due within 2^13 seconds, which are 2.3 hours, lies in one partition. */
+    /** A partition holds the timers of 2^13 seconds, or 2.3 hours. */
     static final int DUE_BITS = 13;
 
     private ShardTables() {}
@@ -35,7 +35,7 @@ final class ShardTables {
     /** One of the partitions over which a list spreads a time bucket. */
     record Partition(long bucket, int slot) {}
 
-    /** The tables and indexes. */
+    /** Returns the statements that create the tables and indexes. */
     static List<String> ddl() {
         return List.of(
                 """
@@ -69,14 +69,14 @@ final class ShardTables {
                   PRIMARY KEY ((what), bucket, slot)) WITH CLUSTERING ORDER BY (bucket DESC, slot ASC)""");
     }
 
-    // --- where rows are
+    // --- keys
 
-    /** The partition of a type's messages in a bucket, for messages of a shard. */
+    /** Returns the partition of {@code k_message}, within a type and bucket, for a shard's messages. */
     static int typePartition(int shard) {
         return shard % TYPE_PARTITIONS;
     }
 
-    /** The partition of a bucket's lists, for messages of a shard. */
+    /** Returns the partition of the lists, within a bucket, for a shard's messages. */
     static int feedPartition(int shard) {
         return shard % FEED_PARTITIONS;
     }
@@ -85,7 +85,7 @@ final class ShardTables {
         return due.getEpochSecond() >> DUE_BITS;
     }
 
-    /** The key of a message's body. */
+    /** Returns the key of a message's body. */
     static List<Cell> messageKey(long position, String type) {
         return List.of(
                 CqlChange.cell("type", type),
@@ -94,7 +94,7 @@ final class ShardTables {
                 CqlChange.cell("position", position));
     }
 
-    /** The key of a message in the list of all; of all its runs in the list of runs. */
+    /** Returns a message's key in {@code k_feed}, which is also the key prefix of its runs in {@code k_runs}. */
     static List<Cell> feedKey(long position) {
         return List.of(
                 CqlChange.cell("bucket", Position.bucket(position)),
@@ -106,7 +106,7 @@ final class ShardTables {
         return List.of(CqlChange.cell("id", run), CqlChange.cell("step", step));
     }
 
-    // --- what is asked of k_has
+    // --- names of lists in k_has
 
     static final String MESSAGES = "messages";
 
@@ -136,7 +136,7 @@ final class ShardTables {
         return new String(utf8, StandardCharsets.UTF_8);
     }
 
-    /** The bytes of a column; none for null. */
+    /** Returns the bytes of a column, or an empty array for null. */
     static byte[] bytes(Row row, String column) {
         var buffer = row.getByteBuffer(column);
         if (buffer == null) {
@@ -147,7 +147,7 @@ final class ShardTables {
         return bytes;
     }
 
-    /** The text of a column that is never null. */
+    /** Returns the text of a column that is never null. */
     static String string(Row row, String column) {
         return Objects.requireNonNull(row.getString(column), column);
     }

@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 /**
  * A range of a partition's rows that can be read however many of them were deleted.
  *
- * <p>Cassandra gives up a read that passes more than 100,000 tombstones, and paging does not help, because a page counts live
- * rows only. A slice that is given up is cut into narrower ones: by its first clustering column and, where all its rows have the
- * same value there, by the next. A slice with few tombstones costs one request.
+ * <p>Cassandra aborts a read that encounters more than 100,000 tombstones, and paging does not help, because a page
+ * counts only live rows. An aborted slice is split into narrower ones: by its first clustering column or, if all its
+ * rows have the same value there, by the next. A slice with few tombstones costs one request.
  */
 final class Slice {
     private final Cql cql;
@@ -28,7 +28,7 @@ final class Slice {
     }
 
     /**
-     * The rows of a query within a range.
+     * Returns the slice of a query's rows within a range.
      *
      * @param select a query that ends with its conditions, which name one partition
      * @param values the values of those conditions
@@ -38,26 +38,26 @@ final class Slice {
         return new Slice(cql, select, values, List.of(ranges));
     }
 
-    /** All rows, of a table in ascending order. */
+    /** Reads all rows, from a table whose clustering order is ascending. */
     CompletionStage<List<Row>> all() {
         return first(Integer.MAX_VALUE, false, " LIMIT ?");
     }
 
-    /** The rows with the lowest keys, lowest first. */
+    /** Reads the rows with the lowest keys, lowest first. */
     CompletionStage<List<Row>> lowest(int limit) {
         return first(limit, false, " ORDER BY " + ranges.getFirst().column() + " ASC LIMIT ?");
     }
 
-    /** The rows with the highest keys, highest first. */
+    /** Reads the rows with the highest keys, highest first. */
     CompletionStage<List<Row>> highest(int limit) {
         return first(limit, true, " ORDER BY " + ranges.getFirst().column() + " DESC LIMIT ?");
     }
 
     /**
-     * The first rows.
+     * Reads the first rows.
      *
      * @param descending whether the query returns the highest keys first
-     * @param ending what follows the conditions; its one marker is the limit
+     * @param ending the CQL after the conditions; its only bind marker is the limit
      */
     CompletionStage<List<Row>> first(int limit, boolean descending, String ending) {
         var range = ranges.getFirst();

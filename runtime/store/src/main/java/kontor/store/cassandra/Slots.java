@@ -12,11 +12,11 @@ import kontor.store.cassandra.CqlChange.Cell;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shard's own rows. They come and go all the time, and a deleted row would be in the way of every recovery until Cassandra
- * forgets it. So a row is not deleted but emptied, and the next of its kind takes its place: there are about as many rows as
- * there ever were at a time.
+ * A shard's own rows, in {@code k_shard}. They are added and removed constantly, and each tombstone would slow down
+ * every recovery until Cassandra purges it. So a removed row is emptied instead of deleted, and the next row of its
+ * kind reuses the slot: the table has about as many rows as were ever in use at once.
  *
- * <p>What happens to a row before {@link #flush} is written once.
+ * <p>All changes of a row before {@link #flush} become one write.
  */
 final class Slots {
     private static final int SPARE = 64;
@@ -25,10 +25,10 @@ final class Slots {
     private final Map<SlotKind, Group> groups = new EnumMap<>(SlotKind.class);
     private final Map<Key, Slot> dirty = new LinkedHashMap<>();
 
-    /** A row as it is read; an empty name is no row. */
+    /** A row as it is read from the table. An empty name marks a free slot. */
     record LoadedRow(int slot, String name, long n, long m) {}
 
-    /** Rows of a kind. */
+    /** The rows of one kind. */
     private static final class Group {
         final Map<String, Slot> byName = new HashMap<>();
         final BitSet taken = new BitSet();
@@ -42,7 +42,7 @@ final class Slots {
         final int slot;
         long n;
         long m;
-        /** A body that is not written yet; what is written is not remembered. */
+        /** A body that is not written yet. Written bodies are not cached. */
         byte @Nullable [] body;
 
         boolean removed;
@@ -81,7 +81,7 @@ final class Slots {
         return java.util.Objects.requireNonNull(groups.get(kind), kind.name());
     }
 
-    /** Takes over a row that is in the table. */
+    /** Loads a row that is in the table. */
     void load(SlotKind kind, LoadedRow row) {
         var group = group(kind);
         group.inTable.set(row.slot());
@@ -95,18 +95,18 @@ final class Slots {
         return group(kind).byName.containsKey(name);
     }
 
-    /** The names of a kind's rows. */
+    /** Returns the names of a kind's rows. */
     Set<String> names(SlotKind kind) {
         return group(kind).byName.keySet();
     }
 
-    /** The row's first number, 0 when it is not there. */
+    /** Returns a row's column n, or 0 if there is no such row. */
     long n(SlotKind kind, String name) {
         var entry = group(kind).byName.get(name);
         return entry == null ? 0 : entry.n;
     }
 
-    /** The row's second number, 0 when it is not there. */
+    /** Returns a row's column m, or 0 if there is no such row. */
     long m(SlotKind kind, String name) {
         var entry = group(kind).byName.get(name);
         return entry == null ? 0 : entry.m;
@@ -116,7 +116,7 @@ final class Slots {
         put(kind, name, n, m, null);
     }
 
-    /** Puts a row; without a body the one that is there stays. */
+    /** Puts a row. A null body leaves the existing body unchanged. */
     void put(SlotKind kind, String name, long n, long m, byte @Nullable [] body) {
         var group = group(kind);
         var entry = group.byName.get(name);
@@ -141,7 +141,7 @@ final class Slots {
         }
     }
 
-    /** Adds the changes that have come together. */
+    /** Adds the accumulated changes to a list. */
     void flush(List<CqlChange> changes) {
         dirty.forEach((place, entry) -> {
             var group = group(place.kind());
@@ -150,7 +150,7 @@ final class Slots {
                     CqlChange.cell("kind", place.kind().code),
                     CqlChange.cell("slot", place.slot()));
             if (entry.isWritten() && !entry.removed) {
-                // It went back to what it was.
+                // The row has returned to its stored values.
                 return;
             }
             if (!entry.removed) {
@@ -174,7 +174,7 @@ final class Slots {
     }
 
     private static CqlChange emptied(Key place, Group group, List<Cell> key) {
-        // What is far more than needed goes for good.
+        // A slot far beyond the number in use is really deleted.
         if (place.slot() > 2 * group.taken.cardinality() + SPARE) {
             group.inTable.clear(place.slot());
             return CqlChange.delete(ShardTables.SHARD, key);

@@ -10,7 +10,7 @@ import kontor.kernel.run.RunState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run as it is in {@code k_run}.
+ * A run as it is stored in {@code k_run}.
  *
  * @param run the run
  * @param position the position of its message
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 record StoredRun(RunRecord run, long position, int n, String type) {
     private static final String COLUMNS = "SELECT id, position, n, type, body, result FROM " + ShardTables.RUN;
     static final String BY_ID = COLUMNS + " WHERE id = ? AND step = " + ShardTables.RUN_ROW;
-    /** Several at once, at most {@link Lookups#KEYS_PER_QUERY}. */
+    /** Reads up to {@link Lookups#KEYS_PER_QUERY} runs at once. */
     static final String BY_IDS = COLUMNS + " WHERE id IN ? AND step = " + ShardTables.RUN_ROW;
 
     static StoredRun of(Row row) {
@@ -33,7 +33,7 @@ record StoredRun(RunRecord run, long position, int n, String type) {
                 ShardTables.string(row, "type"));
     }
 
-    /** The run's body. Its result has a column of its own: JSON's null and no result are different. */
+    /** Encodes a run without its result. The result has its own column, because JSON null differs from no result. */
     static byte[] body(RunRecord run) {
         return Wire.write(run.with(run.state(), run.endedAt(), run.wakeAt(), run.error(), null), RunRecord.class);
     }
@@ -45,17 +45,17 @@ record StoredRun(RunRecord run, long position, int n, String type) {
         };
     }
 
-    /** When a run that is parked is due by itself, null when it is not parked or for ever. */
+    /** Returns when a suspended run is due, or null if it is not suspended or has no wake-up time. */
     static @Nullable Instant due(RunRecord run) {
         return isSuspended(run.state()) ? run.wakeAt() : null;
     }
 
-    /** Whether the runs of a state are noted in their list; most runs are running or completed, and are not. */
+    /** Returns whether a state is written to the list of runs. Running and completed are not: most runs have them. */
     static boolean isIndexed(RunState state) {
         return state != RunState.RUNNING && state != RunState.COMPLETED;
     }
 
-    /** The result as it is stored, null for none. */
+    /** Returns the encoded result, or null if the run has none. */
     static byte @Nullable [] result(RunRecord run) {
         return run.result() == null
                 ? null

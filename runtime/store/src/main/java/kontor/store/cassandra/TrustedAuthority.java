@@ -14,7 +14,7 @@ import kontor.sdk.KontorException;
 final class TrustedAuthority {
     private TrustedAuthority() {}
 
-    /** TLS for a file of PEM certificates; refused with KON-3007 when it has none. */
+    /** Returns a TLS context for a file of PEM certificates. Refused with KON-3007 if the file has none. */
     static SSLContext context(Path file) {
         try (var in = Files.newInputStream(file)) {
             var store = KeyStore.getInstance(KeyStore.getDefaultType());

@@ -9,7 +9,9 @@ import java.util.concurrent.CompletionStage;
 import kontor.kernel.port.Store.Claim;
 import org.jspecify.annotations.Nullable;
 
-/** Values of unique fields: whose each is. Changed conditionally only, so that one wins whoever asks at once. */
+/**
+ * The owners of the values of unique fields. All writes are conditional, so only one of several concurrent claims wins.
+ */
 final class UniqueTable {
     private final Cql cql;
     private final Retries retries;
@@ -26,7 +28,7 @@ final class UniqueTable {
                   WITH compaction = {'class': 'LeveledCompactionStrategy'}""");
     }
 
-    /** See {@link kontor.kernel.port.Store#claim}. Asked again when there was no answer: it comes to the same. */
+    /** See {@link kontor.kernel.port.Store#claim}. A claim is idempotent, so it is retried if there is no response. */
     CompletionStage<Optional<String>> claim(Claim claim) {
         return retries.retry(() -> cql.conditional(
                                 "INSERT INTO k_unique (noun, field, value, id, version) VALUES (?, ?, ?, ?, ?)"
@@ -60,12 +62,12 @@ final class UniqueTable {
                         claim.value(),
                         claim.id(),
                         claim.version()))
-                // When it was not ours any more, or newer, it is looked at once more.
+                // The claim has changed its owner or has a newer version: start again.
                 .thenCompose(
                         applied -> applied ? CompletableFuture.completedStage(Optional.<String>empty()) : claim(claim));
     }
 
-    /** Whose a value is, empty when nobody has claimed it. */
+    /** Returns the id of the entity that has claimed a value, or empty if none has. */
     CompletionStage<Optional<String>> owner(String noun, String field, String value) {
         return cql.serial("SELECT id FROM k_unique WHERE noun = ? AND field = ? AND value = ?", noun, field, value)
                 .thenApply(row -> row.map(found -> Objects.requireNonNull(found.getString(0), "a claim has an owner")));

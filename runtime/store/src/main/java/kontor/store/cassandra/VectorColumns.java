@@ -13,12 +13,12 @@ import java.util.regex.Pattern;
 import kontor.sdk.KontorException;
 
 /**
- * The columns of vectors in a noun's table: one for each length, made with its index when the first vector of that length is
- * kept. Vectors are kept with length 1 and compared by their product, which is their cosine then: an index of cosines takes a
- * vector without a direction into the log and never starts again.
+ * The vector columns of a noun's table: one for each length, created with its index when the first vector of that
+ * length is stored. Vectors are normalised and compared by dot product, which then equals their cosine. A cosine index
+ * is avoided: it would let a zero vector into the commit log, and then never start again.
  */
 final class VectorColumns {
-    /** The most lengths of a noun: each is another model. */
+    /** The maximum number of vector lengths of a noun. Each length belongs to another model. */
     static final int MAX_LENGTHS = 8;
 
     private static final Pattern NAME = Pattern.compile("_v([0-9]+)");
@@ -34,7 +34,7 @@ final class VectorColumns {
         return "_v" + length;
     }
 
-    /** The lengths that the noun's table has columns for. */
+    /** Returns the lengths for which the noun's table has columns. */
     List<Integer> lengths(NounTable table) {
         return metadata(table)
                 .map(found -> found.getColumns().values().stream()
@@ -46,7 +46,7 @@ final class VectorColumns {
                 .orElse(List.of());
     }
 
-    /** Whether the column of a length has its index, built or not: the two are made one after the other. */
+    /** Returns whether the column for a length has its index, built or not. The two are created one after the other. */
     boolean hasIndex(NounTable table, int length) {
         return metadata(table)
                 .flatMap(found -> found.getIndex(NounTables.indexName(table.relation(), name(length))))
@@ -60,7 +60,10 @@ final class VectorColumns {
                 .flatMap(keyspace -> keyspace.getTable(CqlIdentifier.fromInternal(table.relation())));
     }
 
-    /** Makes the column and index for a length where they are missing. Refused with KON-3017 when there are too many already. */
+    /**
+     * Creates the column and index for a length if they are missing. Refused with KON-3017 if there are too many
+     * lengths.
+     */
     CompletionStage<Void> ensure(NounTable table, int length) {
         var known = lengths(table);
         if (hasIndex(table, length)) {

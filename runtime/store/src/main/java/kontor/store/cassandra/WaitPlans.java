@@ -10,7 +10,10 @@ import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.shard.ShardEvent.Awaiting;
 import org.jspecify.annotations.Nullable;
 
-/** Plans the waits for messages: by type for whoever accepts one, by shard for its recovery. */
+/**
+ * Plans the changes of waits for messages. A wait is stored by type, for the node that accepts a message, and by shard,
+ * for recovery.
+ */
 final class WaitPlans {
     private static final int SPARE = 64;
     private static final byte[] EMPTY = {};
@@ -21,7 +24,7 @@ final class WaitPlans {
     private final Map<String, BitSet> taken = new HashMap<>();
     private final Map<Wait, byte @Nullable []> pending = new LinkedHashMap<>();
 
-    /** Where a wait is: its slot among those of a type and this shard. */
+    /** The location of a wait: its slot among this shard's waits for a type. */
     private record Wait(String type, int slot) {}
 
     WaitPlans(int shard, Slots slots) {
@@ -33,13 +36,13 @@ final class WaitPlans {
         return run + "." + step;
     }
 
-    /** The run of a name; the name itself for what is none. */
+    /** Returns the run in a result of {@link #name}. A text without a step is returned unchanged. */
     static String run(String name) {
         int dot = name.lastIndexOf('.');
         return dot < 0 ? name : name.substring(0, dot);
     }
 
-    /** A wait that is in the tables. */
+    /** Loads a wait that is in the tables. */
     void load(Waiting wait, int slot) {
         waits.put(name(wait.run(), wait.step()), new Wait(wait.type(), slot));
         slots(wait.type()).set(slot);
@@ -70,7 +73,7 @@ final class WaitPlans {
         }
         var left = slots(wait.type());
         left.clear(wait.slot());
-        // Emptied for the next one to take; deleted when far more than needed, as in Slots.
+        // As in Slots: emptied for reuse, or deleted if far beyond the number in use.
         pending.put(wait, wait.slot() > 2 * left.cardinality() + SPARE ? null : EMPTY);
         slots.remove(SlotKind.WAIT, name(run, step));
     }

@@ -5,16 +5,16 @@ import java.util.concurrent.CompletionStage;
 import kontor.kernel.port.Write;
 
 /**
- * How a shard's writes become changes of rows. One for each time that the shard is owned, so that what it remembers of rows is
- * true: nobody else changes them meanwhile. Used by one batch at a time.
+ * Turns a shard's writes into row changes. Each ownership of the shard has its own planner, so the planner's cache is
+ * accurate: no other node changes the rows in the meantime. Used by one batch at a time.
  */
 interface WritePlanner {
-    /** Reads what is needed to plan these writes and is not in memory. */
+    /** Reads the data that is needed to plan these writes and is not cached. */
     CompletionStage<Void> prepare(List<Write> writes);
 
     /**
-     * The changes that a write comes to, given what was planned before. A write that breaks the order is refused with KON-3009,
-     * and nothing in memory has changed then.
+     * Returns the changes for a write, given the writes planned before it. A write that is out of order is refused with
+     * KON-3009, and leaves the cache unchanged.
      */
     List<CqlChange> plan(Write write);
 }

@@ -11,7 +11,7 @@ import kontor.kernel.entity.EntityState;
 import kontor.kernel.where.Filter;
 import org.jspecify.annotations.Nullable;
 
-/** What was acknowledged, to be found in the store again, whole. */
+/** Collects acknowledged writes, and checks that the store has each of them completely. */
 final class AcknowledgedWrites {
     private static final int LAST = 20;
     private final Map<String, Long> entities = new HashMap<>();
@@ -32,7 +32,7 @@ final class AcknowledgedWrites {
         return stage.toCompletableFuture().join();
     }
 
-    /** Checks that everything is there, and nothing by halves. Whoever checks owns the shards. */
+    /** Checks that every write is stored, and none partially. The checking store must own the shards. */
     synchronized void check(CassandraStore store, String about) {
         assertThat(entities).as(about).isNotEmpty();
         assertThat(shards).as(about).isNotEmpty();

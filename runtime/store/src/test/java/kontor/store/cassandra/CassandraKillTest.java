@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Timeout;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writers are killed, and Cassandra is: what was acknowledged is there, and nothing by halves. */
-// Far more than it takes: a write that is never answered must not hold the build for ever.
+/** Kills writers and Cassandra: every acknowledged write survives, and no write is partial. */
+// Far longer than the test takes: a write that never completes must not block the build forever.
 @Timeout(600)
 @Tag("slow")
 final class CassandraKillTest {
@@ -68,7 +68,7 @@ final class CassandraKillTest {
             for (int i = 0; i < lines; i++) {
                 promises.acknowledged(out.readLine());
             }
-            // By its handle: the process itself would close the stream that still holds lines.
+            // Through the handle: Process would close the stream, which still holds lines.
             process.toHandle().destroyForcibly();
             rest(out);
         } finally {
@@ -88,7 +88,7 @@ final class CassandraKillTest {
         }
     }
 
-    /** No write fails: those that were under way wait until it answers again. */
+    /** No write fails: writes in progress wait until Cassandra responds again. */
     @Test
     void whatWasAcknowledgedSurvivesCassandra() throws Exception {
         assumeTrue(System.getProperty("kontor.cassandra.port") == null, "somebody else's Cassandra is not killed");
@@ -101,7 +101,7 @@ final class CassandraKillTest {
             var writer = Thread.ofPlatform().start(() -> write(writes));
             await(acknowledged, 50 + random.nextInt(LINES));
             server.kill();
-            // With the writes that were under way, and no others.
+            // Only the writes that were already in progress wait for the restart.
             server.start();
             await(acknowledged, acknowledged.get() + LINES);
             writer.interrupt();

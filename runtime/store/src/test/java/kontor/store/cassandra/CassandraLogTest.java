@@ -14,7 +14,7 @@ import kontor.store.cassandra.LogStorage.Owner;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the protocol asks of Cassandra, asked of a real one. */
+/** Tests the protocol's storage operations against a real Cassandra. */
 @Tag("slow")
 final class CassandraLogTest {
     private static final int SHARD = 3;
@@ -70,7 +70,7 @@ final class CassandraLogTest {
     void ofTwoNodesThatWereGrantedOneEpochOnlyOneKeepsIt() {
         var other = new CassandraLog(cql, new EntryApplier(cql, ShardTables.ALL), metrics);
         assertThat(await(log.claim(SHARD, Owner.NONE))).isTrue();
-        // As replicas that have taken the row over without hearing of the claim.
+        // Simulates replicas that have taken over the row without hearing of the claim.
         await(cql.runIf("DELETE FROM k_owner WHERE shard = ? IF EXISTS", SHARD));
         assertThat(await(other.claim(SHARD, Owner.NONE))).isTrue();
 

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What is done to a cluster's store now and then: it is checked, and its rows are made anew. */
+/** Tests the maintenance of a cluster's store: verification, and rebuilding rows. */
 @Tag("slow")
 class CassandraMaintenanceTest {
     /** Before. */
@@ -101,7 +101,7 @@ class CassandraMaintenanceTest {
                         .filteredOn(column -> column.noun().equals(name))
                         .isNotEmpty()
                         .allMatch(NounTables.Column::ready);
-                // A text is no decimal: what does not fit is left out, and the index is there.
+                // A text does not fit a decimal column, so it is omitted; and the index works.
                 assertThat(await(store.entity(name, "a"))
                                 .orElseThrow()
                                 .state()

@@ -34,8 +34,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A keyspace on three Cassandra nodes, of which any may fail; they let in who logs in and speaks TLS. Three of them need some 40 s to
- * start on two cores, so this is for {@code -Dkontor.chaos=long}.
+ * A keyspace on three Cassandra nodes that require a login and TLS, and of which any may fail. They need about 40 s to
+ * start on two cores, so this test runs with {@code -Dkontor.chaos=long}.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @EnabledIfSystemProperty(named = "kontor.chaos", matches = "long")
@@ -61,7 +61,7 @@ final class CassandraRingTest {
         SSLContext.setDefault(trusting(keys.trusting("cassandra")));
         ring = CassandraServer.ring(folder, NODES, new Guard(key, KeyStores.PASSWORD));
         ring.forEach(CassandraServer::start);
-        // The roles, too, are wherever the data are.
+        // The roles are replicated like the data.
         try (var session = Sessions.open(settings(ROLE, Tls.ON), null)) {
             Schema.change(
                     session, "ALTER KEYSPACE system_auth WITH replication = " + COPIES.cql(CassandraServer.DATACENTER));
@@ -127,7 +127,7 @@ final class CassandraRingTest {
         });
     }
 
-    /** Each node fails once, for a while: no write fails, and all that was acknowledged is there. */
+    /** Each node fails once, for a while: no write fails, and every acknowledged write survives. */
     @Test
     void anyNodeMayFail() throws Exception {
         var promises = new AcknowledgedWrites();

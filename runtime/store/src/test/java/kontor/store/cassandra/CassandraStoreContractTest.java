@@ -16,7 +16,7 @@ import kontor.testkit.contract.StoreFixtures;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The cluster's store does what every store must do. */
+/** Runs the contract of all stores against Cassandra. */
 @Tag("slow")
 final class CassandraStoreContractTest extends StoreContract implements PlainJournalContract {
     @Override
@@ -34,7 +34,7 @@ final class CassandraStoreContractTest extends StoreContract implements PlainJou
         return "long".equals(System.getProperty("kontor.chaos")) ? usual : usual / 5;
     }
 
-    /** Here it is the store that says which epoch is on. */
+    /** On Cassandra, the store decides which epoch is current. */
     @Test
     @Override
     public void anEpochThatIsOverWritesNothing() {

@@ -12,11 +12,11 @@ import java.util.List;
 import kontor.kernel.port.Meters;
 import kontor.testkit.cassandra.CassandraServer;
 
-/** Writes until it is killed, and says what was acknowledged; in a process of its own, with the port and a seed. */
+/** A separate process that writes until it is killed, and prints the acknowledgements. Takes the port and a seed. */
 public final class CassandraVictim {
     private CassandraVictim() {}
 
-    /** Runs. */
+    /** Writes until the process is killed. */
     public static void main(String[] arguments) throws Exception {
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[0]));
         var settings = CassandraSettings.of(List.of(address), CassandraServer.DATACENTER, Keyspace.NAME);

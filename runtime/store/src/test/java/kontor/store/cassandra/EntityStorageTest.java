@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the contract does not see of entities in Cassandra: other types, bounds, the vectors' index. */
+/** Tests entity storage beyond the contract: changed types, limits, and the vector index. */
 @Tag("slow")
 final class EntityStorageTest {
     record First(String id, String worth) {}
@@ -46,7 +46,7 @@ final class EntityStorageTest {
     @BeforeEach
     void empty() {
         cql = new Cql(Keyspace.emptied());
-        // After the emptying, whose deletions have timestamps, too.
+        // Later than the timestamps of the deletes that emptied the keyspace.
         stamp = System.currentTimeMillis() * 1_000;
     }
 
@@ -99,7 +99,7 @@ final class EntityStorageTest {
                 .isFalse();
         assertThat(await(reads.ids(name, where(second, "{'worth':2.5}"), null, 10)))
                 .containsExactly("b");
-        // A text is no decimal: what does not fit is left out.
+        // A text does not fit a decimal column, so it is omitted.
         assertThat(await(reads.ids(name, where(second, "{'worth':null}"), null, 10)))
                 .containsExactly("a");
         assertThat(open(second).stale()).isEmpty();
@@ -143,7 +143,7 @@ final class EntityStorageTest {
     @Test
     void theVectorsIndexFindsTheNearestAndWhatItCannotFilterIsReadAfterwards() {
         var nouns = open(THING);
-        // Of any number of rows the index is asked, for four candidates, then for eight.
+        // The index is queried for any number of rows: for four candidates, then for eight.
         var meanings = new CassandraEmbeddings(cql, nouns, new NearestRows.Limits(0, 4, 8, 1_000));
         for (int i = 0; i < 40; i++) {
             write(nouns, StoreFixtures.created("t" + i, "{'id':'t','views':" + i + ",'weight':" + i % 20 + "}", 1));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** How changes are carried out, in a table that has a column of each type. */
+/** Applies changes to a table that has a column of each type. */
 @Tag("slow")
 final class EntryApplierTest {
     private final CqlSession session = Keyspace.emptied();

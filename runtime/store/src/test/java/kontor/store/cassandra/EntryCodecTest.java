@@ -109,7 +109,7 @@ final class EntryCodecTest {
             var wrong = bytes.clone();
             wrong[i] = (byte) 0xff;
             seal(wrong);
-            // Nothing but a refusal of ours, or another entry.
+            // The only outcomes are a KontorException or another entry.
             var failure = catchThrowableOfType(RuntimeException.class, () -> EntryCodec.decode(ByteBuffer.wrap(wrong)));
             assertThat(failure)
                     .satisfiesAnyOf(

@@ -32,7 +32,7 @@ class IndexFilterTest {
         return IndexFilter.of(THING, filter(json));
     }
 
-    /** As text: alternatives by |, what holds together by &. */
+    /** Describes the index filter as text: | separates alternatives, and & joins restrictions. */
     private static String describe(String json) {
         var where = where(json);
         var found = where.ids() != null
@@ -63,7 +63,7 @@ class IndexFilterTest {
         assertThat(describe("{'name':'a','views':{'$gte':1,'$lt':9}}")).isEqualTo("_k_name=a & views>=1 & views<=8");
     }
 
-    /** Cassandra refuses two equalities of a column, two bounds on one side, and an equality beside a bound. */
+    /** Cassandra rejects two equalities on a column, two bounds on one side, and an equality together with a bound. */
     @Test
     void ofAColumnOneEqualityOrOneBoundOnEachSideIsAsked() {
         assertThat(describe("{'$and':[{'views':{'$gt':3}},{'views':{'$gte':7}},{'views':{'$lt':9}},{'views':{'$lt':8}}]}"))
@@ -172,7 +172,7 @@ class IndexFilterTest {
         var after = NounTables.of(List.of(StoreFixtures.THING), known);
         assertThat(after.stale()).containsExactly("Thing");
         assertThat(IndexFilter.of(after.get("Thing"), filter("{'name':'a'}")).isFullScan()).isTrue();
-        // The column's own index is made of what is there.
+        // An index on the field's own column is built from the existing values.
         assertThat(IndexFilter.of(after.get("Thing"), filter("{'views':1}")).isFullScan()).isFalse();
         after.get("Thing").markReady();
         assertThat(IndexFilter.of(after.get("Thing"), filter("{'name':'a'}")).isFullScan()).isFalse();
@@ -185,7 +185,7 @@ class IndexFilterTest {
                         KontorException.class, e -> assertThat(e.code()).isEqualTo("KON-3430"));
     }
 
-    /** What is asked of indexes never leaves out a row that matches, and is exact where it says so. */
+    /** The index filter never omits a matching row, and is exact whenever it claims to be. */
     @Test
     void whatIsAskedFindsAllThatMatches() {
         long seed = Long.getLong("kontor.seed", System.nanoTime());

@@ -54,7 +54,7 @@ final class IndexesTest {
         return CassandraStore.over(session, false, Keyspace.settings(), List.of(noun), SHARDS, Meters.NONE);
     }
 
-    // Rows alone, without their histories, which would take ten times as long.
+    // Only rows: their histories would take ten times as long.
     private void fill(String noun, int rows) {
         var tables = new EntryApplier(new Cql(session), ShardTables.ALL);
         var kept = EntityPlans.metadataCells(created("t", "{'id':'t'}", 1).after(), 1);
@@ -80,7 +80,7 @@ final class IndexesTest {
         try (var store = over(SpyingSession.session(session, asked::add), noun(name, Plain.class))) {
             fill(name, ROWS);
             store.adopt(List.of(noun(name, Keyed.class)));
-            // Until the index is built, and answers all of it.
+            // Until the index is built and answers the whole query.
             do {
                 asked.clear();
                 assertThat(await(store.ids(name, SEEN, null, 2))).containsExactly("t-0010", "t-0011");
@@ -94,7 +94,7 @@ final class IndexesTest {
         return query.contains("\"views\" >=") || query.contains(" ANN OF ");
     }
 
-    /** Indexes answer so many more queries, and then fail as Cassandra's do while they are built. */
+    /** Indexes answer this many more queries, and then fail as Cassandra's do while they are being built. */
     private CqlSession building(AtomicInteger answers) {
         var node = session.getMetadata().getNodes().values().iterator().next();
         return SpyingSession.session(session, query -> {

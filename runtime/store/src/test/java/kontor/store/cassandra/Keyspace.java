@@ -20,12 +20,12 @@ import kontor.store.cassandra.CassandraSettings.Replication;
 import kontor.testkit.cassandra.CassandraServer;
 import kontor.testkit.contract.StoreFixtures;
 
-/** The keyspace of this process's tests: made once, since that takes seconds, and emptied before each use. */
+/** The keyspace for this process's tests: created once, since that takes seconds, and emptied before each use. */
 final class Keyspace {
-    // Written with timestamps that are no times (as nouns' vectors are), or conditionally: a deletion would not fit
-    // between.
+    // These tables are written conditionally, or with timestamps that are not times (like the nouns' vectors), so a
+    // timestamped delete would not work.
     private static final Set<String> TRUNCATED = Set.of("k_owner", "k_mark", "k_unique", "k_journal");
-    // What the schema itself is; no rows of a store.
+    // These tables describe the schema, and hold no data of a store.
     private static final Set<String> KEPT = Set.of("k_meta", "k_column");
 
     // Deleted partitions slow down every scan of their table: with more than this, the table is truncated.
@@ -43,7 +43,7 @@ final class Keyspace {
         return settings(NAME);
     }
 
-    /** Settings with patience: a build's machine may be very busy. */
+    /** Returns settings with a long timeout, because a build machine may be very busy. */
     static CassandraSettings settings(String keyspace) {
         var usual =
                 CassandraSettings.of(List.of(CassandraServer.shared().address()), CassandraServer.DATACENTER, keyspace);
@@ -59,14 +59,14 @@ final class Keyspace {
                 true);
     }
 
-    /** A session in the keyspace, with the store's tables, which are empty. To be shared; not to be closed. */
+    /** Empties the store's tables, and returns the shared session, which must not be closed. */
     static CqlSession emptied() {
         var session = Shared.SESSION;
         empty(session);
         return session;
     }
 
-    /** An empty store over the keyspace. */
+    /** Returns an empty store in the keyspace. */
     static CassandraStore store(List<NounModel> nouns, int shards) {
         return CassandraStore.over(emptied(), false, settings(), nouns, shards, Meters.NONE);
     }
@@ -76,7 +76,7 @@ final class Keyspace {
     }
 
     private static void empty(CqlSession session) {
-        // After all that was written, and before all that will be.
+        // Later than all past writes, and earlier than all future ones.
         long stamp = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()) + 2_000;
         var tables = session.execute(SimpleStatement.newInstance(
                 "SELECT table_name FROM system_schema.tables WHERE keyspace_name = ?",

@@ -3,7 +3,7 @@ package kontor.store.cassandra;
 import com.datastax.oss.driver.api.core.CqlSession;
 import java.lang.reflect.Proxy;
 
-/** Cassandra for tests in which nothing may be asked of it. */
+/** A stand-in for tests that must not send any request to Cassandra. */
 final class NoCassandra {
     private NoCassandra() {}
 

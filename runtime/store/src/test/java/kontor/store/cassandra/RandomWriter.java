@@ -21,8 +21,8 @@ import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 
 /**
- * Owns all shards and writes entities and records, many at once. Says what was acknowledged, {@code E key version} and
- * {@code S shard sequence}, and what failed, {@code FAILED …}.
+ * Owns all shards, and writes entities and records concurrently. Reports acknowledgements as {@code E key version} and
+ * {@code S shard sequence}, and failures as {@code FAILED …}.
  */
 final class RandomWriter {
     static final int KEYS = 20;
@@ -50,7 +50,7 @@ final class RandomWriter {
         }
     }
 
-    /** One more write, as soon as there is room. */
+    /** Starts one more write, as soon as there is room. */
     void writeOne() throws InterruptedException {
         if (random.nextBoolean()) {
             entity(random.nextInt(KEYS));
@@ -59,7 +59,7 @@ final class RandomWriter {
         }
     }
 
-    /** Waits for what is under way. */
+    /** Waits for the writes in progress. */
     void settle() throws InterruptedException {
         room.acquire(IN_FLIGHT);
         room.release(IN_FLIGHT);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
-/** What the doctor says of Cassandra's own settings. */
+/** Tests the doctor's warnings about Cassandra's own settings. */
 @Tag("slow")
 final class ServerSettingsTest {
     @Test

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Several nodes take one another for gone, pause, wake up and die, over a storage that answers late or never. Whatever happens:
- * what was acknowledged counts, once and in order, and the rows are what the log comes to.
+ * Several nodes consider each other dead, pause, resume and die, over a storage that responds late or never. Whatever
+ * happens, each acknowledged write counts once and in order, and the rows equal the result of the log.
  */
 @Tag("slow")
 final class ShardLogTest {
@@ -28,13 +28,15 @@ final class ShardLogTest {
     private static final int NODES = 3;
     private static final int STEPS = 400;
     private static final int ROWS = 4;
-    // Every so many writes break the order.
+    // One write in this many is out of order.
     private static final int UNLUCKY = 13;
 
     /** A value for one of a few rows. */
     private record Put(int number) implements Write {}
 
-    /** Row by row, last value wins; what nobody must see is what an owner remembers of another's time. */
+    /**
+     * A planner in which the last value of a row wins, and which refuses some writes as out of order.
+     */
     private static final class Rows implements WritePlanner {
         @Override
         public CompletionStage<Void> prepare(List<Write> writes) {
@@ -51,7 +53,7 @@ final class ShardLogTest {
         }
     }
 
-    /** A node: it owns the shard from time to time, and writes when it thinks that it does. */
+    /** A node that owns the shard from time to time, and writes while it believes that it does. */
     private static final class Node {
         final Client client;
         final ShardLog log;
@@ -121,7 +123,7 @@ final class ShardLogTest {
             }
         }
 
-        // Everybody wakes, one owns the shard for good, and all that is under way comes to its end.
+        // All nodes resume, one owns the shard permanently, and everything in progress completes.
         void end() {
             storage.calm();
             nodes.forEach(node -> node.client.resume());
@@ -157,7 +159,7 @@ final class ShardLogTest {
             acknowledged += history.acknowledged.size();
             fenced += history.next - 1 - history.acknowledged.size();
         }
-        // The histories are worth something only when both happen.
+        // The histories prove something only if both cases occur.
         assertThat(acknowledged).isGreaterThan(HISTORIES * 5);
         assertThat(fenced).isGreaterThan(HISTORIES);
     }

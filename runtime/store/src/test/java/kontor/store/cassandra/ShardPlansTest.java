@@ -26,7 +26,7 @@ import kontor.sdk.KontorException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a shard's records come to: which rows, and how many; the reading back is {@code ShardContract}'s. */
+/** Tests which rows a shard's records change, and how many. {@code ShardContract} tests reading them back. */
 class ShardPlansTest {
     private final ShardPlans plans = new ShardPlans(3, NoCassandra.cql(), new EntityPlans(3, NoCassandra.cql(), null));
     private long sequence;
@@ -156,7 +156,7 @@ class ShardPlansTest {
         assertThat(second).noneMatch(change -> change.table().equals(ShardTables.HAS));
     }
 
-    // --- parked runs
+    // --- suspended runs
 
     @Test
     void aRunThatSleepsIsAmongWhatIsDueUntilItWakes() {
@@ -170,7 +170,7 @@ class ShardPlansTest {
                 .extracting(CqlChange::kind)
                 .containsExactlyInAnyOrder(CqlChange.Kind.DELETE, CqlChange.Kind.INSERT);
         var awake = plan(new ShardEvent.Moved(run.with(RunState.RUNNING, null, null, null, null)));
-        // The bucket has nothing left, and goes as a whole.
+        // The bucket is empty, and is deleted as a whole.
         assertThat(awake)
                 .filteredOn(change -> change.table().equals(ShardTables.DUE))
                 .singleElement()

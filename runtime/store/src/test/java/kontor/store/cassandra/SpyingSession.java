@@ -13,7 +13,9 @@ import java.util.function.Consumer;
 final class SpyingSession {
     private SpyingSession() {}
 
-    /** The watcher gets each statement's text; if it throws a failure of the driver, that is the answer. */
+    /**
+     * Passes each statement's text to the watcher. If the watcher throws a driver exception, the request fails with it.
+     */
     static CqlSession session(CqlSession real, Consumer<String> watcher) {
         return (CqlSession) Proxy.newProxyInstance(
                 SpyingSession.class.getClassLoader(), new Class<?>[] {CqlSession.class}, (_, method, arguments) -> {

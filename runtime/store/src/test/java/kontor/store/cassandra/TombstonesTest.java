@@ -35,7 +35,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
-/** More deleted rows than Cassandra passes in one read. At its usual threshold: {@code -Dkontor.tombstones=100000}. */
+/**
+ * More tombstones than Cassandra tolerates in one read. For its default threshold: {@code -Dkontor.tombstones=100000}.
+ */
 @Tag("slow")
 @Timeout(600)
 @DisabledIfSystemProperty(named = "kontor.cassandra.port", matches = ".+", disabledReason = "changes its settings")

@@ -43,7 +43,7 @@ class TrustedAuthorityTest {
                 .hasMessageContaining("ca.crt");
     }
 
-    // What a client and a server with this key agree on.
+    // Returns the protocol that the client agrees on with a server that has this key.
     private static String protocol(SSLContext client, Path key) throws Exception {
         var keys = KeyStore.getInstance(key.toFile(), KeyStores.PASSWORD.toCharArray());
         var managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());

@@ -15,12 +15,12 @@ import java.util.function.Supplier;
 import kontor.sdk.KontorException;
 
 /**
- * A log storage that behaves as badly as a network may: what is asked takes effect at some later moment, is answered later
- * still, out of order, or never (then it fails with KON-3502, whether it took effect or not). One random number generator decides
- * everything, so a seed is a history.
+ * A log storage that behaves as badly as a network may. A request takes effect at some later moment. Its response comes
+ * later still, out of order, or never; then the request fails with KON-3502, whether or not it took effect. One random
+ * number generator decides everything, so a seed determines a history.
  */
 final class UnreliableLog {
-    /** Entries that are read and deleted together. */
+    /** The number of entries that are read and deleted together. */
     static final int BUCKET = 2;
 
     private final Random random;
@@ -47,12 +47,12 @@ final class UnreliableLog {
         this.random = random;
     }
 
-    /** From now on everything that is asked is answered. */
+    /** Makes the storage respond to every request from now on. */
     void calm() {
         calm = true;
     }
 
-    /** Lets one thing happen; false when nothing is under way. */
+    /** Runs one pending action. Returns false if none is pending. */
     boolean step() {
         if (pending.isEmpty()) {
             return false;
@@ -68,7 +68,7 @@ final class UnreliableLog {
         return result;
     }
 
-    /** What the log comes to: the values of its entries that count, in order. */
+    /** Returns the values of the entries that count, in order. */
     List<Object> counted() {
         return ShardLog.entriesThatCount(owner.epochStarts(), 0, List.copyOf(log.values())).stream()
                 .flatMap(entry -> entry.changes().stream())
@@ -76,7 +76,10 @@ final class UnreliableLog {
                 .toList();
     }
 
-    /** A node's way to the storage. While it is paused, nothing reaches the node; what it has sent still takes effect. */
+    /**
+     * A node's connection to the storage. While it is paused, nothing reaches the node, but sent requests still take
+     * effect.
+     */
     final class Client implements LogStorage, ShardLog.Environment {
         private final List<Runnable> held = new ArrayList<>();
         private boolean paused;
@@ -92,7 +95,7 @@ final class UnreliableLog {
             held.clear();
         }
 
-        /** Dies: nothing reaches it any more. */
+        /** Kills the node: nothing reaches it any more. */
         void kill() {
             dead = true;
         }
@@ -153,7 +156,7 @@ final class UnreliableLog {
                 if (owner.epoch() != epoch) {
                     return false;
                 }
-                // The simulation checks all entries at its end, so it keeps what a real storage may forget.
+                // The simulation checks all entries at its end, so it retains the starts that a real storage may drop.
                 var all = new TreeMap<>(owner.epochStarts());
                 all.putAll(epochStarts);
                 owner = new Owner(epoch, all);
@@ -219,7 +222,7 @@ final class UnreliableLog {
                         return null;
                     })
                     .thenCompose(_ -> send(() -> {
-                        // Remembered for the end, when all entries are checked.
+                        // Only marked as deleted, because all entries are checked at the end.
                         deleted.add((at.sequence() + 1) / BUCKET - 1);
                         return null;
                     }));

@@ -6,7 +6,7 @@ import java.util.List;
 import kontor.testkit.cassandra.CassandraServer.Guard;
 import org.jspecify.annotations.Nullable;
 
-/** How a Cassandra of tests is set up: little memory, all on loopback. */
+/** The configuration of a Cassandra for tests: little memory, and everything on loopback. */
 final class CassandraConfig {
     static final String LOGBACK = """
             <configuration>
@@ -131,7 +131,7 @@ final class CassandraConfig {
                 : yaml + GUARDED.replace("KEYS", guard.keyStore().toString()).replace("PASSWORD", guard.password());
     }
 
-    /** What the virtual machine is given. */
+    /** Returns the options of Cassandra's JVM. */
     static List<String> jvm(Path folder, int jmxPort) {
         var options = new ArrayList<String>();
         EXPORTS.forEach(name -> options.addAll(List.of("--add-exports", name + "=ALL-UNNAMED")));
@@ -143,7 +143,7 @@ final class CassandraConfig {
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:-BytecodeVerificationRemote",
                 "-XX:+ExitOnOutOfMemoryError",
-                // Tests are over before the second compiler has paid off.
+                // Tests end before the optimising compiler has paid off.
                 "-XX:TieredStopAtLevel=1",
                 "-Djdk.attach.allowAttachSelf=true",
                 "-Dio.netty.tryReflectionSetAccessible=true",
@@ -159,7 +159,8 @@ final class CassandraConfig {
                 "-Dcassandra.skip_wait_for_gossip_to_settle=0",
                 "-Dcassandra.disable_mlock=true",
                 "-Dcassandra.load_ring_state=false",
-                // Else each CREATE and TRUNCATE flushes a dozen tables. CassandraServer flushes them before a kill.
+                // Otherwise each CREATE and TRUNCATE flushes a dozen tables. CassandraServer flushes them before a
+                // kill.
                 "-Dcassandra.unsafesystem=true",
                 "-Dcassandra.test.flush_local_schema_changes=false",
                 // On loopback only.

@@ -25,20 +25,22 @@ import kontor.testkit.FreePorts;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A real Cassandra as a process of its own, on loopback and free ports, with its data in a folder of its own.
+ * A real Cassandra in a separate process, on free loopback ports, with its data in its own folder.
  *
- * <p>Its jars come from Maven: the build writes their class path into {@code target/cassandra.classpath} (see the plugin
- * {@code maven-antrun-plugin} in the root {@code pom.xml}); they are not on the tests' class path. Cassandra 5 needs a JDK 17.
+ * <p>Its jars come from Maven: the build writes their class path into {@code target/cassandra.classpath} (see
+ * {@code maven-antrun-plugin} in the root {@code pom.xml}). They are not on the tests' class path. Cassandra 5 needs a
+ * JDK 17.
  *
- * <p>It ends with the process that started it, however that one ends: a shell beside it waits for the end of its input.
+ * <p>The server ends with the process that started it, however that process ends: a watchdog shell kills the server
+ * when its input is closed.
  */
 public final class CassandraServer implements AutoCloseable {
-    /** The name of the one datacenter. */
+    /** The name of the only datacenter. */
     public static final String DATACENTER = "datacenter1";
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(180);
     private static final long PAUSE_MILLIS = 50;
-    // The shell kills what it started as soon as nobody holds the other end of its input.
+    // The shell kills the server as soon as the other end of the shell's input is closed.
     private static final String WATCHED = """
             "$@" >"$OUT" 2>&1 </dev/null &
             echo $!
@@ -53,12 +55,12 @@ public final class CassandraServer implements AutoCloseable {
     private @Nullable ProcessHandle server;
     private int jmxPort;
 
-    /** Where it is: the ports for clients, for other servers, of the first server of its ring, and its token. */
+    /** A server's ports, for clients and for other servers; the port of its ring's first server; and its token. */
     record Place(int port, int storagePort, int seedPort, long token) {}
 
     /**
-     * Who is let in: clients speak TLS with the key in a PKCS12 key store, and log in, at first as {@code cassandra} with the
-     * password {@code cassandra}.
+     * Access control: clients connect with TLS and log in, initially as {@code cassandra} with the password
+     * {@code cassandra}. The server's key is in a PKCS12 key store.
      */
     public record Guard(Path keyStore, String password) {}
 
@@ -69,8 +71,8 @@ public final class CassandraServer implements AutoCloseable {
     }
 
     /**
-     * The one that all tests of this process share, started when it is first asked for. To try something out again and again,
-     * start one beforehand and name its port of loopback: {@code -Dkontor.cassandra.port=9042}.
+     * Returns the server that all tests of this process share, and starts it on first use. For repeated runs, start a
+     * server beforehand and name its loopback port: {@code -Dkontor.cassandra.port=9042}.
      */
     public static CassandraServer shared() {
         return Shared.SERVER;
@@ -100,18 +102,18 @@ public final class CassandraServer implements AutoCloseable {
         }
     }
 
-    /** One of its own, not started yet, with its data in a folder. */
+    /** Creates a separate server with its data in a folder, and does not start it. */
     public static CassandraServer create(Path folder) {
         return ring(folder, 1, null).getFirst();
     }
 
-    /** A ring of servers, not started yet, with their data in folders of their own; to be started in order. */
+    /** Creates a ring of servers, each with its own data folder. The caller starts them, in order. */
     public static List<CassandraServer> ring(Path folder, int count, @Nullable Guard guard) {
         int seed = FreePorts.one();
         var ring = new ArrayList<CassandraServer>();
         for (int i = 0; i < count; i++) {
             var own = count == 1 ? folder : folder.resolve("cassandra-" + i);
-            // Each has the same share of the tokens.
+            // Each server has an equal share of the tokens.
             long token = i * (Long.MAX_VALUE / count * 2);
             var place = new Place(FreePorts.one(), i == 0 ? seed : FreePorts.one(), seed, token);
             ring.add(new CassandraServer(own, place, guard));
@@ -119,22 +121,22 @@ public final class CassandraServer implements AutoCloseable {
         return ring;
     }
 
-    /** The folder of its files; the working directory for a server that was started beforehand. */
+    /** Returns the server's folder, or the working directory for a server that was started beforehand. */
     public Path folder() {
         return folder;
     }
 
-    /** Where its clients connect. */
+    /** Returns the address for clients. */
     public InetSocketAddress address() {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), place.port());
     }
 
-    /** Starts it, on the data that are in its folder, and waits until it takes connections. */
+    /** Starts the server on the data in its folder, and waits until it accepts connections. */
     public void start() {
         start(List.of());
     }
 
-    /** Starts it with more JVM flags, which win over the usual ones, and returns its process. */
+    /** Starts the server with extra JVM flags, which override the defaults, and returns its process. */
     public ProcessHandle start(List<String> flags) {
         try {
             launch(flags);
@@ -170,14 +172,14 @@ public final class CassandraServer implements AutoCloseable {
         builder.environment().put("OUT", out().toString());
         var started = builder.start();
         shell = started;
-        // Not closed: the shell would see its end.
+        // The reader is not closed: the shell would notice.
         var pid = started.inputReader(StandardCharsets.UTF_8).readLine();
         server = ProcessHandle.of(Long.parseLong(pid))
                 .orElseThrow(() -> new IOException("Cassandra ended at once: " + tail()));
     }
 
     /**
-     * Changes a setting while it runs, as {@code nodetool} does, and returns the value before.
+     * Changes a setting of the running server, as {@code nodetool} does, and returns the previous value.
      *
      * @param bean {@code StorageService} or {@code StorageProxy}
      * @param attribute an attribute of that MBean, such as {@code TombstoneFailureThreshold}
@@ -208,7 +210,8 @@ public final class CassandraServer implements AutoCloseable {
         }
     }
 
-    // A start reads these before the commit log. The tests' own tables and Paxos state stay in the commit log alone.
+    // Cassandra reads these tables at startup, before the commit log. The tests' own tables and the Paxos state stay in
+    // the commit log only.
     private void flushSchema() {
         manage("StorageService", (beans, name) -> {
             String[] signature = {String.class.getName(), String[].class.getName()};
@@ -219,7 +222,7 @@ public final class CassandraServer implements AutoCloseable {
         });
     }
 
-    /** Ends it as {@code kill -9} does. It can be started again. */
+    /** Kills the server as {@code kill -9} does. It can be started again. */
     public void kill() {
         if (server != null) {
             flushSchema();
@@ -231,12 +234,12 @@ public final class CassandraServer implements AutoCloseable {
         close();
     }
 
-    /** Stops it where it is: it takes connections and answers nothing, until {@link #thaw}. */
+    /** Suspends the process: it accepts connections but does not respond, until {@link #thaw}. */
     public void freeze() {
         signal("STOP");
     }
 
-    /** Lets it go on. */
+    /** Resumes the process after {@link #freeze}. */
     public void thaw() {
         signal("CONT");
     }
@@ -258,7 +261,7 @@ public final class CassandraServer implements AutoCloseable {
         }
     }
 
-    /** Ends it; it can be started again. */
+    /** Stops the server. It can be started again. */
     @Override
     public void close() {
         if (shell == null) {

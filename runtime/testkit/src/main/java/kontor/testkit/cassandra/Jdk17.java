@@ -17,7 +17,7 @@ final class Jdk17 {
         return Path.of(System.getProperty("user.home")).resolve(path);
     }
 
-    /** The launcher of a JDK 17. */
+    /** Returns the {@code java} launcher of a JDK 17. */
     static Path java() {
         var homes = new ArrayList<Path>();
         for (var name : List.of("KONTOR_JAVA_17", "JAVA_17_HOME", "JAVA_HOME_17_X64")) {

@@ -1,4 +1,4 @@
-/** A real Cassandra for tests, as a process of its own. */
+/** Runs a real Cassandra for tests, in a separate process. Begin with {@link CassandraServer}. */
 @NullMarked
 package kontor.testkit.cassandra;
 
