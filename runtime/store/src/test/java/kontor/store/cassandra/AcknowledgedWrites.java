@@ -19,7 +19,7 @@ final class AcknowledgedWrites {
 
     /** Notes a line of {@link RandomWriter}. */
     synchronized void acknowledged(@Nullable String line) {
-        assertThat(line).as("what the writer said").isNotNull().doesNotStartWith("FAILED");
+        assertThat(line).as("the writer's output").isNotNull().doesNotStartWith("FAILED");
         var words = line.split(" ", -1);
         if (words[0].equals("E")) {
             entities.merge(words[1], Long.parseLong(words[2]), Math::max);

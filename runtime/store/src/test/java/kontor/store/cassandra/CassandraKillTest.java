@@ -30,13 +30,13 @@ final class CassandraKillTest {
     private static final int ROUNDS = 3;
     private static final int LINES = 400;
     private final CassandraServer server = CassandraServer.shared();
-    private final AcknowledgedWrites promises = new AcknowledgedWrites();
+    private final AcknowledgedWrites expected = new AcknowledgedWrites();
     private final long seed = Long.getLong("kontor.seed", System.nanoTime());
     private final Random random = new Random(seed);
 
     /** Each writer takes the shards from the one that was killed. */
     @Test
-    void whatWasAcknowledgedSurvivesItsWriter() throws Exception {
+    void acknowledgedWritesSurviveAKilledWriter() throws Exception {
         LOG.info("seed {} (set -Dkontor.seed to repeat)", seed);
         try (var store = Keyspace.store(List.of(THING), SHARDS)) {
             for (int round = 0; round < ROUNDS; round++) {
@@ -44,7 +44,7 @@ final class CassandraKillTest {
                 for (int shard = 0; shard < SHARDS; shard++) {
                     store.own(shard).toCompletableFuture().join();
                 }
-                promises.check(store, "round " + round + " of seed " + seed);
+                expected.check(store, "round " + round + " of seed " + seed);
             }
         }
     }
@@ -66,7 +66,7 @@ final class CassandraKillTest {
                 .start();
         try (var out = process.inputReader(StandardCharsets.UTF_8)) {
             for (int i = 0; i < lines; i++) {
-                promises.acknowledged(out.readLine());
+                expected.acknowledged(out.readLine());
             }
             // Through the handle: Process would close the stream, which still holds lines.
             process.toHandle().destroyForcibly();
@@ -82,7 +82,7 @@ final class CassandraKillTest {
         for (var line = out.readLine(); line != null; ) {
             var next = out.readLine();
             if (next != null) {
-                promises.acknowledged(line);
+                expected.acknowledged(line);
             }
             line = next;
         }
@@ -90,12 +90,12 @@ final class CassandraKillTest {
 
     /** No write fails: writes in progress wait until Cassandra responds again. */
     @Test
-    void whatWasAcknowledgedSurvivesCassandra() throws Exception {
+    void acknowledgedWritesSurviveAKilledCassandra() throws Exception {
         assumeTrue(System.getProperty("kontor.cassandra.port") == null, "somebody else's Cassandra is not killed");
         try (var store = Keyspace.store(List.of(THING), SHARDS)) {
             var acknowledged = new AtomicInteger();
             var writes = new RandomWriter(store, seed, line -> {
-                promises.acknowledged(line);
+                expected.acknowledged(line);
                 acknowledged.incrementAndGet();
             });
             var writer = Thread.ofPlatform().start(() -> write(writes));
@@ -107,7 +107,7 @@ final class CassandraKillTest {
             writer.interrupt();
             writer.join();
             writes.settle();
-            promises.check(store, "seed " + seed);
+            expected.check(store, "seed " + seed);
             assertThat(store.trouble()).isNull();
         }
     }

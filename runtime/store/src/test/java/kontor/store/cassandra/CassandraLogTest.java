@@ -39,7 +39,7 @@ final class CassandraLogTest {
     }
 
     @Test
-    void aShardIsClaimedByOne() {
+    void onlyOneClaimOfAnEpochSucceeds() {
         assertThat(await(log.owner(SHARD))).isEqualTo(Owner.NONE);
         assertThat(await(log.epoch(SHARD))).isZero();
         assertThat(await(log.claim(SHARD, Owner.NONE))).isTrue();
@@ -53,13 +53,13 @@ final class CassandraLogTest {
     }
 
     @Test
-    void anEpochIsOpenedWhileItIsTheShards() {
+    void anEpochCanBeOpenedOnlyWhileItIsCurrent() {
         await(log.claim(SHARD, Owner.NONE));
         var before = await(log.owner(SHARD));
         assertThat(await(log.open(SHARD, 1, Map.of(1L, 1L)))).isTrue();
         assertThat(await(log.owner(SHARD))).isEqualTo(new Owner(1, Map.of(1L, 1L)));
         assertThat(await(log.claim(SHARD, before)))
-                .as("by who has not seen its opening")
+                .as("by a node that has not seen its opening")
                 .isFalse();
         await(log.claim(SHARD, await(log.owner(SHARD))));
         assertThat(await(log.open(SHARD, 1, Map.of(1L, 9L)))).isFalse();
@@ -76,7 +76,7 @@ final class CassandraLogTest {
 
         assertThat(await(log.open(SHARD, 1, Map.of(1L, 1L)))).isFalse();
         assertThat(await(other.open(SHARD, 1, Map.of(1L, 1L)))).isTrue();
-        assertThat(await(other.open(SHARD, 1, Map.of(1L, 1L)))).as("asked again").isTrue();
+        assertThat(await(other.open(SHARD, 1, Map.of(1L, 1L)))).as("retried").isTrue();
         assertThat(await(log.epoch(SHARD))).isNotEqualTo(1);
         assertThat(await(other.epoch(SHARD))).isEqualTo(1);
     }
@@ -95,7 +95,7 @@ final class CassandraLogTest {
     }
 
     @Test
-    void entriesAreReadInOrderWhoeverWroteThem() {
+    void entriesOfAllEpochsAreReadInOrder() {
         var all = new ArrayList<LogEntry>();
         for (long sequence = 1; sequence <= 2 * CassandraLog.BUCKET + 3; sequence++) {
             all.add(entry(sequence, 1));
@@ -112,7 +112,7 @@ final class CassandraLogTest {
     }
 
     @Test
-    void anOlderMarkChangesNothing() {
+    void anOlderCheckpointChangesNothing() {
         assertThat(await(log.checkpoint(SHARD))).isEqualTo(Checkpoint.START);
         await(log.saveCheckpoint(SHARD, Checkpoint.START));
         assertThat(await(log.checkpoint(SHARD))).isEqualTo(Checkpoint.START);
@@ -122,7 +122,7 @@ final class CassandraLogTest {
     }
 
     @Test
-    void whatIsBeforeTheMarkIsDeletedByTheBucket() {
+    void entriesBeforeTheCheckpointAreDeletedByBucket() {
         for (long sequence = 1; sequence <= CassandraLog.BUCKET + 1; sequence++) {
             await(log.append(entry(sequence, 1)));
         }
@@ -135,7 +135,7 @@ final class CassandraLogTest {
     }
 
     @Test
-    void carryingOutAgainComesToTheSame() {
+    void applyingAnEntryIsIdempotent() {
         await(log.apply(entry(1, 1)));
         await(log.apply(new LogEntry(
                 SHARD, 2, 1, 5_000, List.of(CqlChange.delete("k_snapshot", List.of(cell("actor", "a")))))));

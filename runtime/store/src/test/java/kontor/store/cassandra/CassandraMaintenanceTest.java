@@ -58,7 +58,7 @@ class CassandraMaintenanceTest {
     }
 
     @Test
-    void aRowThatIsNotAsItsHistoryIsToldOfUntilItIsMadeAnew() {
+    void aRowThatDiffersFromItsHistoryIsReportedUntilItIsRebuilt() {
         var session = Keyspace.emptied();
         try (var store =
                 CassandraStore.over(session, false, Keyspace.settings(), List.of(THING), SHARDS, Meters.NONE)) {
@@ -83,7 +83,7 @@ class CassandraMaintenanceTest {
     }
 
     @Test
-    void nodesThatStartAtOnceMakeRowsAnewThatNeedIt() {
+    void nodesThatStartAtOnceRebuildStaleRows() {
         var session = Keyspace.emptied();
         var name = "Kept" + System.nanoTime();
         var before = noun(name, First.class);

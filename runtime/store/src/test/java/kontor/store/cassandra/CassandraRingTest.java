@@ -103,7 +103,7 @@ final class CassandraRingTest {
     }
 
     @Test
-    void onlyWhoLogsInAndSpeaksTlsIsLetIn() {
+    void clientsNeedALoginAndTls() {
         refused(settings(new Credentials("kontor", "not the secret"), Tls.ON));
         refused(settings(ROLE, Tls.OFF));
         try (var session = Sessions.open(settings(new Credentials("kontor", "secret of the test"), Tls.ON), null)) {
@@ -130,12 +130,12 @@ final class CassandraRingTest {
     /** Each node fails once, for a while: no write fails, and every acknowledged write survives. */
     @Test
     void anyNodeMayFail() throws Exception {
-        var promises = new AcknowledgedWrites();
+        var expected = new AcknowledgedWrites();
         var acknowledged = new AtomicInteger();
         long seed = Long.getLong("kontor.seed", System.nanoTime());
         try (var store = CassandraStore.open(settings(ROLE, Tls.ON), List.of(THING), SHARDS, Meters.NONE)) {
             var writes = new RandomWriter(store, seed, line -> {
-                promises.acknowledged(line);
+                expected.acknowledged(line);
                 acknowledged.incrementAndGet();
             });
             var random = new Random(seed);
@@ -146,7 +146,7 @@ final class CassandraRingTest {
                 server.start();
             }
             writes.settle();
-            promises.check(store, "seed " + seed);
+            expected.check(store, "seed " + seed);
         }
     }
 

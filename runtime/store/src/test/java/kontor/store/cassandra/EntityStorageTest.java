@@ -81,7 +81,7 @@ final class EntityStorageTest {
     }
 
     @Test
-    void aFieldOfAnotherTypeIsThereAfterARebuildAndSoIsItsIndex() {
+    void aFieldWithANewTypeHasItsValuesAndIndexAfterARebuild() {
         var name = "Changing" + System.nanoTime();
         var first = StoreFixtures.noun(name, First.class);
         write(open(first), created(first, "a", "{'id':'a','worth':'old'}"));
@@ -106,7 +106,7 @@ final class EntityStorageTest {
     }
 
     @Test
-    void aTextThatIsTooLongForAnIndexIsKeptAndFound() {
+    void aTextThatIsTooLongForAnIndexIsStoredAndFound() {
         var nouns = open(THING);
         var text = "ü".repeat(20_000);
         var state = write(nouns, StoreFixtures.created("x", "{'id':'x','name':'" + text + "'}", 1));
@@ -120,7 +120,7 @@ final class EntityStorageTest {
     }
 
     @Test
-    void whatWouldReadTooManyRowsIsRefusedAndSaysHowToAsk() {
+    void aQueryThatWouldReadTooManyRowsIsRefusedWithAdvice() {
         var nouns = open(THING);
         for (int i = 0; i < 30; i++) {
             write(nouns, StoreFixtures.created("t" + i, "{'id':'t','views':" + i + ",'weight':1}", 1));
@@ -141,7 +141,7 @@ final class EntityStorageTest {
     }
 
     @Test
-    void theVectorsIndexFindsTheNearestAndWhatItCannotFilterIsReadAfterwards() {
+    void theVectorIndexFindsTheNearestRowsAndOtherConditionsAreTestedAfterwards() {
         var nouns = open(THING);
         // The index is queried for any number of rows: for four candidates, then for eight.
         var meanings = new CassandraEmbeddings(cql, nouns, new NearestRows.Limits(0, 4, 8, 1_000));
@@ -160,7 +160,7 @@ final class EntityStorageTest {
     }
 
     @Test
-    void whatIsLeftOfADeletedEntityIsForgottenWhenASearchMeetsIt() {
+    void theVectorOfADeletedEntityIsClearedWhenASearchFindsIt() {
         var nouns = open(THING);
         var meanings = new CassandraEmbeddings(cql, nouns, new NearestRows.Limits(0, 4, 8, 1_000));
         for (int i = 0; i < 12; i++) {
@@ -179,7 +179,7 @@ final class EntityStorageTest {
     }
 
     @Test
-    void aShardRemembersTheVersionsOfOneBatchAndThenOnlyTheLatest() {
+    void aShardCachesAllVersionsOfABatchAndThenOnlyTheLatest() {
         var plan = new EntityPlans(0, cql, open(THING));
         var writes = IntStream.rangeClosed(0, EntityPlans.MAX_CACHED)
                 .mapToObj(i -> StoreFixtures.created("t" + i, "{'id':'t" + i + "','name':'n'}", 1))

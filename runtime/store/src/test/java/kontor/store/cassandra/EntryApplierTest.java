@@ -88,7 +88,7 @@ final class EntryApplierTest {
     }
 
     @Test
-    void whatIsLeftOutStaysAndNullClears() {
+    void anOmittedColumnIsUnchangedAndNullClears() {
         apply(insert("a", 1, cell("t", "text"), cell("i", 1)));
         apply(insert("a", 1, cell("i", 2)), update("a", 1, cell("b", true)));
         assertThat(rows("a").getFirst().getString("t")).isEqualTo("text");
@@ -99,7 +99,7 @@ final class EntryApplierTest {
     }
 
     @Test
-    void aRowThatWasOnlyUpdatedIsThereWhileItHasACell() {
+    void aRowThatWasOnlyUpdatedExistsWhileItHasACell() {
         apply(update("a", 1, cell("t", "text")), insert("a", 2, cell("t", "text")));
         assertThat(rows("a")).hasSize(2);
         apply(update("a", 1, cell("t", null)), update("a", 2, cell("t", null)));
@@ -107,7 +107,7 @@ final class EntryApplierTest {
     }
 
     @Test
-    void changesOfARowComeInTheirOrder() {
+    void changesOfARowApplyInOrder() {
         apply(
                 insert("a", 1, cell("i", 1)),
                 CqlChange.delete("t_all", List.of(cell("part", "a"))),
@@ -130,7 +130,7 @@ final class EntryApplierTest {
     }
 
     @Test
-    void columnsComeAndGo() {
+    void columnsCanBeAddedAndDropped() {
         apply(insert("a", 1, cell("t", "text")));
         Schema.change(session, "ALTER TABLE t_all ADD later text");
         apply(insert("a", 1, cell("later", "later")));

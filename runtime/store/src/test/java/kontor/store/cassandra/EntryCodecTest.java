@@ -80,7 +80,7 @@ final class EntryCodecTest {
     }
 
     @Test
-    void namesAreSpelledOnce() {
+    void namesAreWrittenOnce() {
         var cells = new ArrayList<Cell>();
         for (int i = 0; i < 100; i++) {
             cells.add(cell("a_rather_long_name_of_a_column", 1));
@@ -90,7 +90,7 @@ final class EntryCodecTest {
     }
 
     @Test
-    void everyDamagedByteIsSeen() {
+    void everyDamagedByteIsDetected() {
         var bytes = EntryCodec.encode(entryOf("value"));
         for (int i = 0; i < bytes.length; i++) {
             var damaged = bytes.clone();

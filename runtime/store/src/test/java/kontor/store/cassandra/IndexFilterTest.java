@@ -65,7 +65,7 @@ class IndexFilterTest {
 
     /** Cassandra rejects two equalities on a column, two bounds on one side, and an equality together with a bound. */
     @Test
-    void ofAColumnOneEqualityOrOneBoundOnEachSideIsAsked() {
+    void aColumnGetsOneEqualityOrOneBoundOnEachSide() {
         assertThat(describe("{'$and':[{'views':{'$gt':3}},{'views':{'$gte':7}},{'views':{'$lt':9}},{'views':{'$lt':8}}]}"))
                 .isEqualTo("views>=7 & views<=7 ~");
         assertThat(describe("{'$and':[{'price':{'$lt':1.5}},{'price':{'$lte':0.5}}]}"))
@@ -75,7 +75,7 @@ class IndexFilterTest {
     }
 
     @Test
-    void whatNoIndexAnswersReadsAllAndIsTestedAfterwards() {
+    void aFilterThatNoIndexAnswersScansAllRows() {
         for (var json : List.of(
                 "{'weight':1}",
                 "{'open':true}",
@@ -94,13 +94,13 @@ class IndexFilterTest {
     }
 
     @Test
-    void whatIsNotIndexedIsLeftToTheKernel() {
+    void conditionsWithoutAnIndexAreLeftToTheKernel() {
         assertThat(describe("{'name':'a','weight':{'$gt':1}}")).isEqualTo("_k_name=a ~");
         assertThat(describe("{'$or':[{'name':'a','weight':1},{'views':2}]}")).isEqualTo("_k_name=a | views=2 ~");
     }
 
     @Test
-    void aListOfValuesIsAnAlternativeEach() {
+    void eachValueOfAListIsABranch() {
         assertThat(describe("{'name':{'$in':['a','b','a']}}")).isEqualTo("_k_name=a | _k_name=b");
         assertThat(describe("{'name':{'$in':['a','b']},'views':1}")).isEqualTo("_k_name=a & views=1 | _k_name=b & views=1");
         assertThat(describe("{'name':{'$in':['a','b']},'views':{'$in':[1]}}"))
@@ -125,7 +125,7 @@ class IndexFilterTest {
     }
 
     @Test
-    void whatCannotMatchIsNotAskedAndWhatAlwaysDoesIsCounted() {
+    void filtersThatMatchNoRowOrEveryRowAreRecognised() {
         assertThat(describe("{'name':{'$in':[]}}")).isEqualTo("nothing");
         assertThat(describe("{'weight':{'$in':[]},'views':1}")).isEqualTo("nothing");
         assertThat(describe("{'views':1.5}")).isEqualTo("nothing");
@@ -139,7 +139,7 @@ class IndexFilterTest {
     }
 
     @Test
-    void wholeNumbersBeyondTheColumnAreAllThatThereAre() {
+    void aBoundOutsideTheColumnsRangeMatchesAllValuesOrNone() {
         assertThat(describe("{'views':{'$lte':1e30}}")).isEqualTo("views<=" + Long.MAX_VALUE);
         assertThat(describe("{'views':{'$gt':-1e30}}")).isEqualTo("views>=" + Long.MIN_VALUE);
         assertThat(describe("{'views':{'$lt':1.5}}")).isEqualTo("views<=1");
@@ -162,7 +162,7 @@ class IndexFilterTest {
     }
 
     @Test
-    void anIndexWhoseRowsHaveNoKeysYetIsNotAsked() {
+    void anIndexWhoseRowsHaveNoKeysYetIsNotUsed() {
         var before = NounTables.of(List.of(StoreFixtures.THING), List.of());
         var known = new java.util.ArrayList<NounTables.Column>();
         for (var field : before.get("Thing").fields()) {
@@ -187,7 +187,7 @@ class IndexFilterTest {
 
     /** The index filter never omits a matching row, and is exact whenever it claims to be. */
     @Test
-    void whatIsAskedFindsAllThatMatches() {
+    void theIndexFilterFindsEveryMatchingRow() {
         long seed = Long.getLong("kontor.seed", System.nanoTime());
         var random = new Random(seed);
         var operators = List.of(Operator.EQ, Operator.GT, Operator.GTE, Operator.LT, Operator.LTE);

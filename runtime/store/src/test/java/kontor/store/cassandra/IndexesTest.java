@@ -142,7 +142,7 @@ final class IndexesTest {
     }
 
     @Test
-    void aSearchByMeaningDoesNotWaitForItsIndex() {
+    void aSemanticSearchDoesNotWaitForItsIndex() {
         var cql = new Cql(building(new AtomicInteger()));
         var nouns = await(NounTables.open(cql, List.of(THING), true));
         var meanings = new CassandraEmbeddings(cql, nouns, new NearestRows.Limits(-1, 4, 10, 100));

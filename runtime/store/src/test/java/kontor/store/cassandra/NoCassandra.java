@@ -10,7 +10,7 @@ final class NoCassandra {
     static Cql cql() {
         return new Cql((CqlSession) Proxy.newProxyInstance(
                 NoCassandra.class.getClassLoader(), new Class<?>[] {CqlSession.class}, (_, method, _) -> {
-                    throw new AssertionError("nothing is asked of Cassandra here: " + method);
+                    throw new AssertionError("no request to Cassandra is expected here: " + method);
                 }));
     }
 }

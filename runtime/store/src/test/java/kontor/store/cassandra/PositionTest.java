@@ -24,7 +24,7 @@ class PositionTest {
     }
 
     @Test
-    void isOneShardsAlone() {
+    void belongsToOneShard() {
         long a = 0;
         long b = 0;
         for (int i = 0; i < 5_000; i++) {
@@ -53,7 +53,7 @@ class PositionTest {
     }
 
     @Test
-    void tellsSoManyShardsApart() {
+    void limitsTheNumberOfShards() {
         assertThat(Position.checkShards(1024)).isEqualTo(1024);
         assertThatThrownBy(() -> Position.checkShards(1025))
                 .isInstanceOf(KontorException.class)

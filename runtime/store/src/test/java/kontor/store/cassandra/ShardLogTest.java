@@ -146,7 +146,7 @@ final class ShardLogTest {
     }
 
     @Test
-    void whatIsAcknowledgedCountsOnceAndRowsAreWhatTheLogComesTo() {
+    void acknowledgedWritesCountOnceAndTheRowsMatchTheLog() {
         int acknowledged = 0;
         int fenced = 0;
         for (long seed = 0; seed < HISTORIES; seed++) {
@@ -168,10 +168,10 @@ final class ShardLogTest {
         var counted = history.storage.counted();
         assertThat(counted).as("seed %d: nothing counts twice", seed).doesNotHaveDuplicates();
         assertThat(new HashSet<>(counted))
-                .as("seed %d: what was acknowledged counts", seed)
+                .as("seed %d: acknowledged writes count", seed)
                 .containsAll(new HashSet<Object>(history.acknowledged));
         assertThat(counted)
-                .as("seed %d: what breaks the order does not", seed)
+                .as("seed %d: out-of-order writes do not count", seed)
                 .noneMatch(value -> (Integer) value % UNLUCKY == 0);
         var order = new ArrayList<Object>(history.acknowledged);
         assertThat(counted.stream().filter(order::contains).toList())
@@ -200,7 +200,7 @@ final class ShardLogTest {
     }
 
     @Test
-    void whoWritesNothingLearnsThatItIsOverByAsking() {
+    void anIdleOwnerLearnsThatItIsFencedByReadingTheEpoch() {
         var history = calm();
         var first = history.nodes.get(0);
         var second = history.nodes.get(1);
@@ -217,7 +217,7 @@ final class ShardLogTest {
     }
 
     @Test
-    void aWriteThatBreaksTheOrderFailsAlone() {
+    void aWriteThatIsOutOfOrderFailsAlone() {
         var history = calm();
         var node = history.nodes.getFirst();
         claim(history, node);
@@ -233,7 +233,7 @@ final class ShardLogTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aFencedOwnersLateEntryStandsAtAPlaceThatIsNotItsOwn(boolean successorWrites) {
+    void aFencedOwnersLateEntryHasASequenceThatItDoesNotOwn(boolean successorWrites) {
         var firsts = Map.of(1L, 1L, 2L, 2L);
         var mine = new LogEntry(0, 1, 1, 10, List.of());
         var late = new LogEntry(0, 2, 1, 20, List.of());

@@ -145,7 +145,7 @@ class ShardPlansTest {
     }
 
     @Test
-    void whereThereIsSomethingIsNotedOnce() {
+    void aBucketIsIndexedOnce() {
         var message = message("m-1", "x", 1);
         var first = plan(new ShardEvent.Accepted(message, List.of(run("r-1", 3, message, RunState.RUNNING, null))));
         assertThat(first)
@@ -159,7 +159,7 @@ class ShardPlansTest {
     // --- suspended runs
 
     @Test
-    void aRunThatSleepsIsAmongWhatIsDueUntilItWakes() {
+    void aSleepingRunHasATimerUntilItWakes() {
         var run = accept("r-1", RunState.RUNNING);
         var asleep = plan(new ShardEvent.Moved(run.with(RunState.SLEEPING, null, at(5000), null, null)));
         assertThat(tables(asleep)).contains(ShardTables.DUE, ShardTables.RUNS);
@@ -181,7 +181,7 @@ class ShardPlansTest {
     }
 
     @Test
-    void aListIsToldOfAStateThatFewRunsHaveAndOfItsEnd() {
+    void aRareStateIsWrittenToTheListAndClearedOnCompletion() {
         var run = accept("r-1", RunState.RUNNING);
         var waiting = run.with(RunState.WAITING, null, null, null, null);
         assertThat(tables(plan(new ShardEvent.Moved(waiting)))).contains(ShardTables.RUNS);
@@ -237,7 +237,7 @@ class ShardPlansTest {
     // --- old messages
 
     @Test
-    void anOldMessageGoesWithItsRunsUnlessOneIsOpen() {
+    void anOldMessageIsDeletedWithItsRunsUnlessOneIsOpen() {
         accept("r-1", RunState.COMPLETED);
         accept("r-2", RunState.RUNNING);
         var gone = new AtomicLong();
@@ -292,7 +292,7 @@ class ShardPlansTest {
     }
 
     @Test
-    void waitsTakeTheSlotsOfThoseThatAreOver() {
+    void newWaitsReuseTheSlotsOfEndedOnes() {
         accept("r-1", RunState.RUNNING);
         var first = plan(new ShardEvent.Awaiting("r-1", 1, "Thing.came", Map.of(), at(1)));
         var over = plan(new ShardEvent.AwaitingOver("r-1", 1));

@@ -29,14 +29,14 @@ class SlotsTest {
     }
 
     @Test
-    void whatComesAndGoesAtOnceIsNotWritten() {
+    void aRowThatIsAddedAndRemovedBeforeAFlushIsNotWritten() {
         slots.put(SlotKind.RUN, "r", 1, 2);
         slots.remove(SlotKind.RUN, "r");
         assertThat(flush()).isEmpty();
     }
 
     @Test
-    void whatChangesSeveralTimesIsWrittenOnce() {
+    void aRowThatChangesSeveralTimesIsWrittenOnce() {
         slots.put(SlotKind.OPEN, "Rule.of", 1, 0);
         slots.put(SlotKind.OPEN, "Rule.of", 2, 0);
         slots.put(SlotKind.OPEN, "Rule.of", 3, 0);
@@ -49,7 +49,7 @@ class SlotsTest {
     }
 
     @Test
-    void aRowThatGoesIsEmptiedAndItsSlotTakenByTheNext() {
+    void aRemovedRowIsEmptiedAndItsSlotIsReused() {
         slots.put(SlotKind.OUTBOX, "1:1", 1, 1, new byte[] {7});
         slots.put(SlotKind.OUTBOX, "1:2", 1, 2, new byte[] {8});
         flush();
@@ -67,7 +67,7 @@ class SlotsTest {
     }
 
     @Test
-    void aRowThatGoesAndOneThatComesAreOneChange() {
+    void removingOneRowAndAddingAnotherIsOneChange() {
         slots.put(SlotKind.RUN, "a", 1, 2);
         flush();
         slots.remove(SlotKind.RUN, "a");
@@ -78,7 +78,7 @@ class SlotsTest {
     }
 
     @Test
-    void slotsThatWereEmptyBeforeAreTakenAgain() {
+    void slotsThatWereLoadedEmptyAreReused() {
         slots.load(SlotKind.RUN, new Slots.LoadedRow(0, "", 0, 0));
         slots.load(SlotKind.RUN, new Slots.LoadedRow(1, "b", 3, 4));
         slots.put(SlotKind.RUN, "c", 5, 6);
@@ -88,7 +88,7 @@ class SlotsTest {
     }
 
     @Test
-    void farMoreThanNeededGoesForGood() {
+    void slotsFarBeyondThoseInUseAreDeleted() {
         for (int i = 0; i < 1_000; i++) {
             slots.put(SlotKind.RUN, "r" + i, i, 0);
         }

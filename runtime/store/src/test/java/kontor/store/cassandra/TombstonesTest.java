@@ -192,7 +192,7 @@ final class TombstonesTest {
     }
 
     @Test
-    void aReadThatWasGivenUpIsNotTakenForOneThatMayPass() {
+    void anAbortedReadIsNotATransientFailure() {
         var cql = new Cql(session);
         threshold(1);
         for (int slot = 0; slot < 2; slot++) {
