@@ -41,11 +41,11 @@ public record CassandraSettings(
     public CassandraSettings {
         contactPoints = List.copyOf(contactPoints);
         if (contactPoints.isEmpty()) {
-            throw refused("no address of a Cassandra node is given; name one at least, as host:9042");
+            throw refused("no address of a Cassandra node is given; name at least one, as host:9042");
         }
         if (!keyspace.matches(NAME)) {
-            throw refused("'" + keyspace + "' is no name of a keyspace here; take lower-case letters, digits and _,"
-                    + " a letter first, 48 at most");
+            throw refused("'" + keyspace + "' is not a valid keyspace name; use lower-case letters, digits and _,"
+                    + " starting with a letter, at most 48");
         }
     }
 
@@ -156,7 +156,7 @@ public record CassandraSettings(
         /** Refuses any other strategy, or a factor that is not positive, with KON-3007. */
         public Replication {
             if (!List.of("SimpleStrategy", "NetworkTopologyStrategy").contains(strategy) || factor < 1) {
-                throw refused("keyspaces are made with SimpleStrategy or NetworkTopologyStrategy and one copy or more,"
+                throw refused("keyspaces are created with SimpleStrategy or NetworkTopologyStrategy and one copy or more,"
                         + " not " + strategy + " and " + factor);
             }
         }

@@ -182,7 +182,7 @@ public final class CassandraStore implements JournalStore {
 
     private CompletionStage<Long> refresh(String noun) {
         LOG.info(
-                "a field of {} has another type, default or index than before: its rows are made anew from its events",
+                "a field of {} has another type, default or index than before: rebuilding its rows from its events",
                 noun);
         return rebuild.rebuild(noun, rows -> {
             if (rows % PROGRESS_EVERY == 0) {

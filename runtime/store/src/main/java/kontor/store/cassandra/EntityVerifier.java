@@ -86,7 +86,7 @@ final class EntityVerifier {
             return folded.equals(row)
                     ? checkClaims(entity, row, name)
                     : problem(name + ": its row differs from its history; `kontor rebuild " + entity.noun()
-                            + "` makes it anew");
+                            + "` rebuilds it");
         }
         int limit = (int) Math.min(PAGE, row.version() - folded.version());
         return reads.history(entity.noun(), entity.id(), folded.version(), limit)

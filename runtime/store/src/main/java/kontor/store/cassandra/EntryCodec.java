@@ -71,7 +71,7 @@ final class EntryCodec {
         var crc = new CRC32C();
         crc.update(body.duplicate());
         if (buffer.getInt(buffer.limit() - CHECK) != (int) crc.getValue()) {
-            throw damaged("its check sum is another", null);
+            throw damaged("its checksum does not match", null);
         }
         int format = body.get();
         if (format != FORMAT) {

@@ -223,7 +223,7 @@ final class NearestRows {
                             "KON-3012",
                             "all vectors of " + table.noun().name() + " have another length than the " + wanted.length
                                     + " numbers asked for: another model made them. Run ./kontor rebuild "
-                                    + table.noun().name() + ", which embeds the entities anew"));
+                                    + table.noun().name() + ", which embeds the entities again"));
                 }
                 return CompletableFuture.completedStage(List.of());
             });

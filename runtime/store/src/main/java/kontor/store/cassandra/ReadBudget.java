@@ -39,11 +39,11 @@ final class ReadBudget {
                     .toList();
             throw new KontorException(
                     "KON-3415",
-                    "the question would read more than " + maxRows + " rows of " + noun.name()
-                            + ": too few of its conditions are such as an index answers. Compare an indexed field (createdAt"
+                    "the query would read more than " + maxRows + " rows of " + noun.name()
+                            + ": too few of its conditions can use an index. Compare an indexed field (createdAt"
                             + (indexed.isEmpty() ? "" : ", " + String.join(", ", indexed))
                             + ") with = or, for numbers and times, <, <=, >, >=; or put @Indexed on the field that you"
-                            + " compare; or leave the order of the list out");
+                            + " compare; or do not sort the list");
         }
     }
 }

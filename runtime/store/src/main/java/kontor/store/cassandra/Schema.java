@@ -64,10 +64,10 @@ final class Schema {
             return Sessions.open(settings, settings.keyspace());
         } catch (InvalidKeyspaceException e) {
             if (!settings.createSchema()) {
-                throw missing("the keyspace '" + settings.keyspace() + "' is not there");
+                throw missing("the keyspace '" + settings.keyspace() + "' does not exist");
             }
             try (var session = Sessions.open(settings, null)) {
-                LOG.info("making the keyspace {}", settings.keyspace());
+                LOG.info("creating the keyspace {}", settings.keyspace());
                 change(
                         session,
                         "CREATE KEYSPACE IF NOT EXISTS " + settings.keyspace() + " WITH replication = "
@@ -81,8 +81,8 @@ final class Schema {
     static KontorException missing(String what) {
         return new KontorException(
                 "KON-3016",
-                what + ", and this node may not make it. Run `./kontor schema` once, with a role that may change the"
-                        + " schema; only in development (KONTOR_ENV=development) a node makes it when it starts");
+                what + ", and this node may not create it. Run `./kontor schema` once, with a role that may change the"
+                        + " schema; only in development (KONTOR_ENV=development) does a node create it when it starts");
     }
 
     private static void prepare(CqlSession session, CassandraSettings settings, int shards) {
@@ -144,7 +144,7 @@ final class Schema {
             if (meta.containsKey("format")) {
                 return meta;
             }
-            LOG.info("making the tables of the keyspace {}", settings.keyspace());
+            LOG.info("creating the tables of the keyspace {}", settings.keyspace());
             ddl().forEach(statement -> change(session, statement));
             put(session, "shards", Integer.toString(shards));
             put(session, "format", Integer.toString(FORMAT));

@@ -53,7 +53,7 @@ final class SchemaAgreement {
                     return System.nanoTime() > until
                             ? CompletableFuture.failedStage(new KontorException(
                                     Cql.UNREACHABLE,
-                                    "Cassandra's nodes " + disagreeing + " have another schema than " + node.getEndPoint()
+                                    "Cassandra's nodes " + disagreeing + " have a different schema from " + node.getEndPoint()
                                             + " after " + TIMEOUT.toSeconds()
                                             + " s; see nodetool describecluster, and try again"))
                             : CompletableFuture.supplyAsync(this::poll, LATER)

@@ -104,7 +104,7 @@ final class ShardLog {
 
     /** Claims the shard for this node. Returns the new epoch once all earlier entries that count have been applied. */
     CompletionStage<Long> own() {
-        loseOwnership(fenced("the shard is being claimed anew"));
+        loseOwnership(fenced("the shard is being claimed again"));
         var hint = retry(() -> storage.checkpoint(shard));
         return retry(() -> storage.owner(shard))
                 .thenCompose(seen -> retry(() -> storage.claim(shard, seen))
@@ -213,7 +213,7 @@ final class ShardLog {
             }
             if (!owns(epoch)) {
                 return CompletableFuture.failedStage(fenced(
-                        "epoch " + epoch + " of it is over" + (ownership == null ? "" : ", " + ownership.epoch + " is on")));
+                        "its epoch " + epoch + " is over" + (ownership == null ? "" : ", " + ownership.epoch + " is current")));
             }
             queue.add(new QueuedWrite(write, epoch, bytes, done));
             if (busy) {
@@ -410,7 +410,7 @@ final class ShardLog {
         return new KontorException(
                 FENCED,
                 "shard " + shard + " belongs to another owner now (" + reason
-                        + "); nothing was acknowledged. The shard starts anew where it belongs");
+                        + "); nothing was acknowledged. The shard restarts on the node that owns it");
     }
 
     private KontorException superseded(long newest, long epoch) {

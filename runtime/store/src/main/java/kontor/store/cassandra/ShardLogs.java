@@ -171,7 +171,7 @@ final class ShardLogs {
             }
             metrics.unanswered();
             if (times % WARN_EVERY == 1) {
-                LOG.warn("Cassandra has not answered {} times for shard {}; it is asked again", times, shard);
+                LOG.warn("Cassandra has not answered {} times for shard {}; retrying", times, shard);
             }
         }
     }

@@ -73,7 +73,7 @@ class CassandraMaintenanceTest {
                     + NounTable.slot("a") + " AND id = 'a'");
             assertThat(await(store.verify(_ -> {})))
                     .containsExactly(
-                            "Thing 'a': its row differs from its history; `kontor rebuild Thing` makes it anew");
+                            "Thing 'a': its row differs from its history; `kontor rebuild Thing` rebuilds it");
             assertThat(await(store.rebuild("Thing", _ -> {}))).isEqualTo(2);
             assertThat(await(store.verify(_ -> {}))).isEmpty();
             session.execute("DELETE FROM k_event WHERE noun = 'Thing' AND id = 'b' AND part = 0");
