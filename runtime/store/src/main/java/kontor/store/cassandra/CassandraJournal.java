@@ -18,6 +18,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import kontor.sdk.KontorException;
+import kontor.store.cassandra.cql.Cql;
+import kontor.store.cassandra.cql.Parallel;
+import kontor.store.cassandra.cql.Retries;
 import kontor.store.journal.PlainJournal;
 import org.jspecify.annotations.Nullable;
 

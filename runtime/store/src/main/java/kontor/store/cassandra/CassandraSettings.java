@@ -156,8 +156,9 @@ public record CassandraSettings(
         /** Refuses any other strategy, or a factor that is not positive, with KON-3007. */
         public Replication {
             if (!List.of("SimpleStrategy", "NetworkTopologyStrategy").contains(strategy) || factor < 1) {
-                throw refused("keyspaces are created with SimpleStrategy or NetworkTopologyStrategy and one copy or more,"
-                        + " not " + strategy + " and " + factor);
+                throw refused(
+                        "keyspaces are created with SimpleStrategy or NetworkTopologyStrategy and one copy or more,"
+                                + " not " + strategy + " and " + factor);
             }
         }
 

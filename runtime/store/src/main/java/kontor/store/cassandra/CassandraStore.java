@@ -31,6 +31,26 @@ import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
 import kontor.sdk.words.Sort;
+import kontor.store.cassandra.cql.Cql;
+import kontor.store.cassandra.cql.Retries;
+import kontor.store.cassandra.entity.EntityPlans;
+import kontor.store.cassandra.entity.NounTables;
+import kontor.store.cassandra.entity.SchemaLock;
+import kontor.store.cassandra.entity.UniqueTable;
+import kontor.store.cassandra.log.CassandraLog;
+import kontor.store.cassandra.log.CassandraMetrics;
+import kontor.store.cassandra.log.EntryApplier;
+import kontor.store.cassandra.log.ShardLog;
+import kontor.store.cassandra.log.ShardLogs;
+import kontor.store.cassandra.query.CassandraEmbeddings;
+import kontor.store.cassandra.query.EntityReads;
+import kontor.store.cassandra.query.StoredRows;
+import kontor.store.cassandra.shard.ShardPlans;
+import kontor.store.cassandra.shard.ShardTables;
+import kontor.store.cassandra.shard.read.MessageReads;
+import kontor.store.cassandra.shard.read.Pruning;
+import kontor.store.cassandra.shard.read.RunReads;
+import kontor.store.cassandra.shard.read.ShardReads;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
 import org.jspecify.annotations.Nullable;
@@ -160,7 +180,13 @@ public final class CassandraStore implements JournalStore {
         var cql = new Cql(session);
         var nouns = await(NounTables.open(cql, models, settings.createSchema()));
         return new CassandraStore(
-                session, ownsSession, cql, nouns, shards, new CassandraMetrics(meters, settings.queueBytes()), settings.createSchema());
+                session,
+                ownsSession,
+                cql,
+                nouns,
+                shards,
+                new CassandraMetrics(meters, settings.queueBytes()),
+                settings.createSchema());
     }
 
     private static <T> T await(CompletionStage<T> stage) {
@@ -214,8 +240,8 @@ public final class CassandraStore implements JournalStore {
     public CompletionStage<Void> write(Write write) {
         return switch (write) {
             case Stored stored ->
-                Cql.catching(() ->
-                        pendingEntityWrites.add(stored.noun(), stored.id(), writeToLog(stored.shard(), stored.epoch(), stored)));
+                Cql.catching(() -> pendingEntityWrites.add(
+                        stored.noun(), stored.id(), writeToLog(stored.shard(), stored.epoch(), stored)));
             case ShardRecord record -> Cql.catching(() -> writeToLog(record.shard(), record.epoch(), record));
             default -> throw new IllegalArgumentException("not a write of this store: " + write.getClass());
         };
@@ -335,8 +361,8 @@ public final class CassandraStore implements JournalStore {
 
     @Override
     public CompletionStage<Void> embed(String noun, String id, long version, float[] vector) {
-        return Cql.catching(() ->
-                pendingWrites.add(pendingEntityWrites.settled(noun, id).thenCompose(_ -> embeddings.embed(noun, id, version, vector))));
+        return Cql.catching(() -> pendingWrites.add(
+                pendingEntityWrites.settled(noun, id).thenCompose(_ -> embeddings.embed(noun, id, version, vector))));
     }
 
     @Override

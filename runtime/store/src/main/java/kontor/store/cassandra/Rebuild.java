@@ -20,7 +20,15 @@ import kontor.kernel.port.Store.Claim;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
 import kontor.sdk.words.Condition.Operator;
-import kontor.store.cassandra.CqlChange.Cell;
+import kontor.store.cassandra.cql.Cql;
+import kontor.store.cassandra.cql.Parallel;
+import kontor.store.cassandra.entity.EntityPlans;
+import kontor.store.cassandra.entity.NounTable;
+import kontor.store.cassandra.entity.NounTables;
+import kontor.store.cassandra.entity.UniqueTable;
+import kontor.store.cassandra.log.CqlChange.Cell;
+import kontor.store.cassandra.query.EntityReads;
+import kontor.store.cassandra.query.NounQuery;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -125,9 +133,12 @@ final class Rebuild {
                                         id,
                                         new Incarnation(EntityState.NONE, 0),
                                         row.get().getLong(0))
-                                .thenCompose(
-                                        incarnation -> write(table, id, incarnation, row.get().getLong(1) + 1)
-                                                .thenCompose(_ -> claim(table, id, incarnation.entity()))));
+                                .thenCompose(incarnation -> write(
+                                                table,
+                                                id,
+                                                incarnation,
+                                                row.get().getLong(1) + 1)
+                                        .thenCompose(_ -> claim(table, id, incarnation.entity()))));
     }
 
     // At worst, a value that the entity releases in the meantime stays claimed: the next claimant asks the entity.

@@ -14,6 +14,12 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import kontor.sdk.KontorException;
+import kontor.store.cassandra.cql.Cql;
+import kontor.store.cassandra.cql.Sessions;
+import kontor.store.cassandra.entity.EntityTables;
+import kontor.store.cassandra.entity.UniqueTable;
+import kontor.store.cassandra.log.CassandraLog;
+import kontor.store.cassandra.shard.ShardTables;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import kontor.store.cassandra.cql.Sessions;
 
 /** Checks the settings of Cassandra's own nodes that the store's guarantees depend on. */
 public final class ServerSettings {

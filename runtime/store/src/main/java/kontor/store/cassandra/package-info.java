@@ -1,6 +1,8 @@
 /**
- * The store of a cluster: Cassandra, through its driver. Each shard has a log that its owner alone can add to; tables hold
- * what the log's entries come to. See docs/internals/cassandra.md.
+ * The store of a cluster, on Cassandra: each shard has a log to which only its owner can append, and the tables follow
+ * the log. Begin with {@link CassandraStore}.
+ *
+ * <p>The subpackages are internal; see docs/internals/cassandra.md.
  */
 @NullMarked
 package kontor.store.cassandra;

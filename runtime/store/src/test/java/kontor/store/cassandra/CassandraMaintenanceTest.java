@@ -29,6 +29,9 @@ import kontor.sdk.Indexed;
 import kontor.sdk.Unique;
 import kontor.sdk.Was;
 import kontor.sdk.words.Condition.Operator;
+import kontor.store.cassandra.cql.Cql;
+import kontor.store.cassandra.entity.NounTable;
+import kontor.store.cassandra.entity.NounTables;
 import kontor.testkit.contract.StoreFixtures;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -72,8 +75,7 @@ class CassandraMaintenanceTest {
             session.execute("UPDATE n_thing USING TIMESTAMP " + stamp + " SET views = 9 WHERE \"_slot\" = "
                     + NounTable.slot("a") + " AND id = 'a'");
             assertThat(await(store.verify(_ -> {})))
-                    .containsExactly(
-                            "Thing 'a': its row differs from its history; `kontor rebuild Thing` rebuilds it");
+                    .containsExactly("Thing 'a': its row differs from its history; `kontor rebuild Thing` rebuilds it");
             assertThat(await(store.rebuild("Thing", _ -> {}))).isEqualTo(2);
             assertThat(await(store.verify(_ -> {}))).isEmpty();
             session.execute("DELETE FROM k_event WHERE noun = 'Thing' AND id = 'b' AND part = 0");

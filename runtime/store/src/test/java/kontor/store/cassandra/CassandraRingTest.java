@@ -21,6 +21,7 @@ import kontor.sdk.KontorException;
 import kontor.store.cassandra.CassandraSettings.Credentials;
 import kontor.store.cassandra.CassandraSettings.Replication;
 import kontor.store.cassandra.CassandraSettings.Tls;
+import kontor.store.cassandra.cql.Sessions;
 import kontor.testkit.KeyStores;
 import kontor.testkit.cassandra.CassandraServer;
 import kontor.testkit.cassandra.CassandraServer.Guard;

@@ -17,11 +17,15 @@ import java.util.concurrent.Executors;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
 import kontor.store.cassandra.CassandraSettings.Replication;
+import kontor.store.cassandra.cql.Cql;
+import kontor.store.cassandra.cql.Retries;
+import kontor.store.cassandra.entity.NounTables;
+import kontor.store.cassandra.entity.UniqueTable;
 import kontor.testkit.cassandra.CassandraServer;
 import kontor.testkit.contract.StoreFixtures;
 
 /** The keyspace for this process's tests: created once, since that takes seconds, and emptied before each use. */
-final class Keyspace {
+public final class Keyspace {
     // These tables are written conditionally, or with timestamps that are not times (like the nouns' vectors), so a
     // timestamped delete would not work.
     private static final Set<String> TRUNCATED = Set.of("k_owner", "k_mark", "k_unique", "k_journal");
@@ -60,7 +64,7 @@ final class Keyspace {
     }
 
     /** Empties the store's tables, and returns the shared session, which must not be closed. */
-    static CqlSession emptied() {
+    public static CqlSession emptied() {
         var session = Shared.SESSION;
         empty(session);
         return session;
@@ -68,7 +72,22 @@ final class Keyspace {
 
     /** Returns an empty store in the keyspace. */
     static CassandraStore store(List<NounModel> nouns, int shards) {
-        return CassandraStore.over(emptied(), false, settings(), nouns, shards, Meters.NONE);
+        return store(emptied(), nouns, shards);
+    }
+
+    /** Returns a store over a session, which the store does not close. */
+    public static CassandraStore store(CqlSession session, List<NounModel> nouns, int shards) {
+        return CassandraStore.over(session, false, settings(), nouns, shards, Meters.NONE);
+    }
+
+    /** Changes the schema. Blocks. */
+    public static void change(CqlSession session, String ddl) {
+        Schema.change(session, ddl);
+    }
+
+    /** Rebuilds a noun's rows without a store, and returns their number. */
+    public static CompletionStage<Long> rebuild(Cql cql, NounTables nouns, String noun) {
+        return new Rebuild(cql, nouns, new UniqueTable(cql, new Retries())).rebuild(noun, _ -> {});
     }
 
     private static final class Shared {

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import kontor.kernel.port.Meters;
 import kontor.kernel.shard.ShardRecord;
+import kontor.store.cassandra.cql.Sessions;
 import kontor.testkit.cassandra.CassandraServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

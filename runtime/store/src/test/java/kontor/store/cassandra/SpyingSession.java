@@ -10,13 +10,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** A session whose statements a test sees before they are sent. */
-final class SpyingSession {
+public final class SpyingSession {
     private SpyingSession() {}
 
     /**
      * Passes each statement's text to the watcher. If the watcher throws a driver exception, the request fails with it.
      */
-    static CqlSession session(CqlSession real, Consumer<String> watcher) {
+    public static CqlSession session(CqlSession real, Consumer<String> watcher) {
         return (CqlSession) Proxy.newProxyInstance(
                 SpyingSession.class.getClassLoader(), new Class<?>[] {CqlSession.class}, (_, method, arguments) -> {
                     try {

@@ -148,7 +148,8 @@ public final class CassandraServer implements AutoCloseable {
             if (server == null || !server.isAlive() || System.nanoTime() > until) {
                 var tail = tail();
                 close();
-                throw new IllegalStateException("Cassandra did not start; the end of its output, in " + out() + ":\n" + tail);
+                throw new IllegalStateException(
+                        "Cassandra did not start; the end of its output, in " + out() + ":\n" + tail);
             }
             pause();
         }

@@ -1,0 +1,8 @@
+/**
+ * The tables of entities (rows, events, unique values and vector columns), their schema changes, and the row changes
+ * for an entity's write. Begin with {@link NounTable}.
+ */
+@NullMarked
+package kontor.store.cassandra.entity;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,49 @@
+package kontor.store.cassandra.query;
+
+import java.util.concurrent.atomic.AtomicLong;
+import kontor.kernel.model.NounModel;
+import kontor.sdk.KontorException;
+
+/** Counts the rows that a query reads, and aborts the query beyond a limit. */
+final class ReadBudget {
+    private final NounModel noun;
+    private final long maxRows;
+    private final AtomicLong rows = new AtomicLong();
+    private volatile boolean indexMissing;
+
+    ReadBudget(NounModel noun, long maxRows) {
+        this.noun = noun;
+        this.maxRows = maxRows;
+    }
+
+    /**
+     * Notes that a scan replaces an index that is not ready. Exceeding the limit is then KON-3081, which is transient.
+     */
+    void withoutIndex() {
+        indexMissing = true;
+    }
+
+    /** Counts rows that were read. Refused with KON-3415 beyond the limit. */
+    void spend(int more) {
+        if (rows.addAndGet(more) > maxRows) {
+            if (indexMissing) {
+                throw new KontorException(
+                        "KON-3081",
+                        "an index of " + noun.name()
+                                + " does not answer yet, and without it the query would read more than " + maxRows
+                                + " rows. Try again when Cassandra has built it; `nodetool compactionstats` shows how far it is");
+            }
+            var indexed = noun.fields().stream()
+                    .filter(field -> field.indexed())
+                    .map(field -> field.name())
+                    .toList();
+            throw new KontorException(
+                    "KON-3415",
+                    "the query would read more than " + maxRows + " rows of " + noun.name()
+                            + ": too few of its conditions can use an index. Compare an indexed field (createdAt"
+                            + (indexed.isEmpty() ? "" : ", " + String.join(", ", indexed))
+                            + ") with = or, for numbers and times, <, <=, >, >=; or put @Indexed on the field that you"
+                            + " compare; or do not sort the list");
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package kontor.store.cassandra.query;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Shape;
+import kontor.kernel.model.Shape.FieldShape;
+import kontor.kernel.port.Store.Page;
+import kontor.kernel.where.Filter;
+import kontor.sdk.KontorException;
+import kontor.sdk.words.Noun;
+import kontor.store.StoredNames;
+import kontor.store.cassandra.cql.Cql;
+import kontor.store.cassandra.entity.FieldColumn;
+import kontor.store.cassandra.entity.NounTable;
+import kontor.store.cassandra.entity.NounTables;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a noun's rows by the store's own list of columns, without a record that describes them. */
+public final class StoredRows {
+    private static final int PAGE = 1_000;
+
+    private StoredRows() {}
+
+    public static CompletionStage<List<String>> nouns(Cql cql) {
+        return NounTables.read(cql)
+                .thenApply(columns -> columns.stream()
+                        .map(NounTables.Column::noun)
+                        .distinct()
+                        .sorted()
+                        .toList());
+    }
+
+    public static CompletionStage<Page<JsonNode>> page(Cql cql, String noun, @Nullable String after) {
+        return NounTables.read(cql)
+                .thenCompose(columns -> {
+                    var table = table(
+                            noun,
+                            columns.stream()
+                                    .filter(column -> column.noun().equals(noun))
+                                    .toList());
+                    return new NounQuery(cql, table, Filter.EVERY, table.all(), Long.MAX_VALUE).rows(after, PAGE);
+                })
+                .thenApply(page -> new Page<>(
+                        page.items().stream()
+                                .<JsonNode>map(row ->
+                                        Objects.requireNonNull(row.entity().state()))
+                                .toList(),
+                        page.isFull() ? page.items().getLast().id() : null));
+    }
+
+    private static NounTable table(String noun, List<NounTables.Column> columns) {
+        if (columns.isEmpty()) {
+            throw new KontorException("KON-3404", "the store has no noun '" + noun + "'");
+        }
+        var fields = columns.stream()
+                .filter(column -> !column.field().isEmpty())
+                .map(column -> new FieldColumn(
+                        column.field(),
+                        new Shape.Any(),
+                        FieldColumn.Kind.valueOf(StoredNames.plainKind(column.kind())),
+                        column.name(),
+                        null,
+                        true,
+                        column.field(),
+                        ""))
+                .toList();
+        var shape =
+                new Shape.Struct(Object.class, List.of(FieldShape.plain(NounTable.ID, new Shape.Text(), true)), true);
+        return new NounTable(new NounModel(noun, new Noun<>(noun, Object.class), shape, false, ""), noun, fields);
+    }
+}

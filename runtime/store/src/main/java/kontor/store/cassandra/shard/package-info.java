@@ -1,0 +1,8 @@
+/**
+ * The tables of shards, messages and runs, and how a shard's owner turns its records into changes of their rows. Begin
+ * with {@link ShardPlans}.
+ */
+@NullMarked
+package kontor.store.cassandra.shard;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,199 @@
+package kontor.store.cassandra.shard.read;
+
+import com.datastax.oss.driver.api.core.cql.Row;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import kontor.kernel.message.Message;
+import kontor.store.cassandra.cql.Cql;
+import kontor.store.cassandra.cql.Parallel;
+import kontor.store.cassandra.log.ShardLog;
+import kontor.store.cassandra.log.ShardLogs;
+import kontor.store.cassandra.shard.MessagePlans.Location;
+import kontor.store.cassandra.shard.Position;
+import kontor.store.cassandra.shard.PruneRequest;
+import kontor.store.cassandra.shard.PruneRequest.Candidate;
+import kontor.store.cassandra.shard.ShardSlices;
+import kontor.store.cassandra.shard.ShardTables;
+import kontor.store.cassandra.shard.ShardTables.Partition;
+
+/**
+ * Finds old messages and deletes them. Each node prunes the shards that it owns, through their logs, because only the
+ * owner knows which runs are open.
+ */
+public final class Pruning {
+    private static final int PAGE = 200;
+    // The estimated size of the changes that delete one message and its runs.
+    private static final int PRUNED_BYTES = 1_000;
+    private static final String UNLIST =
+            "DELETE FROM " + ShardTables.HAS + " WHERE what = ? AND bucket = ? AND slot = ?";
+    private static final String LISTS = "SELECT DISTINCT what FROM " + ShardTables.HAS;
+
+    private final Cql cql;
+    private final ShardLogs logs;
+    private final BucketedLists lists;
+    private final MessageReads messages;
+    private final Map<Partition, EmptyRanges> emptyRanges = new ConcurrentHashMap<>();
+
+    public Pruning(Cql cql, ShardLogs logs) {
+        this.cql = cql;
+        this.logs = logs;
+        this.lists = new BucketedLists(cql);
+        this.messages = new MessageReads(cql);
+    }
+
+    /** Deletes the messages whose runs ended before an instant, with those runs. Returns the number of messages. */
+    public CompletionStage<Long> prune(Instant before) {
+        var deleted = new AtomicLong();
+        long end = Position.first(before);
+        return lists.upTo(ShardTables.MESSAGES, Position.bucket(end))
+                .thenCompose(partitions -> {
+                    emptyRanges.keySet().retainAll(Set.copyOf(partitions));
+                    return Parallel.each(
+                            partitions,
+                            1,
+                            partition -> new Pass(partition, before).run().thenAccept(deleted::addAndGet));
+                })
+                .thenCompose(_ -> unlistPruned(end))
+                .thenApply(_ -> deleted.get());
+    }
+
+    /** One pass over a partition of the list of all messages. */
+    private final class Pass {
+        private final Partition partition;
+        private final Instant before;
+        private final EmptyRanges empty;
+        private final AtomicLong seen = new AtomicLong();
+        private final AtomicLong deleted = new AtomicLong();
+
+        Pass(Partition partition, Instant before) {
+            this.partition = partition;
+            this.before = before;
+            this.empty = emptyRanges.computeIfAbsent(partition, _ -> new EmptyRanges(partition.bucket()));
+        }
+
+        /** Returns the number of deleted messages. */
+        CompletionStage<Long> run() {
+            long end = Position.first(before);
+            return Parallel.each(empty.remaining(end), 1, range -> rows(range.from(), range.to()))
+                    // Nothing is added to a past bucket: it ended hours ago.
+                    .thenCompose(_ -> deleted.get() >= seen.get() && partition.bucket() < Position.bucket(end)
+                            ? unlistIfEmpty(partition)
+                            : CompletableFuture.completedStage(null))
+                    .thenApply(_ -> deleted.get());
+        }
+
+        private CompletionStage<Void> rows(long from, long to) {
+            return ShardSlices.feed(cql, partition, from, to).lowest(PAGE).thenCompose(rows -> {
+                var locations = rows.stream()
+                        .map(row -> new Location(row.getLong("position"), ShardTables.string(row, "type")))
+                        .toList();
+                seen.addAndGet(locations.size());
+                long next = from;
+                for (var location : locations) {
+                    empty.markEmpty(next, location.position());
+                    next = location.position() + 1;
+                }
+                if (locations.size() < PAGE) {
+                    empty.markEmpty(next, to + 1);
+                    return delete(locations);
+                }
+                return delete(locations)
+                        .thenCompose(_ -> rows(locations.getLast().position() + 1, to));
+            });
+        }
+
+        private CompletionStage<Void> delete(List<Location> locations) {
+            var owned = logs.owned();
+            var ours = locations.stream()
+                    .filter(location -> owned.contains(Position.shard(location.position())))
+                    .toList();
+            return Parallel.all(ours, Pruning.this::candidate)
+                    .thenCompose(found ->
+                            write(found.stream().flatMap(Optional::stream).toList(), before, deleted));
+        }
+    }
+
+    private CompletionStage<Optional<Candidate>> candidate(Location location) {
+        return messages.at(location)
+                .thenCombine(
+                        messages.runs(location.position()),
+                        (message, runs) -> message.map(one -> candidate(location, one, runs)));
+    }
+
+    private static Candidate candidate(Location location, Message message, List<String> runs) {
+        return new Candidate(location.position(), location.type(), message.source(), message.id(), runs);
+    }
+
+    private CompletionStage<Void> write(List<Candidate> candidates, Instant before, AtomicLong deleted) {
+        var shards = new TreeMap<Integer, List<Candidate>>();
+        candidates.forEach(one -> shards.computeIfAbsent(Position.shard(one.position()), _ -> new ArrayList<>())
+                .add(one));
+        return Parallel.all(shards.entrySet(), entry -> write(entry.getKey(), entry.getValue(), before, deleted))
+                .thenAccept(_ -> {});
+    }
+
+    private CompletionStage<Void> write(int shard, List<Candidate> candidates, Instant before, AtomicLong deleted) {
+        return logs.writeAsOwner(
+                        shard,
+                        new PruneRequest(shard, List.copyOf(candidates), before, deleted),
+                        (long) PRUNED_BYTES * candidates.size())
+                .exceptionallyCompose(failure -> Cql.failure(failure).code().equals(ShardLog.FENCED)
+                        // The shard has moved to another node, which will prune it.
+                        ? CompletableFuture.completedStage(null)
+                        : CompletableFuture.failedStage(failure));
+    }
+
+    // Reads the whole partition again: the empty ranges only save work, and must never hide a message from the lists.
+    private CompletionStage<Void> unlistIfEmpty(Partition partition) {
+        emptyRanges.remove(partition);
+        return ShardSlices.feed(cql, partition, 0, Long.MAX_VALUE)
+                .highest(1)
+                .thenCompose(rows -> rows.isEmpty()
+                        ? unlist(ShardTables.MESSAGES, partition)
+                        : CompletableFuture.completedStage(null));
+    }
+
+    private CompletionStage<Void> unlist(String list, Partition partition) {
+        return cql.run(UNLIST, list, partition.bucket(), partition.slot());
+    }
+
+    // Removes fully pruned partitions from the lists of types, rules and states, so that they need not read the
+    // tombstones.
+    private CompletionStage<Void> unlistPruned(long end) {
+        long last = Position.bucket(end) - 1;
+        return lists.upTo(ShardTables.MESSAGES, last)
+                .thenCompose(left -> cql.all(LISTS)
+                        .thenCompose(
+                                rows -> Parallel.each(listNames(rows), 1, list -> unlistPruned(list, last, left))));
+    }
+
+    private CompletionStage<Void> unlistPruned(String list, long last, List<Partition> left) {
+        var remaining = left.stream()
+                .map(one -> ShardTables.isType(list)
+                        ? new Partition(one.bucket(), ShardTables.typePartition(one.slot()))
+                        : one)
+                .collect(Collectors.toSet());
+        return lists.upTo(list, last)
+                .thenCompose(noted -> Parallel.each(
+                        noted.stream().filter(one -> !remaining.contains(one)).toList(),
+                        ShardTables.FEED_PARTITIONS,
+                        one -> unlist(list, one)));
+    }
+
+    private static List<String> listNames(List<Row> rows) {
+        return rows.stream()
+                .map(row -> ShardTables.string(row, "what"))
+                .filter(list -> !list.equals(ShardTables.MESSAGES))
+                .toList();
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Reads the tables of shards, messages and runs: for recovery, for lists, and to find the messages to prune. Begin with
+ * {@link ShardReads}.
+ */
+@NullMarked
+package kontor.store.cassandra.shard.read;
+
+import org.jspecify.annotations.NullMarked;
