@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
  * reads the log after the checkpoint, records the sequence at which its epoch starts, and applies the entries that
  * count again.
  *
- * <b>Nothing is lost.</b> The epoch is read (2) after a quorum has the entry (1). If the epoch is unchanged, any later
- * claim comes after the append. The claimant reads the log after its claim, so it finds the entry and applies it. An
- * owner may therefore die at any step.
+ * <p><b>Nothing is lost.</b> The epoch is read (2) after a quorum has the entry (1). If the epoch is unchanged, any
+ * later claim comes after the append. The claimant reads the log after its claim, so it finds the entry and applies it.
+ * An owner may therefore die at any step.
  *
- * <b>Nothing is repeated or comes back.</b> An owner that has lost the shard learns so at step 2. Its entry counts only
- * if its sequence precedes the next epoch's first entry ({@link #entriesThatCount}). Either way the old owner neither
- * applies nor acknowledges it. Applying an entry late or twice is harmless, because its changes carry their own
+ * <p><b>Nothing is repeated or comes back.</b> An owner that has lost the shard learns so at step 2. Its entry counts
+ * only if its sequence precedes the next epoch's first entry ({@link #entriesThatCount}). Either way the old owner
+ * neither applies nor acknowledges it. Applying an entry late or twice is harmless, because its changes carry their own
  * timestamps, and a new owner's timestamps start above those of the last entry that counts.
  *
  * <p>See docs/internals/cassandra.md.
@@ -169,15 +169,15 @@ public final class ShardLog {
             }
         }
         var entries = new ArrayList<LogEntry>();
-        for (long position = after + 1; bySequence.containsKey(position); position++) {
-            entries.add(bySequence.get(position));
+        for (long sequence = after + 1; bySequence.containsKey(sequence); sequence++) {
+            entries.add(bySequence.get(sequence));
         }
         return entries;
     }
 
     private static long ownerOf(Map<Long, Long> epochStarts, long sequence) {
         return epochStarts.entrySet().stream()
-                .filter(first -> first.getValue() <= sequence)
+                .filter(start -> start.getValue() <= sequence)
                 .mapToLong(Map.Entry::getKey)
                 .max()
                 .orElse(0);
