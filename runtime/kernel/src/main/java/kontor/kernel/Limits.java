@@ -1,8 +1,8 @@
 package kontor.kernel;
 
 /**
- * Every limit on size, in bytes of JSON in UTF-8. Each is checked before the effect, and is the same on all stores. They nest: the
- * largest thing that a run can make fits a write of the store and a frame of the network.
+ * All size limits, in bytes of JSON in UTF-8. Each is checked before the effect, and is the same on all stores. The
+ * limits nest: the largest thing that a run can produce fits in one write to the store and in one network frame.
  */
 public final class Limits {
     private static final int KIB = 1024;
@@ -13,28 +13,30 @@ public final class Limits {
     /** The state of an entity. */
     public static final int ENTITY = 1024 * KIB;
 
-    /** The request of a step, the answer of a step, and the answer of a rule. */
+    /** The request of a step, the result of a step, and the answer of a rule. */
     public static final int VALUE = 1536 * KIB;
 
-    /** The detail of an error; a longer one is cut. */
+    /** The detail of an error; a longer one is truncated. */
     public static final int DETAIL = 48 * KIB;
 
-    /** The unrecorded steps of a run: past this they are recorded before the next step begins. */
+    /** The unrecorded steps of a run: above this size they are recorded before the next step begins. */
     public static final int PROGRESS = 256 * KIB;
 
-    /** A shard's record: past this the next decision begins another record. */
+    /** A shard's record: above this size the next decision starts another record. */
     public static final int RECORD = 512 * KIB;
 
     /** One write of the store: more than a record, unrecorded steps and two values together. */
     public static final int WRITE = 4096 * KIB;
 
-    /** The messages that go to another node together. A frame ({@code maximum-frame-size}) holds twice as much. */
+    /**
+     * The messages that are sent to another node together. A frame ({@code maximum-frame-size}) holds twice as much.
+     */
     public static final int FRAME_BATCH = 1024 * KIB;
 
-    /** The parent's message and steps in a page of an {@code each}: past this the page only names its parent. */
+    /** The parent's message and steps in a page of an {@code each}: above this size the page only names its parent. */
     public static final int EACH_PARENT = 4 * KIB;
 
-    /** The messages of one run of a rule with {@code batch}: with more, the batch ends early. */
+    /** The messages of one run of a rule with {@code batch}: above this size the batch ends early. */
     public static final int BATCH = 1024 * KIB;
 
     /** A page of a list. */
@@ -42,7 +44,7 @@ public final class Limits {
 
     private Limits() {}
 
-    /** The words with which a refusal names a limit. */
+    /** Returns the wording with which a refusal names a limit. */
     public static String exceeded(String what, long bytes, int limit) {
         return what + " has " + bytes + " bytes; at most " + limit + " are taken";
     }

@@ -1,4 +1,7 @@
-/** The pure core: no actors, clock, chance, threads or I/O. Time and chance come in as arguments. */
+/**
+ * The pure core: no actors, clock, randomness, threads or I/O, with time and randomness passed in as arguments. Begin
+ * with {@link kontor.kernel.shard.ShardMachine}.
+ */
 @NullMarked
 package kontor.kernel;
 

@@ -4,8 +4,8 @@ import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Language models: {@code ai.generate("Review this application: " + text, Review.class)}. Each call is a recorded step,
- * with the model, tokens and cost; a run that is resumed does not ask twice.
+ * Calls language models: {@code ai.generate("Review this application: " + text, Review.class)}. Each call is a step
+ * that is recorded with its model, tokens and cost, so a resumed run does not repeat it.
  */
 public final class Ai {
     private static final int MAX_TOKENS = 1024;
@@ -21,30 +21,35 @@ public final class Ai {
         this.maxTokens = maxTokens;
     }
 
-    /** The same with another model, as {@code gpt-5}; the configuration says who serves it. */
+    /**
+     * Returns a copy that uses another model, such as {@code gpt-5}. The configuration selects the model's provider.
+     */
     public Ai model(String name) {
         return new Ai(name, maxTokens);
     }
 
-    /** The same with answers of at most this many tokens, 1,024 unless said. What a model thinks before does not count. */
+    /**
+     * Returns a copy that limits responses to this many tokens; the default is 1,024. The model's reasoning before it
+     * responds does not count.
+     */
     public Ai maxTokens(int tokens) {
         return new Ai(model, tokens);
     }
 
     /**
-     * Asks for a record. Its JSON Schema goes with the prompt; an answer that does not fit is sent back once to be
-     * mended, and then refused (KON-2424).
+     * Generates a record. The record's JSON Schema is sent with the prompt. A response that does not match the schema
+     * is sent back once for correction, and then refused (KON-2424).
      */
     public <T> T generate(String prompt, Class<T> type) {
         return Run.current().generate(prompt, type, model, maxTokens);
     }
 
-    /** Asks for a text. */
+    /** Generates plain text. */
     public String generate(String prompt) {
         return generate(prompt, String.class);
     }
 
-    /** The meaning of a text, for {@code db.search}. */
+    /** Returns the embedding of a text, for {@code db.search}. */
     public Embedding embed(String text) {
         return Run.current().embed(text);
     }

@@ -3,11 +3,11 @@ package kontor.sdk;
 import java.time.Duration;
 
 /**
- * What {@code user.within} answers.
+ * The result of {@code user.within}.
  *
- * @param allowed whether it may happen
- * @param limit how often it may happen in the rate's period
- * @param remaining how often it may still happen now
- * @param retryAfter how long until it may happen again; zero where it may
+ * @param allowed whether this use is within the rate
+ * @param limit the number of uses that the rate allows per period
+ * @param remaining the number of uses that are still available now
+ * @param retryAfter the time until the next use is allowed; zero if this one was allowed
  */
 public record Allowance(boolean allowed, long limit, long remaining, Duration retryAfter) {}

@@ -7,9 +7,9 @@ import kontor.sdk.api.SlackApi;
 import kontor.sdk.api.StripeApi;
 import kontor.sdk.spi.Run;
 
-/** The outside world: {@code api.slack.send("sales", "New trial signup")}. Each call is a recorded step. */
+/** Calls external services: {@code api.slack.send("sales", "New trial signup")}. Each call is a recorded step. */
 public final class Api {
-    /** Slack. */
+    /** Slack: messages to channels. */
     public final SlackApi slack = new SlackApi();
     /** Stripe: payments. */
     public final StripeApi stripe = new StripeApi();
@@ -19,15 +19,20 @@ public final class Api {
     Api() {}
 
     /**
-     * Gets something over HTTP. A status of 400 or more is refused (KON-4120), except that 408, 425, 429 and 5xx let the run
-     * be tried again. Only public addresses, unless the configuration allows others (KON-4121); at most 1 MiB (KON-4122);
-     * redirects are followed up to five times.
+     * Sends an HTTP {@code GET} and follows up to five redirects.
+     *
+     * <p>The statuses 408, 425, 429 and 5xx fail the attempt, so that the run is retried; any other status from 400 up
+     * is refused (KON-4120). The address must be public unless the configuration allows others (KON-4121), and the
+     * response may be at most 1 MiB (KON-4122).
      */
     public Fetched fetch(String url) {
         return fetch(FetchRequest.get(url));
     }
 
-    /** Sends a request; one that is made again after a crash has the same {@code Idempotency-Key}. */
+    /**
+     * Sends an HTTP request, under the rules of {@link #fetch(String)}. If the request is repeated after a crash, it
+     * carries the same {@code Idempotency-Key}.
+     */
     public Fetched fetch(FetchRequest request) {
         return Run.current().call("fetch", "fetch", request, Fetched.class);
     }

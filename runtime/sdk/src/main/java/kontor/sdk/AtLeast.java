@@ -6,12 +6,12 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The number is never less than this, whatever the concurrency: a message or a write that would make it so is refused
- * (KON-1422, KON-2422). {@code @AtLeast(0) int inventory} is a stock that cannot be oversold.
+ * Sets a lower bound for a number, which holds under any concurrency. A message or a write that would violate the bound
+ * is refused (KON-1422, KON-2422). For example, {@code @AtLeast(0) int inventory} is stock that cannot be oversold.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.RECORD_COMPONENT, ElementType.FIELD, ElementType.METHOD})
 public @interface AtLeast {
-    /** The least value. */
+    /** The smallest allowed value. */
     long value();
 }

@@ -1,11 +1,11 @@
 package kontor.sdk;
 
 /**
- * A business: a class with a public constructor without parameters whose fields, and whose nested classes' fields, are
- * {@link Rule}s. A jar names its businesses in {@code META-INF/services/kontor.sdk.Business}.
+ * A business: a class that holds {@link Rule}s in its own fields and in those of its nested classes. It needs a public
+ * constructor without parameters. A jar lists its businesses in {@code META-INF/services/kontor.sdk.Business}.
  */
 public interface Business {
-    /** How people call it; the class's simple name by default. */
+    /** Returns the display name, by default the class's simple name. */
     default String name() {
         return getClass().getSimpleName();
     }

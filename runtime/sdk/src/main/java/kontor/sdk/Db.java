@@ -16,20 +16,27 @@ import kontor.sdk.words.NumberField;
 import kontor.sdk.words.Sort;
 import kontor.sdk.words.Where;
 
-/** The entities: {@code db.create($.Account, account)}. Each call is a recorded step. */
+/**
+ * Reads and writes entities: {@code db.create($.Account, account)}. Each call is a recorded step. A call that is
+ * refused throws a {@link KontorException} with the code given below.
+ */
 public final class Db {
     private static final Set<String> TAKEN = Set.of("KON-2409", "KON-2411");
 
     Db() {}
 
-    /** Creates an entity; without an id it gets a new one. Refused (KON-2409, KON-2411) when the id or a unique value is taken. */
+    /**
+     * Creates an entity and returns it. An entity without an id gets a new one. Refused if the id (KON-2409) or a
+     * {@link Unique} value (KON-2411) is taken.
+     */
     public <E> E create(Noun<E> noun, E entity) {
         return Run.current().create(noun, entity);
     }
 
     /**
-     * Creates an entity unless another one has its id, or a value that is {@link Unique}, and tells whether it did: how to
-     * do something once, whatever the concurrency, as {@code if (db.tryCreate($.Offer, offer)) send($.Email.send, mail)}.
+     * Creates an entity unless its id or one of its {@link Unique} values is taken, and returns whether it was created.
+     * Use it to do something only once, under any concurrency:
+     * {@code if (db.tryCreate($.Offer, offer)) send($.Email.send, mail)}.
      */
     public <E> boolean tryCreate(Noun<E> noun, E entity) {
         try {
@@ -43,116 +50,124 @@ public final class Db {
         }
     }
 
-    /** The entity with this id; refused (KON-2404) when there is none. */
+    /** Returns the entity with this id. Refused (KON-2404) if there is none. */
     public <E> E get(Noun<E> noun, String id) {
         return Run.current().get(noun.type(), id);
     }
 
-    /** The entity with this id, if there is one. */
+    /** Returns the entity with this id, or empty if there is none. */
     public <E> Optional<E> find(Noun<E> noun, String id) {
         return Run.current().find(noun, id);
     }
 
-    /** When the entity with this id was created; refused (KON-2404) when there is none. */
+    /** Returns the time at which the entity with this id was created. Refused (KON-2404) if there is no such entity. */
     public Instant createdAt(Noun<?> noun, String id) {
         return Run.current().createdAt(noun, id);
     }
 
-    /** Changes an entity and returns it as it is then; refused (KON-2404) when there is none. */
+    /** Applies the changes to an entity and returns its new state. Refused (KON-2404) if there is no such entity. */
     @SafeVarargs
     public final <E> E update(Noun<E> noun, String id, Change<E>... changes) {
         return Run.current().update(noun, id, Arrays.asList(changes));
     }
 
-    /** Changes an entity, which is created with the changes where there is none. */
+    /** Applies the changes to an entity, or creates the entity from them if it does not exist. */
     @SafeVarargs
     public final <E> E upsert(Noun<E> noun, String id, Change<E>... changes) {
         return Run.current().upsert(noun, id, Arrays.asList(changes));
     }
 
-    /** Creates the entity, or makes the one with its id equal to it. */
+    /** Creates the entity, or replaces the state of the one that has its id. */
     public <E> E upsert(Noun<E> noun, E entity) {
         return Run.current().put(noun, entity);
     }
 
-    /** Deletes an entity; its history stays. Refused (KON-2404) when there is none. */
+    /** Deletes an entity but keeps its history. Refused (KON-2404) if there is no such entity. */
     public <E> void delete(Noun<E> noun, String id) {
         Run.current().delete(noun, id);
     }
 
     /**
-     * Forgets a person for good: all their {@link Personal} values read as null, in rows, histories, messages, runs and backups. The entity
-     * stays unless it is deleted. Make this the rule's last step, because a run whose record has lost data cannot be replayed.
+     * Forgets a person permanently: all their {@link Personal} values read as null in rows, histories, messages, runs
+     * and backups. The entity remains unless it is also deleted.
+     *
+     * <p>Make this the rule's last step, because a run whose record has lost data cannot be replayed.
      */
     public void forget(Noun<?> noun, String id) {
         Run.current().forget(noun, id);
     }
 
-    /** All entities; refused (KON-2301) past 10,000: use {@code each}. */
+    /** Returns all entities of a noun. Refused (KON-2301) if there are more than 10,000: use {@link Do#each}. */
     public <E> List<E> list(Noun<E> noun) {
         return list(noun, new Where<>(List.of()));
     }
 
-    /** All entities that match, ordered by id; refused (KON-2301) past 10,000: use {@code each}. */
+    /**
+     * Returns the matching entities, ordered by id. Refused (KON-2301) if there are more than 10,000: use
+     * {@link Do#each}.
+     */
     public <E> List<E> list(Noun<E> noun, Where<E> where) {
         return Run.current().list(noun, where, List.of(), 0);
     }
 
-    /** The first {@code limit} entities that match, in this order. */
+    /** Returns the first {@code limit} matching entities in the given order. */
     public <E> List<E> list(Noun<E> noun, Where<E> where, Sort<E> sort, int limit) {
         return Run.current().list(noun, where, List.of(sort), limit);
     }
 
-    /** The first entity that matches, in this order. */
+    /** Returns the first matching entity in the given order, or empty if none matches. */
     public <E> Optional<E> first(Noun<E> noun, Where<E> where, Sort<E> sort) {
         return list(noun, where, sort, 1).stream().findFirst();
     }
 
-    /** How many entities there are. */
+    /** Returns the number of entities of a noun. */
     public long count(Noun<?> noun) {
         return Run.current().count(noun, new Where<>(List.of()));
     }
 
-    /** How many entities match. */
+    /** Returns the number of matching entities. */
     public <E> long count(Noun<E> noun, Where<E> where) {
         return Run.current().count(noun, where);
     }
 
-    /** The sum of a field over the entities that match; missing values count as 0. */
+    /** Returns the sum of a field over the matching entities. Missing values count as 0. */
     public <E, T extends Number> BigDecimal sum(NumberField<E, T> field, Where<E> where) {
         return Run.current().aggregate(Aggregate.SUM, field, where).orElse(BigDecimal.ZERO);
     }
 
-    /** The least value of a field among the entities that match; empty when none has one. */
+    /** Returns the smallest value of a field among the matching entities, or empty if none has a value. */
     public <E, T extends Number> Optional<BigDecimal> min(NumberField<E, T> field, Where<E> where) {
         return Run.current().aggregate(Aggregate.MIN, field, where);
     }
 
-    /** The greatest value of a field among the entities that match; empty when none has one. */
+    /** Returns the largest value of a field among the matching entities, or empty if none has a value. */
     public <E, T extends Number> Optional<BigDecimal> max(NumberField<E, T> field, Where<E> where) {
         return Run.current().aggregate(Aggregate.MAX, field, where);
     }
 
     /**
-     * How many entities match, by the value of a field (the text {@code null} for none), most numerous first; at most
-     * 10,000 groups, past which it is refused (KON-2301).
+     * Counts the matching entities for each value of a field, largest count first. Entities without a value are counted
+     * under the key {@code "null"}. Refused (KON-2301) if there are more than 10,000 groups.
      */
     public <E> Map<String, Long> countBy(Field<E, ?> group, Where<E> where) {
         return Run.current().countBy(group, where);
     }
 
-    /** The sum of a field over the entities that match, by the value of another; groups as in {@link #countBy}. */
+    /** Sums a field over the matching entities, for each value of another field. Groups are as in {@link #countBy}. */
     public <E, T extends Number> Map<String, BigDecimal> sumBy(
             NumberField<E, T> field, Field<E, ?> group, Where<E> where) {
         return Run.current().sumBy(field, group, where);
     }
 
-    /** The entities nearest in meaning to the text of their {@code @Searchable} fields, nearest first. */
+    /**
+     * Runs a semantic search: returns the matching entities whose {@link Searchable} fields are most similar to the
+     * embedding, best match first.
+     */
     public <E> List<Found<E>> search(Noun<E> noun, Embedding embedding, Where<E> where, int limit) {
         return Run.current().search(noun, embedding, where, limit);
     }
 
-    /** The same for a text. */
+    /** Embeds a text, and runs a semantic search with its embedding. */
     public <E> List<Found<E>> search(Noun<E> noun, String text, Where<E> where, int limit) {
         return search(noun, Run.current().embed(text), where, limit);
     }

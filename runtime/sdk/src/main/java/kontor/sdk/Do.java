@@ -26,82 +26,99 @@ import kontor.sdk.words.Trigger;
 import kontor.sdk.words.Where;
 
 /**
- * The verbs of the language, for {@code import static kontor.sdk.Do.*;}. Every verb inside a rule's body is a recorded
- * step: after a crash the body starts again from the top, recorded steps answer from the record, the rest is done.
+ * The verbs of the language, for {@code import static kontor.sdk.Do.*;}.
  *
- * <p>A lambda parameter named {@code user}, {@code db}, {@code ai} or {@code api}, or an own method {@code send}, hides the static
- * import of that name.
+ * <p>Every verb inside a rule's body is a recorded step. After a crash the body starts again from the top: recorded
+ * steps return their recorded results, and the remaining steps are executed. A step that is refused throws a
+ * {@link KontorException}.
+ *
+ * <p>A lambda parameter named {@code user}, {@code db}, {@code ai} or {@code api}, or a method of your own named
+ * {@code send}, hides the static import of that name.
  */
 public final class Do {
-    /** The entities. */
+    /** Entities: reads, writes and queries. */
     public static final Db db = new Db();
 
-    /** The outside world. */
+    /** External services: HTTP, Slack, Stripe and Shippo. */
     public static final Api api = new Api();
 
     /** Language models. */
     public static final Ai ai = new Ai();
 
-    /** Whoever calls. */
+    /** Callers and people: authentication, rate limits and decisions. */
     public static final Users user = new Users();
 
     private Do() {}
 
     // --- rules
 
-    /** Reacts to an event. */
+    /** Declares a rule that reacts to an event. */
     public static <P> Rule.On<P> on(Event<P> event, Body<P> body) {
         return Collector.made(Rule.On.listening(event, body));
     }
 
-    /** Reacts to the events of one sender: {@code on($.Webhook.received.from("stripe"), hook -> ...)}. */
+    /**
+     * Declares a rule that reacts to the events of one sender:
+     * {@code on($.Webhook.received.from("stripe"), hook -> ...)}.
+     */
     public static <P> Rule.On<P> on(From<P> from, Body<P> body) {
         return Collector.made(Rule.On.listening(from, body));
     }
 
-    /** Carries out an action; only one rule may. */
+    /** Declares the rule that carries out an action. An action can have only one such rule. */
     public static <P> Rule.On<P> on(Action<P> action, Body<P> body) {
         return Collector.made(Rule.On.acting(action, body));
     }
 
-    /** Answers a command; only one rule may. */
+    /** Declares the rule that answers a command. A command can have only one such rule. */
     public static <P, R> Rule.On<P> on(Command<P, R> command, Answer<P, R> body) {
         return Collector.made(Rule.On.answering(command, body));
     }
 
-    /** Reacts to a field's edge: {@code on($.User.referralCount.reaches(10), user -> ...)}. */
+    /**
+     * Declares a rule that reacts to a trigger on a field: {@code on($.User.referralCount.reaches(10), user -> ...)}.
+     */
     public static <E> Rule.On<E> on(Trigger<E> trigger, Body<E> body) {
         return Collector.made(Rule.On.listening(trigger, body));
     }
 
-    /** Reacts to several events at once: {@code onBatch($.Sale.created, sales -> ...).batch(100, seconds(10))}. */
+    /**
+     * Declares a rule that handles events in batches:
+     * {@code onBatch($.Sale.created, sales -> ...).batch(100, seconds(10))}.
+     */
     public static <P> Rule.On<P> onBatch(Event<P> event, Body<List<P>> body) {
         return Collector.made(Rule.On.batching(event, body));
     }
 
-    /** Reacts to several edges of a field at once. */
+    /** Declares a rule that handles the firings of a trigger in batches. */
     public static <E> Rule.On<E> onBatch(Trigger<E> trigger, Body<List<E>> body) {
         return Collector.made(Rule.On.batching(trigger, body));
     }
 
-    /** Listens to many: {@code on($.any($.Account), message -> ...)}. */
+    /**
+     * Declares a rule that reacts to every message that matches a wildcard:
+     * {@code on($.any($.Account), message -> ...)}.
+     */
     public static <P> Rule.On<Message<P>> on(AnyOf<P> any, Body<Message<P>> body) {
         return Collector.made(Rule.On.listening(any, body));
     }
 
-    /** Runs at the ticks of a schedule: {@code every($.Daily, () -> ...)}. */
+    /** Declares a rule that runs at each tick of a schedule: {@code every($.Daily, () -> ...)}. */
     public static Rule.Every every(Schedule schedule, Task body) {
         return Collector.made(new Rule.Every(schedule, body));
     }
 
-    /** Runs at the ticks of a cron expression in UTC: {@code every("0 0 1 * *", () -> ...)}. */
+    /**
+     * Declares a rule that runs at each tick of a cron expression, in UTC by default:
+     * {@code every("0 0 1 * *", () -> ...)}.
+     */
     public static Rule.Every every(String cron, Task body) {
         return every(Schedule.of(cron), body);
     }
 
     // --- messages
 
-    /** Sends an event; it is durable once this returns. */
+    /** Sends an event. The event is durable once this method returns. */
     public static <P> Receipt send(Event<P> event, P payload) {
         return Run.current().send(event, payload, null);
     }
@@ -111,7 +128,7 @@ public final class Do {
         return Run.current().send(event, payload, at);
     }
 
-    /** Sends an action; it is durable once this returns. Refused when no rule carries it out. */
+    /** Sends an action. The action is durable once this method returns. Refused if no rule carries it out. */
     public static <P> Receipt send(Action<P> action, P payload) {
         return Run.current().act(action, payload, null);
     }
@@ -121,139 +138,163 @@ public final class Do {
         return Run.current().act(action, payload, at);
     }
 
-    /** Sends a command and returns what its rule answers. Refused when no rule answers it. */
+    /** Sends a command, waits for its answer and returns it. Refused if no rule answers the command. */
     public static <P, R> R send(Command<P, R> command, P payload) {
         return Run.current().ask(command, payload);
     }
 
-    /** Sends a command at a later time; its answer is kept with its run. */
+    /** Sends a command at a later time. The answer is stored with the run that gives it. */
     public static <P, R> Receipt send(Command<P, R> command, P payload, Instant at) {
         return Run.current().send(command, payload, at);
     }
 
-    /** Waits for the next event that meets the conditions; one that came since the run began counts. */
+    /**
+     * Waits for the next event that meets the conditions, and returns its payload. An event that has arrived since the
+     * run began counts too.
+     */
     public static <P> P next(Event<P> event, Condition<?>... conditions) {
         return Run.current().next(event, List.of(conditions), null, null).orElseThrow();
     }
 
-    /** Waits for the next event that meets the condition and passes the test. */
+    /** Waits for the next event that meets the condition and passes the test, and returns its payload. */
     public static <P> P next(Event<P> event, Condition<?> condition, Test<P> test) {
         return Run.current().next(event, List.of(condition), test, null).orElseThrow();
     }
 
-    /** Waits for the next event that meets the condition and passes the test, no longer than the timeout. */
+    /** Waits for the next event that meets the condition and passes the test. Returns empty if the wait times out. */
     public static <P> Optional<P> next(Event<P> event, Condition<?> condition, Test<P> test, Duration timeout) {
         return Run.current().next(event, List.of(condition), test, timeout);
     }
 
-    /** Waits for the next event that meets the condition, no longer than the timeout: empty when it passes. */
+    /** Waits for the next event that meets the condition. Returns empty if the wait times out. */
     public static <P> Optional<P> next(Event<P> event, Condition<?> condition, Duration timeout) {
         return Run.current().next(event, List.of(condition), null, timeout);
     }
 
-    /** Waits for the next event that meets the condition and passes the test, no longer than the timeout. */
+    /**
+     * Waits for the next event that meets the condition and passes the test. Returns empty if the calendar period ends
+     * first.
+     */
     public static <P> Optional<P> next(Event<P> event, Condition<?> condition, Test<P> test, CalendarPeriod timeout) {
         return next(event, condition, test, Duration.between(now(), in(timeout)));
     }
 
-    /** Waits for the next event that meets the condition, no longer than the timeout: empty when it passes. */
+    /** Waits for the next event that meets the condition. Returns empty if the calendar period ends first. */
     public static <P> Optional<P> next(Event<P> event, Condition<?> condition, CalendarPeriod timeout) {
         return next(event, condition, Duration.between(now(), in(timeout)));
     }
 
-    /** Waits for the edge of a field: {@code next($.Invoice.status.becomes(PAID), $.Invoice.id.is(id))}. */
+    /**
+     * Waits for a trigger to fire, and returns the entity after the write:
+     * {@code next($.Invoice.status.becomes(PAID), $.Invoice.id.is(id))}.
+     */
     public static <E> E next(Trigger<E> trigger, Condition<?>... conditions) {
         return Run.current()
                 .next(trigger, List.of(conditions), null, null, Unless.NEVER)
                 .orElseThrow();
     }
 
-    /** Waits for the edge of a field in an entity that meets the condition and passes the test. */
+    /** Waits for a trigger to fire on an entity that meets the condition and passes the test. */
     public static <E> E next(Trigger<E> trigger, Condition<?> condition, Test<E> test) {
         return Run.current()
                 .next(trigger, List.of(condition), test, null, Unless.NEVER)
                 .orElseThrow();
     }
 
-    /** Waits for the edge of a field in an entity that meets the condition and passes the test, no longer than the timeout. */
+    /**
+     * Waits for a trigger to fire on an entity that meets the condition and passes the test. Returns empty if the wait
+     * times out.
+     */
     public static <E> Optional<E> next(Trigger<E> trigger, Condition<?> condition, Test<E> test, Duration timeout) {
         return Run.current().next(trigger, List.of(condition), test, timeout, Unless.NEVER);
     }
 
-    /** Waits for the edge of a field, no longer than the timeout: empty when it passes. */
+    /** Waits for a trigger to fire on an entity that meets the condition. Returns empty if the wait times out. */
     public static <E> Optional<E> next(Trigger<E> trigger, Condition<?> condition, Duration timeout) {
         return next(trigger, condition, timeout, Unless.NEVER);
     }
 
-    /** Waits for the edge of a field, no longer than the timeout: empty when it passes. */
+    /**
+     * Waits for a trigger to fire on an entity that meets the condition. Returns empty if the calendar period ends
+     * first.
+     */
     public static <E> Optional<E> next(Trigger<E> trigger, Condition<?> condition, CalendarPeriod timeout) {
         return next(trigger, condition, Duration.between(now(), in(timeout)));
     }
 
-    /** Waits for an event or an edge: empty when the timeout passes, or one of the other messages comes first. */
+    /**
+     * Waits for an event or a trigger. Returns empty if the wait times out, or if a message of {@code unless} arrives
+     * first.
+     */
     public static <P> Optional<P> next(Awaitable<P> event, Condition<?> condition, Duration timeout, Unless unless) {
         return Run.current().next(event, List.of(condition), null, timeout, unless);
     }
 
-    /** A message that ends a sleep or a wait early; one that came since the run began counts. */
+    /** Names a message that ends a sleep or a wait early. A message that has arrived since the run began counts too. */
     public static Unless unless(Awaitable<?> event, Condition<?> condition) {
         return Unless.NEVER.or(event, condition);
     }
 
-    /** The message that is waited for has this subject, whatever its payload calls the component. */
+    /**
+     * Returns the condition that an awaited message has this subject, whichever component of its payload holds the
+     * subject.
+     */
     public static Condition<?> about(String subject) {
         return new Condition.Compare<>(Condition.SUBJECT, Condition.Operator.EQ, subject);
     }
 
     // --- time
 
-    /** The run's own time: when it began, or when it last woke. The same on every replay. */
+    /** Returns the run's own time: when it began, or when it last woke. The value is the same on every replay. */
     public static Instant now() {
         return Run.current().now();
     }
 
-    /** This much later than {@link #now()}. */
+    /** Returns {@link #now()} plus the duration. */
     public static Instant in(Duration duration) {
         return now().plus(duration);
     }
 
-    /** This much earlier than {@link #now()}. */
+    /** Returns {@link #now()} minus the duration. */
     public static Instant ago(Duration duration) {
         return now().minus(duration);
     }
 
-    /** This much later than {@link #now()} by the calendar. */
+    /** Returns {@link #now()} plus the calendar period. */
     public static Instant in(CalendarPeriod period) {
         return period.after(now());
     }
 
-    /** This much earlier than {@link #now()} by the calendar. */
+    /** Returns {@link #now()} minus the calendar period. */
     public static Instant ago(CalendarPeriod period) {
         return period.before(now());
     }
 
-    /** Sleeps durably, counted from this step: survives restarts, holds no thread. */
+    /** Sleeps for a duration, counted from this step. The sleep survives restarts and holds no thread. */
     public static void sleep(Duration duration) {
         Run.current().sleep(duration);
     }
 
-    /** Sleeps durably, so long by the calendar. */
+    /** Sleeps durably for a calendar period, counted from {@link #now()}. */
     public static void sleep(CalendarPeriod period) {
         sleepUntil(in(period));
     }
 
-    /** Sleeps durably until an instant; returns at once when it has passed. */
+    /** Sleeps durably until an instant. Returns immediately if the instant has passed. */
     public static void sleepUntil(Instant until) {
         Run.current().sleep(until);
     }
 
-    /** Sleeps unless a message comes; returns whether it slept to the end. */
+    /**
+     * Sleeps for a duration, unless one of the given messages arrives first. Returns true if the run slept to the end.
+     */
     public static boolean sleep(Duration duration, Unless unless) {
         return Run.current().sleep(duration, unless);
     }
 
     /**
-     * Sleeps until an instant unless a message comes; returns whether it slept to the end.
+     * Sleeps until an instant, unless one of the given messages arrives first. Returns true if the run slept to the
+     * end.
      *
      * <pre>{@code
      * if (sleepUntil(evening, unless($.Visit.cancelled, about(visit.id())))) { send($.Email.send, reminder); }
@@ -263,22 +304,25 @@ public final class Do {
         return Run.current().sleep(until, unless);
     }
 
-    /** Months by the calendar, in UTC. */
+    /** Returns a period of calendar months in UTC. */
     public static CalendarPeriod months(int n) {
         return months(n, "UTC");
     }
 
-    /** Months by the calendar of a time zone: {@code months(1, "Europe/Berlin")}. */
+    /** Returns a period of calendar months in a time zone: {@code months(1, "Europe/Berlin")}. */
     public static CalendarPeriod months(int n, String zone) {
         return new CalendarPeriod(Period.ofMonths(n), CalendarPeriod.zone(zone));
     }
 
-    /** Days by the calendar of a time zone: they end at the same time of day, also where clocks change in between. */
+    /**
+     * Returns a period of calendar days in a time zone. It ends at the time of day at which it began, even if the
+     * clocks change in between.
+     */
     public static CalendarPeriod days(int n, String zone) {
         return new CalendarPeriod(Period.ofDays(n), CalendarPeriod.zone(zone));
     }
 
-    /** Days of 24 hours. */
+    /** Returns a duration of {@code n} times 24 hours. */
     public static Duration days(long n) {
         return Duration.ofDays(n);
     }
@@ -295,37 +339,39 @@ public final class Do {
         return Duration.ofSeconds(n);
     }
 
-    /** So many times in a second. */
+    /** Returns a rate of {@code n} per second. */
     public static Rate perSecond(long n) {
         return new Rate(n, Duration.ofSeconds(1));
     }
 
-    /** So many times in a minute. */
+    /** Returns a rate of {@code n} per minute. */
     public static Rate perMinute(long n) {
         return new Rate(n, Duration.ofMinutes(1));
     }
 
-    /** So many times in an hour. */
+    /** Returns a rate of {@code n} per hour. */
     public static Rate perHour(long n) {
         return new Rate(n, Duration.ofHours(1));
     }
 
     // --- entities
 
-    /** All of these conditions hold. */
+    /** Selects the entities that meet all the conditions. */
     @SafeVarargs
     public static <E> Where<E> where(Condition<E>... conditions) {
         return new Where<>(Arrays.asList(conditions));
     }
 
-    /** Starts one child run for every entity, paged durably, so that it survives any crash. */
+    /** Starts one child run for every entity of a noun. The iteration is paged durably, so it survives any crash. */
     public static <E> void each(Noun<E> noun, Body<E> body) {
         Run.current().each(noun, new Where<>(List.of()), body);
     }
 
     /**
-     * Starts one child run for every entity that matches, paged durably, so that it survives any crash. The condition is
-     * checked again when an entity's turn comes. The body must not change what it captures.
+     * Starts one child run for every matching entity. The iteration is paged durably, so it survives any crash.
+     *
+     * <p>The condition is checked again when an entity's turn comes. The body must not modify anything that it
+     * captures.
      */
     public static <E> void each(Noun<E> noun, Where<E> where, Body<E> body) {
         Run.current().each(noun, where, body);
@@ -333,26 +379,29 @@ public final class Do {
 
     // --- values
 
-    /** Refuses, for good: {@code throw refuse("sold out")}. The run ends as refused and is not tried again. */
+    /**
+     * Returns a refusal to throw: {@code throw refuse("sold out")}. The run then ends as refused and is not retried.
+     */
     public static Refusal refuse(String reason) {
         return new Refusal(reason);
     }
 
     /**
-     * Says how to make up for what was done so far: {@code undo(() -> send($.Inventory.release, reservation))}. When the
-     * run fails for good, what was registered is carried out in reverse, as recorded steps of the run. A run that is
-     * cancelled by hand undoes nothing.
+     * Registers a compensation for the steps so far: {@code undo(() -> send($.Inventory.release, reservation))}.
+     *
+     * <p>If the run fails permanently, its compensations are executed in reverse order, as recorded steps of the run. A
+     * run that is cancelled manually is not compensated.
      */
     public static void undo(Task compensation) {
         Run.current().undo(compensation);
     }
 
-    /** A new id; the same on every replay. */
+    /** Returns a new id, which is the same on every replay. */
     public static String newId() {
         return Run.current().newId();
     }
 
-    /** An amount of money from its decimal notation: {@code money("29.90")}. */
+    /** Parses an amount of money in decimal notation: {@code money("29.90")}. */
     public static BigDecimal money(String amount) {
         return new BigDecimal(amount);
     }

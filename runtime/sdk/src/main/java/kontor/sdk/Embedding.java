@@ -3,8 +3,9 @@ package kontor.sdk;
 import java.util.List;
 
 /**
- * The meaning of a text as a vector of length 1. Two texts are as near as the product of their vectors is large.
+ * The embedding of a text: a unit vector that represents its meaning. The larger the dot product of two embeddings, the
+ * more similar their texts.
  *
- * @param values the components
+ * @param values the vector's components
  */
 public record Embedding(List<Float> values) {}

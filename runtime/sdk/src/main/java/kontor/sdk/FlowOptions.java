@@ -7,7 +7,9 @@ import kontor.sdk.Lambdas.KeyFunction;
 import kontor.sdk.Lambdas.PriorityFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The flow control of a rule, as its author wrote it. The node checks it when it loads the business. */
+/**
+ * The flow control options of a rule, as its author declared them. The node validates them when it loads the business.
+ */
 public final class FlowOptions<P> {
     private final List<Option<P>> options = new ArrayList<>();
     private @Nullable Exclusive<P> exclusive;
@@ -18,28 +20,28 @@ public final class FlowOptions<P> {
 
     /** An option that may have a key. */
     public sealed interface Option<P> {
-        /** Null where the author gave none. */
+        /** Returns the key function, or null if the author gave none. */
         @Nullable
         KeyFunction<P> key();
     }
 
-    /** At most so many runs execute at a time. */
+    /** Limits the number of runs that execute at the same time. */
     public record Concurrency<P>(int runs, @Nullable KeyFunction<P> key) implements Option<P> {}
 
-    /** At most so many attempts start in a period. */
+    /** Limits the number of attempts that start in a period. */
     public record Throttle<P>(Rate rate, @Nullable KeyFunction<P> key) implements Option<P> {}
 
-    /** Only the last message before a pause runs. */
+    /** Runs the rule only for the last message before a quiet period. */
     public record Debounce<P>(
             Duration quiet,
             @Nullable Duration atMost,
             @Nullable KeyFunction<P> key) implements Option<P> {}
 
-    /** One run takes several messages. */
+    /** Passes several messages to one run. */
     public record Batch<P>(
             int size, Duration atMost, @Nullable KeyFunction<P> key) implements Option<P> {}
 
-    /** A run keeps its turn until it has ended. */
+    /** Lets a run keep its turn until it has ended. */
     public record Exclusive<P>(@Nullable KeyFunction<P> key) {}
 
     void add(Option<P> option) {
@@ -58,7 +60,7 @@ public final class FlowOptions<P> {
         group = value;
     }
 
-    /** In the order in which they were written. */
+    /** Returns the options in the order in which they were declared. */
     public List<Option<P>> options() {
         return List.copyOf(options);
     }
@@ -71,7 +73,7 @@ public final class FlowOptions<P> {
         return priority;
     }
 
-    /** The name under which several rules share their limits. */
+    /** Returns the name under which several rules share their limits, or null if there is none. */
     public @Nullable String group() {
         return group;
     }

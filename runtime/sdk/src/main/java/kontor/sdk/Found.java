@@ -1,9 +1,9 @@
 package kontor.sdk;
 
 /**
- * What {@code db.search} found.
+ * A result of {@code db.search}.
  *
  * @param entity the entity
- * @param score how near it is: the cosine of the angle to what was asked for, 1 at most
+ * @param score the cosine similarity to the query, at most 1
  */
 public record Found<E>(E entity, double score) {}

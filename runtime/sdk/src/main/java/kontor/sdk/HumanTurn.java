@@ -16,12 +16,12 @@ import kontor.sdk.builtin.Task.Completed;
 import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
 
-/** A question to a person, made of ordinary steps: a task, a wait, a reminder, a deadline. */
+/** Implements {@code user.decide} with ordinary steps: a task, a wait, a reminder and a deadline. */
 final class HumanTurn {
     private HumanTurn() {}
 
     static Decision of(Question question) {
-        // The person has all of the time, however long the run took to get here.
+        // The deadline counts from the present, however long the run took to get here.
         if (question.deadline() != null) {
             Run.current().readClock();
         }
@@ -81,7 +81,7 @@ final class HumanTurn {
                 : next($.Task.completed, mine, Duration.between(now(), until));
     }
 
-    // The same rule that takes a person's answer decides who came first.
+    // Expiry goes through the rule that handles a person's answer, so that rule decides which came first.
     private static Decision expired(Task task) {
         Task last;
         try {

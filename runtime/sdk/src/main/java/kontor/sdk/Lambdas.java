@@ -4,8 +4,8 @@ import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shapes of a rule's body. They may throw anything, and they are serializable only so that the runtime can find the
- * class that holds the lambda's code and fingerprint it.
+ * The functional interfaces that rules are written with. Bodies may throw any exception. Bodies and tests are
+ * serializable only so that the runtime can find the class that holds a lambda's code, and fingerprint that code.
  */
 public final class Lambdas {
     private Lambdas() {}
@@ -16,32 +16,35 @@ public final class Lambdas {
         void run(P payload) throws Exception;
     }
 
-    /** A body that takes a payload and answers. */
+    /** A body that takes a payload and returns an answer. */
     @FunctionalInterface
     public interface Answer<P, R extends @Nullable Object> extends Serializable {
         R run(P payload) throws Exception;
     }
 
-    /** A body that takes nothing. */
+    /** A body without a parameter. */
     @FunctionalInterface
     public interface Task extends Serializable {
         void run() throws Exception;
     }
 
-    /** The key of a payload for flow control: a text, a number, an enum or a record. Pure; null is the empty key. */
+    /**
+     * Computes a payload's key for flow control: a string, a number, an enum constant or a record. Null is the empty
+     * key. The function must be pure.
+     */
     @FunctionalInterface
     public interface KeyFunction<P> {
         @Nullable
         Object of(P payload);
     }
 
-    /** The priority of a payload, higher first. Pure. */
+    /** Computes a payload's priority; higher values go first. The function must be pure. */
     @FunctionalInterface
     public interface PriorityFunction<P> {
         int of(P payload);
     }
 
-    /** A test of a payload: pure, for it may be asked at any time and often. */
+    /** A predicate on a payload. It must be pure, because it may be evaluated at any time and more than once. */
     @FunctionalInterface
     public interface Test<P> extends Serializable {
         boolean test(P payload);

@@ -4,13 +4,14 @@ import java.text.Normalizer;
 import java.util.Locale;
 
 /**
- * Mail addresses as people type and paste them. {@code Ada@Example.com} with a space behind it reaches the same person as {@code
- * ada@example.com}: an id is made of the {@link #key}, and a field keeps the address as it was written, {@link #clean}.
+ * Normalizes mail addresses as people type and paste them. {@code Ada@Example.com} with a trailing space reaches the
+ * same person as {@code ada@example.com}. Use {@link #key} for an id, and {@link #clean} for a field that keeps the
+ * address as it was written.
  */
 public final class MailAddress {
     private MailAddress() {}
 
-    /** An address without what nobody sees: spaces around it and invisible characters; accents in one form. */
+    /** Returns the address without surrounding spaces and invisible characters, with its accents normalized (NFC). */
     public static String clean(String address) {
         var visible = Normalizer.normalize(address, Normalizer.Form.NFC)
                 .codePoints()
@@ -27,12 +28,12 @@ public final class MailAddress {
         return visible.substring(from, to);
     }
 
-    /** What all spellings of an address have in common: the clean address in lower case. */
+    /** Returns the form that all spellings of an address share: the clean address in lower case. */
     public static String key(String address) {
         return clean(address).toLowerCase(Locale.ROOT);
     }
 
-    /** Whether a text is an address, as far as can be seen: one {@code @} with something on both sides, and no space. */
+    /** Returns whether a string looks like an address: one {@code @} with something on both sides, and no spaces. */
     public static boolean isOne(String text) {
         int at = text.indexOf('@');
         if (at < 1) {

@@ -4,12 +4,12 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a wildcard rule is given.
+ * The message that a wildcard rule receives.
  *
  * @param id the message's id
- * @param type its wire name, as {@code Account.updated}
- * @param subject what it is about
- * @param time when it was accepted
+ * @param type its wire name, such as {@code Account.updated}
+ * @param subject the id that it is about
+ * @param time the time at which it was accepted
  * @param data its payload
  */
 public record Message<P>(String id, String type, @Nullable String subject, Instant time, P data) {}

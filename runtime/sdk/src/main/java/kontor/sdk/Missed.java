@@ -1,11 +1,11 @@
 package kontor.sdk;
 
-/** What an {@code every} rule does about ticks that passed while no node was up. */
+/** The policy of an {@code every} rule for ticks that were missed while no node was up. */
 public enum Missed {
-    /** Run the latest once. */
+    /** Runs only the latest missed tick. */
     LATEST,
-    /** Run each, oldest first. */
+    /** Runs every missed tick, oldest first. */
     ALL,
-    /** Run none. */
+    /** Skips all missed ticks. */
     NONE
 }

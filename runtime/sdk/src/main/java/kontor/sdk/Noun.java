@@ -6,28 +6,31 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares a noun of a vocabulary. On a record it is an <em>entity</em>: sharded, event-sourced, queryable, and its
- * first component is {@code String id}. On an interface it has no state and only carries verbs.
+ * Declares a noun of a vocabulary. A record declares an <em>entity</em>, which is sharded, event-sourced and queryable;
+ * its first component must be {@code String id}. An interface declares a noun without state, which only groups verbs.
  *
  * <pre>{@code
  * @Noun(verbs = "signup")
  * public record Customer(String id, String email, @Nullable String name) {}
  * }</pre>
  *
- * A component that may be absent is marked {@code @Nullable}; every other one is required on the wire.
+ * <p>Mark a component that may be absent as {@code @Nullable}. Every other component is required on the wire.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Noun {
-    /** The wire name; the Java name when empty. Another one later needs {@link Was}. */
+    /** The wire name, by default the Java name. To change it later, use {@link Was}. */
     String name() default "";
 
-    /** Names of events whose payload is the noun itself: {@code "signup"} makes {@code $.Customer.signup}. */
+    /** The names of events whose payload is the noun itself: {@code "signup"} declares {@code $.Customer.signup}. */
     String[] verbs() default {};
 
-    /** A fact is written once and never changed (usage records, log entries): one blind write, no actor. */
+    /**
+     * Whether the entities are facts, which are written once and never changed (usage records, log entries). A fact
+     * costs one blind write and no actor.
+     */
     boolean fact() default false;
 
-    /** Accept and drop JSON members that the record does not have, instead of refusing them. */
+    /** Whether unknown JSON members are dropped instead of refused. */
     boolean open() default false;
 }

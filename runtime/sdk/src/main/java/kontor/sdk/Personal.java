@@ -18,8 +18,8 @@ import java.lang.annotation.Target;
 @Target({ElementType.RECORD_COMPONENT, ElementType.FIELD, ElementType.METHOD})
 public @interface Personal {
     /**
-     * The component that names the person: a {@link Ref}, or a text that is named like the person's noun. By default the person is the
-     * entity itself, or the subject of the message.
+     * The component that identifies the person: a {@link Ref}, or a string that is named after the person's noun. By
+     * default the person is the entity itself, or the subject of the message.
      */
     String of() default "";
 }

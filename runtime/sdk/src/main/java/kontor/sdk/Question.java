@@ -8,16 +8,16 @@ import kontor.sdk.words.Noun;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a person is asked with {@code user.decide(...)}.
+ * A question for a person, to be passed to {@link Users#decide}.
  *
- * @param kind what sort of decision it is, as {@code moderation}
- * @param title what is to be decided, in words
- * @param outcomes the answers there are
- * @param about what it is about, as {@code Content/c-1}
- * @param assignee the mail address of whoever is asked; nobody in particular where it is null
- * @param data what the person needs to decide
- * @param reminder the assignee is reminded after this time; never where it is null
- * @param deadline the question expires after this time; never where it is null
+ * @param kind the category of the decision, such as {@code moderation}
+ * @param title the matter to be decided, in plain words
+ * @param outcomes the possible answers
+ * @param about the entity concerned, such as {@code Content/c-1}
+ * @param assignee the mail address of the person who is asked; null for no one in particular
+ * @param data the information that the person needs to decide
+ * @param reminder the time after which the assignee is reminded; null for no reminder
+ * @param deadline the time after which the question expires; null for no deadline
  */
 public record Question(
         String kind,
@@ -28,27 +28,27 @@ public record Question(
         @Nullable Map<String, Object> data,
         @Nullable Duration reminder,
         @Nullable Duration deadline) {
-    /** A question that is answered with {@code approved} or {@code rejected}. */
+    /** Returns a question that is answered with {@code approved} or {@code rejected}. */
     public static Question approval(String kind, String title) {
         return choice(kind, title, "approved", "rejected");
     }
 
-    /** A question that is answered with one of these. */
+    /** Returns a question that is answered with one of the given outcomes. */
     public static Question choice(String kind, String title, String... outcomes) {
         return new Question(kind, title, List.of(outcomes), null, null, null, null, null);
     }
 
-    /** The same question about an entity. */
+    /** Returns a copy that refers to an entity. */
     public Question about(Noun<?> noun, String id) {
         return new Question(kind, title, outcomes, noun.name() + "/" + id, assignee, data, reminder, deadline);
     }
 
-    /** The same question to somebody, who gets a mail. */
+    /** Returns a copy that is assigned to the person at this address, who gets a mail. */
     public Question to(String address) {
         return new Question(kind, title, outcomes, about, address, data, reminder, deadline);
     }
 
-    /** The same question with one more thing to look at. */
+    /** Returns a copy that shows the person one more value. */
     public Question showing(String name, Object value) {
         var more = new LinkedHashMap<String, Object>();
         if (data != null) {
@@ -58,22 +58,22 @@ public record Question(
         return new Question(kind, title, outcomes, about, assignee, more, reminder, deadline);
     }
 
-    /** The same question with a reminder after this time, once. */
+    /** Returns a copy that reminds the assignee once, after this time. */
     public Question remindAfter(Duration time) {
         return new Question(kind, title, outcomes, about, assignee, data, time, deadline);
     }
 
-    /** The same question, which expires after this time. */
+    /** Returns a copy that expires after this time. */
     public Question within(Duration time) {
         return new Question(kind, title, outcomes, about, assignee, data, reminder, time);
     }
 
-    /** The same question with a reminder after this time by the calendar; made in a rule's body. */
+    /** Returns a copy that reminds the assignee after a calendar period. Call it only inside a rule's body. */
     public Question remindAfter(CalendarPeriod time) {
         return remindAfter(Duration.between(Do.now(), Do.in(time)));
     }
 
-    /** The same question, which expires after this time by the calendar; made in a rule's body. */
+    /** Returns a copy that expires after a calendar period. Call it only inside a rule's body. */
     public Question within(CalendarPeriod time) {
         return within(Duration.between(Do.now(), Do.in(time)));
     }

@@ -3,13 +3,13 @@ package kontor.sdk;
 import java.time.Duration;
 
 /**
- * How often something may happen.
+ * A number of occurrences per period.
  *
- * @param amount how many times, at least 1, and not more than once a nanosecond
- * @param period in how long, at most {@link #LONGEST}
+ * @param amount the number: at least 1, and at most one per nanosecond
+ * @param period the period, at most {@link #LONGEST}
  */
 public record Rate(long amount, Duration period) {
-    /** The longest period. */
+    /** The longest allowed period. */
     public static final Duration LONGEST = Duration.ofDays(366);
 
     public Rate {

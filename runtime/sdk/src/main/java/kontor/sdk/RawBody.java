@@ -14,24 +14,24 @@ import java.util.zip.GZIPOutputStream;
 /**
  * The exact bytes of a request's body, in a form that JSON can carry.
  *
- * @param encoding how the content stands for the bytes
+ * @param encoding the encoding of the content
  * @param content the bytes in that encoding
  */
 public record RawBody(Encoding encoding, String content) {
-    /** More than any request that a node accepts, so that made-up content cannot fill the memory. */
+    /** Exceeds any request that a node accepts, and keeps forged content from exhausting the memory. */
     private static final int MOST_BYTES = 4 * 1024 * 1024;
 
-    /** How the content stands for the bytes. */
+    /** The ways in which the content can represent the bytes. */
     public enum Encoding {
-        /** The bytes are this text in UTF-8. */
+        /** The content is the bytes, decoded as UTF-8. */
         TEXT,
-        /** Base64, for bytes that are not UTF-8. */
+        /** Base64, for bytes that are not valid UTF-8. */
         BASE64,
-        /** Base64 of gzip, for a body that would not fit its message otherwise. */
+        /** Gzip and then Base64, for a body that would otherwise not fit in its message. */
         GZIP
     }
 
-    /** The bytes as text where they are UTF-8, else in Base64. */
+    /** Wraps the bytes as text if they are valid UTF-8, and in Base64 otherwise. */
     public static RawBody of(byte[] bytes) {
         try {
             var text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
@@ -41,7 +41,7 @@ public record RawBody(Encoding encoding, String content) {
         }
     }
 
-    /** The bytes, compressed. */
+    /** Wraps the bytes in compressed form. */
     public static RawBody compressed(byte[] bytes) {
         var packed = new ByteArrayOutputStream();
         try (var out = new GZIPOutputStream(packed)) {
@@ -52,7 +52,7 @@ public record RawBody(Encoding encoding, String content) {
         return new RawBody(Encoding.GZIP, Base64.getEncoder().encodeToString(packed.toByteArray()));
     }
 
-    /** The bytes as they came. */
+    /** Returns the bytes as they were received. */
     public byte[] bytes() {
         return switch (encoding) {
             case TEXT -> content.getBytes(StandardCharsets.UTF_8);
@@ -61,7 +61,7 @@ public record RawBody(Encoding encoding, String content) {
         };
     }
 
-    /** The bytes read as UTF-8. */
+    /** Returns the bytes, decoded as UTF-8. */
     public String text() {
         return encoding == Encoding.TEXT ? content : new String(bytes(), StandardCharsets.UTF_8);
     }

@@ -1,8 +1,8 @@
 package kontor.sdk;
 
 /**
- * What {@code send} of an event or action answers.
+ * The result of sending a message without waiting for an answer.
  *
- * @param id the message's id, under which {@code GET /events/{id}} shows it
+ * @param id the message's id, for {@code GET /events/{id}}
  */
 public record Receipt(String id) {}

@@ -3,14 +3,14 @@ package kontor.sdk;
 import java.time.Duration;
 
 /**
- * How often and when a failing run is tried again, before it is parked as failed.
+ * A retry policy: how often and when a failing run is retried before it is marked as failed.
  *
- * @param attempts tries in all, at least 1
- * @param first the pause after the first failure; doubled after each further one
- * @param longest the pause never grows past this
+ * @param attempts the total number of attempts, at least 1
+ * @param first the pause after the first failure, which doubles after each further one
+ * @param longest the maximum pause
  */
 public record Retry(int attempts, Duration first, Duration longest) {
-    /** Ten tries over about ten minutes. */
+    /** Ten attempts over about ten minutes. */
     public static final Retry DEFAULT = new Retry(10, Duration.ofSeconds(1), Duration.ofMinutes(20));
 
     public Retry {
@@ -20,17 +20,17 @@ public record Retry(int attempts, Duration first, Duration longest) {
         }
     }
 
-    /** Tries once and never again. */
+    /** Returns a policy of a single attempt. */
     public static Retry never() {
         return new Retry(1, Duration.ZERO, Duration.ZERO);
     }
 
-    /** Tries {@code attempts} times with the default pauses. */
+    /** Returns a policy of this many attempts in total, with the default pauses. */
     public static Retry times(int attempts) {
         return new Retry(attempts, DEFAULT.first, DEFAULT.longest);
     }
 
-    /** The pause before the try that follows {@code failures} failures, without jitter. */
+    /** Returns the pause after this many failures, without jitter. */
     public Duration pause(int failures) {
         var doubled = first.multipliedBy(1L << Math.min(Math.max(failures - 1, 0), 30));
         return doubled.compareTo(longest) > 0 ? longest : doubled;

@@ -14,8 +14,8 @@ import kontor.sdk.words.Source;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A rule of a business, made by {@code on} or {@code every} and kept in a field: its name is the field's path
- * ({@code AcmeAnalytics.Lifecycle.signup}).
+ * A rule of a business. Create it with {@link Do#on} or {@link Do#every} and assign it to a field: the field's path is
+ * the rule's name ({@code AcmeAnalytics.Lifecycle.signup}).
  */
 public abstract sealed class Rule {
     private Retry retry = Retry.DEFAULT;
@@ -23,12 +23,12 @@ public abstract sealed class Rule {
 
     private Rule() {}
 
-    /** How failing runs are tried again. */
+    /** Returns the retry policy. */
     public final Retry retry() {
         return retry;
     }
 
-    /** How long a run may be at work (not asleep) in one try, or null when there is no limit. */
+    /** Returns the time for which one attempt may execute, not counting sleeps, or null if there is no limit. */
     public final @Nullable Duration timeout() {
         return timeout;
     }
@@ -60,7 +60,7 @@ public abstract sealed class Rule {
             this.lambda = lambda;
         }
 
-        // NullAway does not see that this answer's type may be null.
+        // NullAway does not see that the answer's type is nullable.
         @SuppressWarnings("NullAway")
         static <P> On<P> listening(Source<P> source, Body<P> body) {
             return new On<P>(
@@ -89,25 +89,25 @@ public abstract sealed class Rule {
             return new On<>(source, body, true, body);
         }
 
-        /** Tries failing runs again like this. */
+        /** Sets the retry policy; the default is {@link Retry#DEFAULT}. */
         public On<P> retry(Retry retry) {
             setRetry(retry);
             return this;
         }
 
-        /** Fails a try that is at work for longer than this. */
+        /** Fails an attempt that executes for longer than the limit. Sleeps do not count. */
         public On<P> timeout(Duration limit) {
             setTimeout(limit);
             return this;
         }
 
-        /** Runs only for payloads that pass; the others start no run at all. */
+        /** Runs the rule only for payloads that pass the test. Other messages start no run at all. */
         public On<P> when(Test<P> test) {
             this.when = test;
             return this;
         }
 
-        /** Lets runs for the same subject overlap; by default they take turns. */
+        /** Lets runs for the same subject overlap. By default they take turns. */
         public On<P> parallel() {
             this.parallel = true;
             this.inOrder = false;
@@ -115,7 +115,10 @@ public abstract sealed class Rule {
             return this;
         }
 
-        /** Runs for the same subject take turns: the default. One that is tried again lets the others pass. */
+        /**
+         * Makes runs for the same subject take turns, which is the default. A run that waits for a retry lets the
+         * others pass.
+         */
         public On<P> serial() {
             this.parallel = false;
             this.inOrder = false;
@@ -124,9 +127,11 @@ public abstract sealed class Rule {
         }
 
         /**
-         * Runs for the same subject take turns, and one that fails and is tried again keeps its turn: what it has read stays
-         * true until it has ended, as far as only this rule changes it. The others wait; the pauses between its attempts are
-         * at most half an hour. A run that sleeps, or waits for a message, gives up its turn.
+         * Makes runs for the same subject take turns, and lets a run that waits for a retry keep its turn. The data
+         * that the run has read then stays current until the run ends, provided that only this rule changes it.
+         *
+         * <p>The other runs wait, and the pauses between attempts are at most half an hour. A run that sleeps, or waits
+         * for a message, gives up its turn.
          */
         public On<P> inOrder() {
             this.parallel = false;
@@ -136,93 +141,117 @@ public abstract sealed class Rule {
         }
 
         /**
-         * A run keeps its subject's turn until it has ended: also while it sleeps, waits or is retried, and over restarts. The
-         * others wait in order, and hold no thread.
+         * Lets a run keep its subject's turn until it has ended: while it sleeps, waits or is retried, and across
+         * restarts. The other runs wait in order and hold no thread.
          */
         public On<P> exclusive() {
             serial().flow.setExclusive(new FlowOptions.Exclusive<>(null));
             return this;
         }
 
-        /** The same with turns by a key of the payload, in the whole cluster. */
+        /** Like {@link #exclusive()}, with one turn for each key across the whole cluster. */
         public On<P> exclusive(KeyFunction<P> key) {
             serial().flow.setExclusive(new FlowOptions.Exclusive<>(key));
             return this;
         }
 
-        /** At most so many runs execute at a time in the whole cluster. One that sleeps, waits or pauses does not count. */
+        /**
+         * Limits the number of runs that execute at the same time, across the whole cluster. A run that sleeps, waits
+         * or pauses does not count.
+         */
         public On<P> concurrency(int runs) {
             flow.add(new FlowOptions.Concurrency<>(runs, null));
             return this;
         }
 
-        /** At most so many runs with the same key execute at a time. */
+        /** Like {@link #concurrency(int)}, with a separate limit for each key. */
         public On<P> concurrency(int runs, KeyFunction<P> key) {
             flow.add(new FlowOptions.Concurrency<>(runs, key));
             return this;
         }
 
-        /** At most so many attempts start within any period of this length, in the whole cluster. The others wait. */
+        /**
+         * Limits the number of attempts that start within any period of the rate, across the whole cluster. The others
+         * wait.
+         */
         public On<P> throttle(Rate rate) {
             flow.add(new FlowOptions.Throttle<>(rate, null));
             return this;
         }
 
-        /** The same for each key. */
+        /** Like {@link #throttle(Rate)}, with a separate limit for each key. */
         public On<P> throttle(Rate rate, KeyFunction<P> key) {
             flow.add(new FlowOptions.Throttle<>(rate, key));
             return this;
         }
 
-        /** Of the messages about one subject only the last one runs, once no other has come for this long. */
+        /**
+         * Runs the rule only for a subject's last message, once no further message has arrived for the {@code quiet}
+         * period.
+         */
         public On<P> debounce(Duration quiet) {
             flow.add(new FlowOptions.Debounce<>(quiet, null, null));
             return this;
         }
 
-        /** The same for the messages with one key. */
+        /** Like {@link #debounce(Duration)}, by key instead of by subject. */
         public On<P> debounce(Duration quiet, KeyFunction<P> key) {
             flow.add(new FlowOptions.Debounce<>(quiet, null, key));
             return this;
         }
 
-        /** Debounces by subject; while messages keep coming, the newest runs {@code atMost} after the first. */
+        /**
+         * Debounces by subject, with a maximum delay: if messages keep arriving, the newest runs {@code atMost} after
+         * the first.
+         */
         public On<P> debounce(Duration quiet, Duration atMost) {
             flow.add(new FlowOptions.Debounce<>(quiet, atMost, null));
             return this;
         }
 
-        /** The same for the messages with one key. */
+        /** Like {@link #debounce(Duration, Duration)}, by key instead of by subject. */
         public On<P> debounce(Duration quiet, Duration atMost, KeyFunction<P> key) {
             flow.add(new FlowOptions.Debounce<>(quiet, atMost, key));
             return this;
         }
 
-        /** For {@link Do#onBatch}: one run takes {@code size} messages, or those that have come {@code atMost} after the first. */
+        /**
+         * Sets the batch size for {@link Do#onBatch}. A run takes {@code size} messages, or as many as have arrived
+         * {@code atMost} after the first.
+         */
         public On<P> batch(int size, Duration atMost) {
             flow.add(new FlowOptions.Batch<>(size, atMost, null));
             return this;
         }
 
-        /** The same with a batch for each key. */
+        /** Like {@link #batch(int, Duration)}, with a separate batch for each key. */
         public On<P> batch(int size, Duration atMost, KeyFunction<P> key) {
             flow.add(new FlowOptions.Batch<>(size, atMost, key));
             return this;
         }
 
-        /** Where runs wait for a concurrency limit or a throttle, those with a higher priority go first; 0 by default. */
+        /**
+         * Orders the runs that wait for a concurrency limit or a throttle: higher priorities go first. The default is
+         * 0.
+         */
         public On<P> priority(PriorityFunction<P> priority) {
             flow.setPriority(priority);
             return this;
         }
 
-        /** One priority for all runs, against those of the other rules that are {@link #shared} with this one. */
+        /**
+         * Gives all runs of this rule one priority, relative to the other rules that share its limits
+         * ({@link #shared}).
+         */
         public On<P> priority(int priority) {
             flow.setPriority(_ -> priority);
             return this;
         }
 
-        /** All rules that give this name count against the same concurrency limits and throttles; each must state them alike. */
+        /**
+         * Makes all rules that give this name count against the same concurrency limits and throttles. Each of these
+         * rules must declare the same limits.
+         */
         public On<P> shared(String name) {
             flow.setGroup(name);
             return this;
@@ -232,7 +261,7 @@ public abstract sealed class Rule {
             return flow;
         }
 
-        /** The body of a rule that takes batches; null for any other. */
+        /** Returns the body of a rule that takes batches, or null for any other rule. */
         public @Nullable Body<List<P>> batchBody() {
             return batchBody;
         }
@@ -245,7 +274,7 @@ public abstract sealed class Rule {
             return body;
         }
 
-        /** Whether this is the one rule that carries out a command or action. */
+        /** Returns whether this is the one rule that carries out a command or an action. */
         public boolean answers() {
             return answers;
         }
@@ -258,12 +287,12 @@ public abstract sealed class Rule {
             return parallel;
         }
 
-        /** Whether a run that is tried again keeps its turn. */
+        /** Returns whether a run that waits for a retry keeps its turn. */
         public boolean isInOrder() {
             return inOrder;
         }
 
-        /** The author's own lambda, whose class holds the rule's code. */
+        /** Returns the author's own lambda, whose class holds the rule's code. */
         public Object lambda() {
             return lambda;
         }
@@ -284,55 +313,66 @@ public abstract sealed class Rule {
             this.zone = schedule.zone();
         }
 
-        /** Tries failing runs again like this. */
+        /** Sets the retry policy; the default is {@link Retry#DEFAULT}. */
         public Every retry(Retry retry) {
             setRetry(retry);
             return this;
         }
 
-        /** Fails a try that is at work for longer than this. */
+        /** Fails an attempt that executes for longer than the limit. Sleeps do not count. */
         public Every timeout(Duration limit) {
             setTimeout(limit);
             return this;
         }
 
-        /** Reads the schedule in this time zone; UTC by default. */
+        /** Sets the schedule's time zone; the default is UTC. */
         public Every zone(String id) {
             this.zone = CalendarPeriod.zone(id);
             return this;
         }
 
-        /** What to do about ticks that passed while no node was up; {@link Missed#LATEST} by default. */
+        /** Sets the policy for ticks that were missed while no node was up; the default is {@link Missed#LATEST}. */
         public Every missed(Missed missed) {
             this.missed = missed;
             return this;
         }
 
-        /** Lets a tick start while the run of an earlier one is still at work; by default it waits for it. */
+        /**
+         * Lets a tick start while the run of an earlier tick is still executing. By default the tick waits for that
+         * run.
+         */
         public Every overlap() {
             this.overlap = true;
             return this;
         }
 
-        /** At most so many runs execute at a time in the whole cluster; each row of an {@code each} is a run. */
+        /**
+         * Limits the number of runs that execute at the same time, across the whole cluster. Each row of an
+         * {@code each} is a run.
+         */
         public Every concurrency(int runs) {
             flow.add(new FlowOptions.Concurrency<>(runs, null));
             return this;
         }
 
-        /** At most so many attempts start within any period of this length; each row of an {@code each} counts. */
+        /**
+         * Limits the number of attempts that start within any period of the rate. Each row of an {@code each} counts.
+         */
         public Every throttle(Rate rate) {
             flow.add(new FlowOptions.Throttle<>(rate, null));
             return this;
         }
 
-        /** The priority of its runs against those of the other rules that are {@link #shared} with this one. */
+        /**
+         * Gives all runs of this rule one priority, relative to the other rules that share its limits
+         * ({@link #shared}).
+         */
         public Every priority(int priority) {
             flow.setPriority(_ -> priority);
             return this;
         }
 
-        /** All rules that give this name count against the same concurrency limits and throttles. */
+        /** Makes all rules that give this name count against the same concurrency limits and throttles. */
         public Every shared(String name) {
             flow.setGroup(name);
             return this;

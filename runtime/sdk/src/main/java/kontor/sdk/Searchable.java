@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Lets {@code db.search} find the entity by the meaning of this field: a text, or a list of texts. The fields so marked
- * are embedded together after each write that changes one of them.
+ * Includes a field in semantic search ({@link Db#search}). The field must be a string or a list of strings. An entity's
+ * searchable fields are embedded together, after each write that changes one of them.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.RECORD_COMPONENT, ElementType.FIELD, ElementType.METHOD})

@@ -6,9 +6,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks the payload component that names what a message is about. Messages of one subject start in order, and its shard
- * is the subject's. Without it: the component named like the noun ({@code account} in {@code Account}), else
- * {@code id}, else the message stands for itself.
+ * Marks the payload component that holds a message's subject: the id that the message is about. Messages with the same
+ * subject start in order, on that subject's shard.
+ *
+ * <p>Without this annotation the subject is the component that is named after the noun ({@code account} for
+ * {@code Account}), or else {@code id}. If there is neither, the message is its own subject.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.RECORD_COMPONENT, ElementType.FIELD, ElementType.METHOD})

@@ -6,8 +6,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * No two entities of the noun have the same value in this field, whatever the concurrency: the second one is refused
- * (KON-2411). Null is not a value. Mail addresses that differ only in case, or in spaces around them, are the same value. Deleting an entity, or changing the field, sets the old value free.
+ * Guarantees that no two entities of the noun have the same value in this field, under any concurrency. The second
+ * entity is refused (KON-2411).
+ *
+ * <p>Null does not count as a value. Mail addresses that differ only in case or in surrounding spaces count as the same
+ * value. Deleting the entity, or changing the field, releases the old value.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.RECORD_COMPONENT, ElementType.FIELD, ElementType.METHOD})

@@ -5,15 +5,15 @@ import java.util.stream.Stream;
 import kontor.sdk.words.Awaitable;
 import kontor.sdk.words.Condition;
 
-/** The messages that end a sleep or a wait early; made by {@link Do#unless}. */
+/** The messages that end a sleep or a wait early. Create it with {@link Do#unless}. */
 public record Unless(List<Case> cases) {
-    /** Nothing ends it early. */
+    /** No message ends the sleep or wait early. */
     public static final Unless NEVER = new Unless(List.of());
 
-    /** The most cases. */
+    /** The maximum number of cases. */
     public static final int MOST = 7;
 
-    /** A message that meets a condition. */
+    /** A type of message, with the condition that the message must meet. */
     public record Case(Awaitable<?> event, Condition<?> condition) {}
 
     public Unless {
@@ -26,7 +26,7 @@ public record Unless(List<Case> cases) {
         }
     }
 
-    /** This message ends it, too. */
+    /** Returns a copy with one more message that ends the sleep or wait. */
     public Unless or(Awaitable<?> event, Condition<?> condition) {
         return new Unless(Stream.concat(cases.stream(), Stream.of(new Case(event, condition)))
                 .toList());

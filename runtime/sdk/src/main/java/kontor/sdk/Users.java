@@ -3,13 +3,15 @@ package kontor.sdk;
 import kontor.sdk.builtin.API;
 import kontor.sdk.spi.Run;
 
-/** Whoever calls the business: {@code var account = user.authenticate(call)}. */
+/** The callers of a business, and the people who decide for it: {@code var account = user.authenticate(call)}. */
 public final class Users {
     Users() {}
 
     /**
-     * The account of a call's API key or JWT. A call without one is answered with 401 at once. The token itself never
-     * gets into a message: the way in has checked it, and what is stored is the account that it stands for and a hash.
+     * Returns the account of a call's API key or JWT. A call without an account is answered with 401 immediately.
+     *
+     * <p>The token itself never enters a message: the node verifies it on arrival, and stores only the account and a
+     * hash.
      */
     public String authenticate(API.Called call) {
         if (call.account() == null) {
@@ -19,16 +21,18 @@ public final class Users {
     }
 
     /**
-     * Counts one use by the key and tells whether it is within the rate. The count is one for the whole cluster; it is
-     * kept in memory, so a node that dies forgives what was used. A recorded step: a run that is resumed counts once.
+     * Counts one use for the key, and returns whether it is within the rate. This is a recorded step, so a resumed run
+     * is counted once.
+     *
+     * <p>The whole cluster shares one count. It is held in memory, and is reset if the node that holds it dies.
      */
     public Allowance within(Rate rate, String key) {
         return Run.current().within(rate, key);
     }
 
     /**
-     * Asks a person and waits, for as long as it takes: makes a {@code Task}, mails the assignee, reminds once, and ends
-     * with {@code expired} when the deadline passes.
+     * Asks a person and waits for the answer, however long it takes. Creates a {@code Task}, mails the assignee, and
+     * sends the reminder if the question has one. If the deadline passes, the outcome is {@code expired}.
      */
     public Decision decide(Question question) {
         return HumanTurn.of(question);

@@ -19,21 +19,27 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Verb {
-    /** The verb's names, several when they share a payload; by default the record's name with a small first letter. */
+    /**
+     * The verb's name, or the names of several verbs that share this payload. The default is the record's name with a
+     * lower-case first letter.
+     */
     String[] value() default {};
 
-    /** What the answering rule returns. Declared, the verb is a command: at most one rule answers it. */
+    /** The type that the answering rule returns. A reply makes the verb a command, which at most one rule answers. */
     Class<?> reply() default void.class;
 
-    /** An imperative without an answer ({@code $.Database.provision}): at most one rule carries it out. */
+    /**
+     * Whether the verb is an action: an imperative without an answer ({@code $.Database.provision}), which at most one
+     * rule carries out.
+     */
     boolean action() default false;
 
     /**
-     * For a relation event the noun on the other side: {@code @Verb(value = "referred", by = User.class)} nested in
-     * {@code User} makes {@code $.User.referred.by($.User)}, on the wire {@code User.referred.by.User}.
+     * The other noun of a relation event. Nested in {@code User}, {@code @Verb(value = "referred", by = User.class)}
+     * declares {@code $.User.referred.by($.User)}, whose wire name is {@code User.referred.by.User}.
      */
     Class<?> by() default void.class;
 
-    /** Accept and drop JSON members that the record does not have, instead of refusing them. */
+    /** Whether unknown JSON members are dropped instead of refused. */
     boolean open() default false;
 }

@@ -6,9 +6,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a package as a vocabulary: the nouns in it become the words of one generated class {@code $} in the same
- * package. It extends the built-in vocabulary ({@code kontor.sdk.builtin.$}), so that {@code $.Daily} and
- * {@code $.Email.send} are there without being written.
+ * Marks a package as a vocabulary. Its nouns become the words of a class {@code $}, which is generated in the same
+ * package. That class extends the built-in vocabulary ({@code kontor.sdk.builtin.$}), so words such as {@code $.Daily}
+ * and {@code $.Email.send} are always available.
  *
  * <pre>{@code
  * @Vocabulary

@@ -1,4 +1,7 @@
-/** What an author of a business imports: the verbs ({@link kontor.sdk.Do}), rules, and the annotations that declare words. */
+/**
+ * The API for authors of businesses: the verbs, rules, and the annotations that declare words. Begin with
+ * {@link kontor.sdk.Do}.
+ */
 @NullMarked
 package kontor.sdk;
 

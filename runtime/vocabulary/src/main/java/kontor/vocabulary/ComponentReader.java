@@ -11,7 +11,7 @@ import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.Elements;
 
-/** Checks the components of nouns, payloads, and the records that these are made of. */
+/** Checks the components of nouns and payloads, and of the records that they contain. */
 final class ComponentReader {
     private final Elements elements;
     private final Marks marks;
@@ -26,7 +26,7 @@ final class ComponentReader {
         this.wire = new WireTypes(marks);
     }
 
-    /** Checks a record once, and the records of the same package that it is made of. */
+    /** Checks a record once, along with the records of the same package that it contains. */
     void check(TypeElement record) {
         if (!checked.add(record.getQualifiedName().toString())) {
             return;
@@ -83,7 +83,7 @@ final class ComponentReader {
         declared.getTypeArguments().forEach(argument -> valuesIn(argument, owner));
     }
 
-    /** A record as an author says it: {@code Invoice.Item}. */
+    /** Returns a record's name as an author writes it: {@code Invoice.Item}. */
     static String nameOf(TypeElement type) {
         return type.getEnclosingElement() instanceof TypeElement outer
                 ? nameOf(outer) + "." + type.getSimpleName()

@@ -5,7 +5,9 @@ import java.util.regex.Pattern;
 import javax.lang.model.element.Element;
 import javax.lang.model.util.Elements;
 
-/** Carries what authors wrote about their records over to the words. Compiled classes have no documentation: empty. */
+/**
+ * Extracts the Javadoc of records for the generated words. Compiled classes have no Javadoc, and yield empty strings.
+ */
 final class Docs {
     private static final Pattern BLOCK_TAG = Pattern.compile("(?m)^\\s*@");
     private static final Pattern SENTENCE = Pattern.compile("^.*?\\.(?=\\s|$)");
@@ -17,7 +19,7 @@ final class Docs {
         this.elements = elements;
     }
 
-    /** The first sentence about an element. */
+    /** Returns the first sentence of an element's Javadoc. */
     String firstSentence(Element element) {
         var comment = elements.getDocComment(element);
         if (comment == null) {
@@ -28,7 +30,7 @@ final class Docs {
         return whole(sentence.find() ? sentence.group() : text);
     }
 
-    /** What a record says about one of its components. */
+    /** Returns the {@code @param} text of a record's component. */
     String param(Element record, String component) {
         var comment = elements.getDocComment(record);
         if (comment == null) {
@@ -47,7 +49,10 @@ final class Docs {
         return text.strip().replaceAll("\\s+", " ");
     }
 
-    /** A link may name what is only known where it was written, and half a tag would spoil the page. */
+    /**
+     * Turns links into code, because their targets may not resolve in the generated class. Drops text with an unclosed
+     * tag, which would break the page.
+     */
     private static String whole(String text) {
         var plain = LINK.matcher(text).replaceAll(link -> {
             var label = link.group(2) == null ? link.group(1).replace('#', '.') : link.group(2);

@@ -33,7 +33,7 @@ final class FieldWords {
         this.types = types;
     }
 
-    /** The word for a component of this type; a plain field of anything where the type is unknown. */
+    /** Returns the word for a component of this type, or a field of {@code Object} if the type is unknown. */
     TypeName of(ClassName entity, TypeMirror type) {
         if (type.getKind().isPrimitive()) {
             var boxed = TypeName.get(type).box();
@@ -46,7 +46,7 @@ final class FieldWords {
         return declared(entity, (DeclaredType) type);
     }
 
-    /** The word for a component whose type was refused: uses of it compile, so that only the refusal is told. */
+    /** Returns the word for a component whose type was refused. Its uses compile, so only the refusal is reported. */
     TypeName anything(ClassName entity) {
         return word(Sdk.FIELD, entity, ClassName.OBJECT);
     }

@@ -12,8 +12,8 @@ import javax.lang.model.util.Elements;
 import javax.tools.StandardLocation;
 
 /**
- * {@code META-INF/services/kontor.sdk.words.Index}. An incremental build may see only one of a module's vocabularies,
- * so names that are there already and still stand for something are kept.
+ * Writes {@code META-INF/services/kontor.sdk.words.Index}. An incremental build may see only one of a module's
+ * vocabularies, so existing entries that are still valid are kept.
  */
 final class IndexFile {
     private static final String PATH = "META-INF/services/" + Sdk.INDEX.canonicalName();
@@ -33,7 +33,7 @@ final class IndexFile {
         names.add(index);
     }
 
-    /** Writes the file; without a vocabulary in this build there is nothing to say. */
+    /** Writes the file, unless this build has seen no vocabulary. */
     void write() {
         if (names.isEmpty()) {
             return;

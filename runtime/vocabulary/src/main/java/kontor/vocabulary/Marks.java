@@ -13,7 +13,7 @@ import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.Elements;
 
-/** Reads the sdk's annotations without the sdk. */
+/** Reads the sdk's annotations without depending on the sdk. */
 final class Marks {
     private final Elements elements;
 
@@ -21,7 +21,7 @@ final class Marks {
         this.elements = elements;
     }
 
-    /** The annotation of this name, if the element has it. */
+    /** Returns the annotation of this name, if the element has it. */
     Optional<AnnotationMirror> of(Element element, String annotation) {
         for (var mirror : element.getAnnotationMirrors()) {
             if (mirror.getAnnotationType().asElement() instanceof TypeElement type
@@ -36,7 +36,7 @@ final class Marks {
         return of(element, annotation).isPresent();
     }
 
-    /** The text of a member; empty where it could not be read. */
+    /** Returns a string member, or the empty string if it cannot be read. */
     String text(AnnotationMirror mirror, String member) {
         return value(mirror, member) instanceof String text ? text : "";
     }
@@ -57,7 +57,7 @@ final class Marks {
         return texts;
     }
 
-    /** The class that a member names; empty when it is {@code void} or the compiler does not know the class either. */
+    /** Returns the class that a member names, or empty if it is {@code void} or the compiler cannot resolve it. */
     Optional<TypeMirror> type(AnnotationMirror mirror, String member) {
         return value(mirror, member) instanceof TypeMirror type
                         && type.getKind() != TypeKind.VOID
@@ -66,7 +66,7 @@ final class Marks {
                 : Optional.empty();
     }
 
-    /** The wire name of a noun: what {@code @Noun(name)} says, else the Java name. */
+    /** Returns a noun's wire name: {@code @Noun(name)}, or else the Java name. */
     String wireName(Element noun) {
         var given = of(noun, Sdk.NOUN).map(mirror -> text(mirror, "name")).orElse("");
         return given.isEmpty() ? noun.getSimpleName().toString() : given;
@@ -79,7 +79,7 @@ final class Marks {
                 return entry.getValue().getValue();
             }
         }
-        // An older sdk without this member: as if it were not given.
+        // An older sdk lacks this member: treat it as not given.
         return "";
     }
 }

@@ -4,24 +4,27 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import javax.lang.model.SourceVersion;
 
-/** How names look. */
+/** Validates and derives names. */
 final class Names {
     private static final Pattern WIRE = Pattern.compile("[A-Za-z0-9_-]+");
     private static final Pattern PACKAGES = Pattern.compile("\\b(?:[a-z_][A-Za-z0-9_]*\\.)+(?=[A-Z$])");
 
     private Names() {}
 
-    /** Whether it can be a noun's name on the wire. */
+    /** Returns whether a name is valid as a noun's wire name. */
     static boolean isWireName(String name) {
         return WIRE.matcher(name).matches();
     }
 
-    /** Whether it can be a verb's name: on the wire, and as a field of the noun's words. */
+    /** Returns whether a name is valid for a verb, both on the wire and as a Java field. */
     static boolean isVerbName(String name) {
         return isWireName(name) && SourceVersion.isName(name);
     }
 
-    /** The verb of a payload record: {@code GenerateKey} is {@code generateKey}, {@code APICalled} is {@code apiCalled}. */
+    /**
+     * Derives a verb from its payload record: {@code GenerateKey} gives {@code generateKey}, {@code APICalled} gives
+     * {@code apiCalled}.
+     */
     static String verbOf(String record) {
         var capitals = 0;
         while (capitals < record.length() && Character.isUpperCase(record.charAt(capitals))) {
@@ -33,7 +36,7 @@ final class Names {
         return record.substring(0, small).toLowerCase(Locale.ROOT) + record.substring(small);
     }
 
-    /** A type as an author writes it, without packages. */
+    /** Returns a type's name without packages. */
     static String brief(Object type) {
         return PACKAGES.matcher(type.toString()).replaceAll("");
     }

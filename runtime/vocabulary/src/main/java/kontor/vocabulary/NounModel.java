@@ -6,12 +6,12 @@ import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 
 /**
- * A noun as it was read: only what can be written, for what was refused is left out.
+ * A noun as it was read from its declaration, without the parts that were refused.
  *
- * @param element where it stands, for errors and incremental builds
+ * @param element its declaration, for errors and incremental builds
  * @param wire the wire name
  * @param kind whether it has state
- * @param fields its fields; without state those of its payloads
+ * @param fields its fields; for a noun without state, those of its payloads
  * @param verbs its declared verbs
  * @param doc the first sentence of its documentation, or empty
  */
@@ -33,12 +33,11 @@ record NounModel(
         return element.getSimpleName().toString();
     }
 
-    /** Whether it, or a payload in it, is on its way out: its words must mention it without a warning. */
+    /** Returns whether the noun or one of its payloads is deprecated, so that its words must suppress the warning. */
     boolean mentionsDeprecated() {
         return isDeprecated() || element.getEnclosedElements().stream().anyMatch(NounModel::isDeprecated);
     }
 
-    /** Whether authors are warned of it. */
     boolean isDeprecated() {
         return isDeprecated(element);
     }
@@ -47,7 +46,7 @@ record NounModel(
         return element.getAnnotation(Deprecated.class) != null;
     }
 
-    /** The class that is written for it. */
+    /** The class that is generated for it. */
     ClassName words() {
         return ClassName.get(type().packageName(), name() + "Words");
     }

@@ -10,7 +10,7 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
 import javax.lang.model.util.Types;
 
-/** Reads one noun: what is wrong is refused and left out, the rest is read all the same. */
+/** Reads one noun. Invalid parts are refused and omitted, and the rest is still read. */
 final class NounReader {
     private final Marks marks;
     private final Docs docs;

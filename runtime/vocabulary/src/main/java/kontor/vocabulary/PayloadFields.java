@@ -15,8 +15,8 @@ import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
 
 /**
- * The fields of a noun without state: the components of its payloads, for {@code next}. Left out is what would mean two
- * things: a component named like a verb, or of another type in each of two payloads.
+ * Reads the fields of a noun without state: the components of its payloads, for {@code next}. Ambiguous components are
+ * omitted: those that are named like a verb, or have different types in two payloads.
  */
 final class PayloadFields {
     private final ComponentReader components;

@@ -4,7 +4,7 @@ import javax.annotation.processing.Messager;
 import javax.lang.model.element.Element;
 import javax.tools.Diagnostic;
 
-/** Tells the author what cannot be a word, where it stands and how to mend it. */
+/** Reports invalid declarations to the author as compiler errors, each with its location and its fix. */
 final class Refusals {
     private final Messager messager;
 
@@ -12,12 +12,12 @@ final class Refusals {
         this.messager = messager;
     }
 
-    /** Refuses an element with a stable code of {@code docs/errors.md}. */
+    /** Refuses an element, with a stable code from {@code docs/errors.md}. */
     void refuse(Element at, String code, String text) {
         messager.printMessage(Diagnostic.Kind.ERROR, code + " " + text, at);
     }
 
-    /** Refuses something that stands nowhere in the sources. */
+    /** Refuses something that has no location in the sources. */
     void refuse(String code, String text) {
         messager.printMessage(Diagnostic.Kind.ERROR, code + " " + text);
     }

@@ -11,7 +11,7 @@ final class Sdk {
     static final String VOCABULARY = "kontor.sdk.Vocabulary";
     static final String BUILTIN = "kontor.sdk.builtin";
 
-    /** The class of all words in every vocabulary's package. */
+    /** The name of the class that holds all words of a vocabulary. */
     static final String DOLLAR = "$";
 
     static final String INDEX_NAME = "VocabularyIndex";
@@ -31,7 +31,7 @@ final class Sdk {
     static final ClassName LIST_FIELD = word("ListField");
     static final ClassName PAYLOAD_FIELD = word("PayloadField");
 
-    /** Names that every entity has already: its own events, and the fields that the runtime keeps. */
+    /** Names that every entity already has: its own events, and the fields that the runtime maintains. */
     static final Set<String> RESERVED = Set.of("version", "createdAt", "updatedAt", "created", "updated", "deleted");
 
     private Sdk() {}

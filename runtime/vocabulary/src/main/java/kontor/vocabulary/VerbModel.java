@@ -5,10 +5,10 @@ import com.palantir.javapoet.TypeName;
 
 /** A declared verb of a noun. */
 sealed interface VerbModel {
-    /** The verb's name, in Java as on the wire. */
+    /** The verb's name, which is the same in Java and on the wire. */
     String name();
 
-    /** The record of the payload. */
+    /** The payload's record class. */
     ClassName payload();
 
     /** The first sentence of the payload's documentation, or empty. */
@@ -23,7 +23,7 @@ sealed interface VerbModel {
     /** A request that is answered with {@code reply}. */
     record Command(String name, ClassName payload, TypeName reply, String doc) implements VerbModel {}
 
-    /** An event between this noun and {@code other}, whose word stands in the {@code $} of its own package. */
+    /** An event between this noun and {@code other}, whose word is in the {@code $} of its own package. */
     record Relation(String name, ClassName payload, ClassName other, String otherWire, String doc)
             implements VerbModel {}
 }

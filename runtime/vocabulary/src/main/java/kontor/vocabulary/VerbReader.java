@@ -33,7 +33,10 @@ final class VerbReader {
         this.components = components;
     }
 
-    /** The verbs of a noun: first those it names, then those of its payload records, by name. */
+    /**
+     * Returns the verbs of a noun: first those of {@code @Noun(verbs)}, then those of its payload records, sorted by
+     * record name.
+     */
     List<VerbModel> read(TypeElement noun, NounModel.Kind kind) {
         var verbs = new ArrayList<VerbModel>();
         var taken = new HashSet<String>();
@@ -139,7 +142,7 @@ final class VerbReader {
         return true;
     }
 
-    /** Makes verbs of one sort from their names. */
+    /** Creates verbs of one kind from their names. */
     @FunctionalInterface
     private interface Sort {
         VerbModel verb(String name, ClassName payload, String doc);

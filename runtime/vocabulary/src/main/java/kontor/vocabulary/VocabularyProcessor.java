@@ -14,8 +14,9 @@ import javax.lang.model.element.PackageElement;
 import javax.lang.model.element.TypeElement;
 
 /**
- * Writes the words of each package with {@code @Vocabulary}: one class {@code $} with a field for each {@code @Noun} of
- * the package. The whole package is read, not only what is compiled anew, so that an incremental build writes the same.
+ * Generates the words of each package with {@code @Vocabulary}: one class {@code $} with a field for each {@code @Noun}
+ * of the package. It reads the whole package, not only the recompiled classes, so an incremental build produces the
+ * same output.
  */
 public final class VocabularyProcessor extends AbstractProcessor {
     private final Set<String> written = new TreeSet<>();
@@ -59,7 +60,7 @@ public final class VocabularyProcessor extends AbstractProcessor {
         if (round.processingOver() && !round.errorRaised()) {
             index.write();
         }
-        // Others may read the annotations too.
+        // Other processors may read the annotations too.
         return false;
     }
 
@@ -118,7 +119,7 @@ public final class VocabularyProcessor extends AbstractProcessor {
     }
 
     private void refuseLate(Element element, String vocabulary) {
-        // A verb's noun is told of already.
+        // For a verb, the error has already been reported on its noun.
         if (element.getEnclosingElement() instanceof PackageElement) {
             refusals.refuse(
                     element,

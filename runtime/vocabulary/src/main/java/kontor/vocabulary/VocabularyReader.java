@@ -13,7 +13,7 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
 import javax.lang.model.util.Types;
 
-/** Reads all nouns of a package, compiled before or now. */
+/** Reads all nouns of a package, whether they are compiled now or were compiled earlier. */
 final class VocabularyReader {
     private final Elements elements;
     private final Types types;
@@ -27,7 +27,10 @@ final class VocabularyReader {
         this.refusals = refusals;
     }
 
-    /** The nouns by name: the order of a package's classes differs between sources and compiled classes. */
+    /**
+     * Returns the nouns sorted by name, because the order of a package's classes differs between sources and compiled
+     * classes.
+     */
     List<NounModel> read(PackageElement vocabulary) {
         var reader = new NounReader(elements, types, marks, refusals);
         var taken = builtin(vocabulary);
@@ -51,13 +54,13 @@ final class VocabularyReader {
                 .toList();
     }
 
-    /** The wire names of the built-in vocabulary, which every other one extends. */
+    /** Returns the wire names of the built-in vocabulary, which every other one extends. */
     private Map<String, String> builtin(PackageElement vocabulary) {
         var taken = new HashMap<String, String>();
         var builtin = elements.getPackageElement(Sdk.BUILTIN);
         if (builtin != null && !vocabulary.getQualifiedName().contentEquals(Sdk.BUILTIN)) {
             nounsOf(builtin).forEach(noun -> taken.put(marks.wireName(noun), Sdk.BUILTIN + "." + noun.getSimpleName()));
-            // Businesses had these names before they were built in, and keep them.
+            // Businesses used these names before they were built in, and may keep them.
             taken.keySet().removeIf(name -> name.startsWith("Webhook"));
         }
         return taken;

@@ -118,7 +118,7 @@ final class VocabularyWriter {
                 : word;
     }
 
-    /** The word of a noun of any vocabulary: {@code $.Account}, of another package with the package's name. */
+    /** Returns the word of a noun, such as {@code $.Account}, qualified if it belongs to another package. */
     private static CodeBlock word(ClassName noun) {
         return CodeBlock.of("$T.$L", ClassName.get(noun.packageName(), Sdk.DOLLAR), noun.simpleName());
     }

@@ -11,7 +11,7 @@ import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.type.WildcardType;
 
-/** Which types have a JSON form, and what to write instead of those that have none. */
+/** Decides which types have a JSON form, and suggests replacements for those that have none. */
 final class WireTypes {
     private static final Map<String, String> INSTEAD = Map.ofEntries(
             Map.entry("java.util.OptionalInt", "@Nullable Integer"),
@@ -29,7 +29,7 @@ final class WireTypes {
             Map.entry("java.io.InputStream", "String"),
             Map.entry("java.io.Reader", "String"));
 
-    /** A type without JSON form, and what to write instead. */
+    /** A type without a JSON form, and its suggested replacement. */
     record Trouble(String type, String instead) {}
 
     private final Marks marks;
@@ -38,7 +38,7 @@ final class WireTypes {
         this.marks = marks;
     }
 
-    /** What is wrong with a component of this type; a type that the compiler does not know is its own error. */
+    /** Returns the problem with a component of this type, if any. The compiler reports unresolved types itself. */
     Optional<Trouble> trouble(TypeMirror type) {
         return switch (type) {
             case ArrayType array -> Optional.of(new Trouble(show(array), listOf(array)));
@@ -48,12 +48,12 @@ final class WireTypes {
         };
     }
 
-    /** A type as an author writes it. */
+    /** Returns a type's name as an author writes it. */
     static String show(TypeMirror type) {
         return Names.brief(TypeName.get(type));
     }
 
-    /** What a wildcard stands for at most; nothing for {@code ?}. */
+    /** Returns a wildcard's bound, or empty for {@code ?}. */
     static Optional<TypeMirror> bound(WildcardType wildcard) {
         var upper = wildcard.getExtendsBound();
         return Optional.ofNullable(upper == null ? wildcard.getSuperBound() : upper);
@@ -116,7 +116,7 @@ final class WireTypes {
                 : code("List<" + Names.brief(TypeName.get(component).box()) + ">");
     }
 
-    /** Whether the type, or a type in it, is not known to the compiler or has no meaning outside its record. */
+    /** Returns whether the type, or one of its arguments, is unresolved or a type variable. */
     static boolean isUnknown(TypeMirror type) {
         return switch (type.getKind()) {
             case ERROR, TYPEVAR -> true;
@@ -127,7 +127,7 @@ final class WireTypes {
         };
     }
 
-    /** The element of a declared type. */
+    /** Returns the element of a declared type. */
     static Optional<Element> element(TypeMirror type) {
         return type.getKind() == TypeKind.DECLARED ? Optional.of(((DeclaredType) type).asElement()) : Optional.empty();
     }

@@ -24,7 +24,7 @@ final class WordsWriter {
 
     private WordsWriter() {}
 
-    /** The class of a noun's words. */
+    /** Builds the class of a noun's words. */
     static TypeSpec words(NounModel noun) {
         var words = generated(noun.words(), List.of(noun))
                 .addModifiers(Modifier.FINAL)
@@ -46,7 +46,7 @@ final class WordsWriter {
         return words.addMethod(constructor.build()).build();
     }
 
-    /** A public class about these nouns that says who wrote it. */
+    /** Starts a public class for these nouns, marked as generated. */
     static TypeSpec.Builder generated(ClassName name, List<NounModel> nouns) {
         var type = TypeSpec.classBuilder(name).addModifiers(Modifier.PUBLIC).addAnnotation(GENERATED);
         if (nouns.stream().anyMatch(NounModel::mentionsDeprecated)) {
@@ -141,7 +141,7 @@ final class WordsWriter {
         return type instanceof ParameterizedTypeName parameterized ? parameterized.rawType() : type;
     }
 
-    /** What an author wrote, as the rest of a line. */
+    /** Formats the author's Javadoc as a sentence to append to a line. */
     static CodeBlock more(String doc) {
         if (doc.isEmpty()) {
             return CodeBlock.of("");

@@ -1,6 +1,8 @@
 /**
- * The annotation processor that writes the words of a vocabulary: for each noun its words, for all of them one class
- * {@code $}. It knows the sdk only by the names of its types, since the sdk itself is compiled with it.
+ * The annotation processor that generates the words of a vocabulary: a class for each noun, and one class {@code $} for
+ * all of them. Begin with {@link kontor.vocabulary.VocabularyProcessor}.
+ *
+ * <p>It knows the sdk only by the names of its types, because the sdk itself is compiled with it.
  */
 @NullMarked
 package kontor.vocabulary;

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * All stored keys and console sessions. Every change returns a new ring.
  *
- * @param closed whether an administrator's key was ever made. It stays so, because a revocation must never open a node
+ * @param closed whether an administrator's key was ever created. It is never reset, because a revocation must not open
+ *     a node
  * @param keys least recently changed first
  * @param sessions oldest first
  */
@@ -26,7 +27,7 @@ public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessio
     public static final int MOST_SESSIONS = 2_000;
     static final int MOST_SESSIONS_OF_ONE = 20;
 
-    /** Without {@code @} and {@code :}, which the names of people and tokens have. */
+    /** Excludes {@code @} and {@code :}, which occur in the names of people and tokens. */
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._-]{0,63}");
 
     /**
@@ -89,7 +90,7 @@ public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessio
         return with(key.with(grace.isPositive() ? List.of(old, fresh) : List.of(fresh), change));
     }
 
-    /** Revokes a key, or ends all sessions of a person. Refused with KON-1404 where there is neither. */
+    /** Revokes a key, or ends all sessions of a person. Refused with KON-1404 if the name matches neither. */
     public KeyRing revoke(String name, Change change) {
         var others = sessions.stream()
                 .filter(session -> !Roles.isSame(session.name(), name))
@@ -120,12 +121,12 @@ public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessio
         return new KeyRing(closed, Stream.concat(others, Stream.of(key)).toList(), sessions);
     }
 
-    /** The same ring, closed for good. */
+    /** Returns a copy that is permanently closed. */
     public KeyRing close() {
         return new KeyRing(true, keys, sessions);
     }
 
-    /** Adds a session. Expired sessions are dropped, and the oldest where the person or the ring has too many. */
+    /** Adds a session. Drops expired sessions, and the oldest one if the person or the ring has too many. */
     public KeyRing signIn(Session session) {
         var live = new ArrayList<>(sessions);
         live.removeIf(one -> !one.expiresAt().isAfter(session.startedAt()));

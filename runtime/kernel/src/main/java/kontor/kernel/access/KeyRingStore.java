@@ -2,9 +2,9 @@ package kontor.kernel.access;
 
 import kontor.sdk.KontorException;
 
-/** The durable place of the key ring, shared by all nodes of a cluster. Calls block. */
+/** The durable storage of the key ring, shared by all nodes of a cluster. Calls block. */
 public interface KeyRingStore {
-    /** For an HTTP side that has no place for keys. */
+    /** For an HTTP server without storage for keys. */
     KeyRingStore NONE = new KeyRingStore() {
         @Override
         public Version read(Version known) {
@@ -17,14 +17,14 @@ public interface KeyRingStore {
         }
     };
 
-    /** A ring, and how often it has been written. */
+    /** A ring, and the number of times that it has been written. */
     record Version(long number, KeyRing ring) {
         public static final Version FIRST = new Version(0, KeyRing.EMPTY);
     }
 
-    /** The newest version; the known one where there is no newer. */
+    /** Returns the newest version, or the known one if there is none newer. */
     Version read(Version known);
 
-    /** Writes the next version durably. Returns false where somebody else has written it first. */
+    /** Writes the next version durably. Returns false if another writer got there first. */
     boolean replace(Version before, KeyRing next);
 }

@@ -16,7 +16,7 @@ public record Permission(Operation operation, Scope scope, String name) {
     /** The permission that includes every other. */
     public static final Permission ADMINISTER = all(Operation.ADMINISTER);
 
-    /** Metrics, figures and the members of the cluster. */
+    /** Reading metrics and the members of the cluster. */
     public static final Permission READ_NODE = new Permission(Operation.READ, Scope.NODE, "");
 
     private static final int LONGEST = 200;
@@ -31,7 +31,7 @@ public record Permission(Operation operation, Scope scope, String name) {
         OPERATE,
         ADMINISTER;
 
-        /** The word in roles and messages. */
+        /** Returns the name used in roles and messages. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -70,12 +70,12 @@ public record Permission(Operation operation, Scope scope, String name) {
         return new Permission(operation, Scope.BUSINESS, business);
     }
 
-    /** Whether a text begins with an operation, and so is meant as a permission and not as a role's name. */
+    /** Returns whether a text begins with an operation, and so is meant as a permission rather than a role's name. */
     static boolean isMeant(String text) {
         return Operation.of(text.split(":", 2)[0]) != null;
     }
 
-    /** Reads a permission; refused with KON-1651. */
+    /** Parses a permission. Refused with KON-1651 if it is invalid. */
     public static Permission parse(String text) {
         if (text.length() > LONGEST || text.chars().anyMatch(Character::isISOControl)) {
             throw new KontorException(
@@ -131,7 +131,7 @@ public record Permission(Operation operation, Scope scope, String name) {
         return new KontorException("KON-1651", "'" + text + "' is no permission: " + reason);
     }
 
-    /** The form that {@link #parse} reads. */
+    /** Returns the form that {@link #parse} reads. */
     @Override
     public String toString() {
         return operation.word()

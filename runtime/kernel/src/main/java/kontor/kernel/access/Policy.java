@@ -27,14 +27,14 @@ public final class Policy {
     private final Function<RuleModel, List<Does>> does;
     private final Map<List<String>, Rights> cache = new ConcurrentHashMap<>();
 
-    /** A policy; {@code does} tells which nouns and verbs a rule's code uses. */
+    /** Creates a policy; {@code does} returns the nouns and verbs that a rule's code uses. */
     public Policy(Roles roles, Model model, Function<RuleModel, List<Does>> does) {
         this.roles = roles;
         this.model = model;
         this.does = does;
     }
 
-    /** The rights that these roles give together. */
+    /** Returns the combined rights of these roles. */
     public Rights rights(List<String> names) {
         var known = cache.get(names);
         if (known != null) {
@@ -124,7 +124,7 @@ public final class Policy {
         return shape.type().getPackageName().startsWith("kontor.sdk.");
     }
 
-    /** The reason why a permission gives nothing in this release, null where its target exists. */
+    /** Returns why a permission grants nothing in this release, or null if its target exists. */
     public @Nullable String unknownTarget(Permission permission) {
         var name = permission.name();
         return switch (permission.scope()) {

@@ -25,7 +25,10 @@ public final class Requirements {
         this.model = model;
     }
 
-    /** To read a message: its verb, the noun whose entity it carries, or the business whose tick it is. */
+    /**
+     * Returns the permission to read a message: on its verb, on the noun whose entity it carries, or on the business
+     * whose tick it is.
+     */
     public Permission toRead(Message message) {
         if (message.type().equals(HttpWrite.TYPE) || message.type().equals(Meaning.TYPE)) {
             return Permission.noun(READ, message.data().path("noun").asText());
@@ -33,7 +36,7 @@ public final class Requirements {
         return message.source().equals(Message.SCHEDULES) ? onRule(READ, message.subject()) : toRead(message.type());
     }
 
-    /** To read all messages of a type. */
+    /** Returns the permission to read all messages of a type. */
     public Permission toRead(String type) {
         var verb = model.verb(type);
         if (verb != null && verb.external()) {
@@ -43,7 +46,7 @@ public final class Requirements {
         return noun == null ? READ_ALL : Permission.noun(READ, noun.name());
     }
 
-    /** To read or operate the runs and the schedule of a rule. */
+    /** Returns the permission to read or operate the runs and the schedule of a rule. */
     public Permission onRule(Operation operation, String name) {
         var rule = model.rule(name);
         // These two work on entities of every noun.
@@ -52,7 +55,7 @@ public final class Requirements {
                 : Permission.business(operation, rule.business());
     }
 
-    /** To read the request and the result of a step, in a run of this rule. */
+    /** Returns the permission to read the request and the result of a step in a run of this rule. */
     public Permission toRead(StepRecord step, String rule) {
         if (OF_THE_RULE.contains(step.kind())) {
             return onRule(READ, rule);

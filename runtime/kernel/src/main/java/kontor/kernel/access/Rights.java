@@ -13,7 +13,7 @@ public final class Rights {
     /** The rights of an unknown caller. */
     public static final Rights NONE = new Rights(Set.of());
 
-    /** Writing these makes credentials for a business's API, or acts as one of its accounts. */
+    /** Writing these creates credentials for a business's API, or acts as one of its accounts. */
     private static final Set<String> CREDENTIALS = Set.of("ApiKey", "API.generateKey", "API.called");
 
     private final Set<Permission> permissions;
@@ -26,7 +26,7 @@ public final class Rights {
         permissions.stream().filter(one -> one.scope() == Scope.ALL).forEach(one -> onEverything.add(one.operation()));
     }
 
-    /** Whether only a permission that names this target gives it, and no wildcard. */
+    /** Returns whether this target must be granted by name, because no wildcard includes it. */
     static boolean mustBeNamed(Permission permission) {
         return permission.operation() != Operation.READ && CREDENTIALS.contains(permission.name());
     }

@@ -15,7 +15,7 @@ public record Role(String name, List<Permission> permissions, List<String> group
         people = List.copyOf(people);
     }
 
-    /** A role that nobody gets by signing in. */
+    /** Returns a role that no one gets by signing in. */
     public static Role of(String name, Permission... permissions) {
         return new Role(name, List.of(permissions), List.of(), List.of());
     }

@@ -30,7 +30,7 @@ public record Roles(List<Role> configured) {
     /** The built-in roles alone. */
     public static final Roles USUAL = new Roles(List.of());
 
-    /** Refused with KON-1651 where a name is invalid or taken. */
+    /** Refused with KON-1651 if a name is invalid or taken. */
     public Roles {
         configured = List.copyOf(configured);
         for (var role : configured) {
@@ -58,7 +58,7 @@ public record Roles(List<Role> configured) {
                 .orElse(null);
     }
 
-    /** A role as it is stored; refused with KON-1651 where it is neither a named role nor a permission. */
+    /** Returns a role in its stored form. Refused with KON-1651 if it is neither a named role nor a permission. */
     public String require(String given) {
         var role = given.strip();
         if (named(role) != null) {
@@ -78,7 +78,10 @@ public record Roles(List<Role> configured) {
                                 "expected one of " + String.join(", ", names) + ", or a permission as read:Account"));
     }
 
-    /** The permissions of some roles. An unknown role gives none: tokens name roles of other applications, too. */
+    /**
+     * Returns the permissions of these roles. An unknown role grants none, because tokens also name roles of other
+     * applications.
+     */
     public List<Permission> permissions(Collection<String> roles) {
         return roles.stream().flatMap(this::permissions).distinct().toList();
     }
@@ -95,7 +98,7 @@ public record Roles(List<Role> configured) {
         }
     }
 
-    /** The roles among the values of a token's claim. */
+    /** Returns the known roles among the values of a token's claim. */
     public List<String> known(Collection<String> claimed) {
         return claimed.stream()
                 .filter(role -> permissions(role).findAny().isPresent())
@@ -104,9 +107,9 @@ public record Roles(List<Role> configured) {
     }
 
     /**
-     * The roles of a person who signs in.
+     * Returns the roles of a person who signs in.
      *
-     * @param person the person's name, null where the provider does not vouch for it
+     * @param person the person's name; null if the provider does not vouch for it
      */
     public List<String> ofPerson(@Nullable String person, List<String> claimed, List<String> groups) {
         var assigned = configured.stream()
@@ -116,7 +119,10 @@ public record Roles(List<Role> configured) {
         return known(Stream.concat(claimed.stream(), assigned).toList());
     }
 
-    /** Whether two names are one person's. Only ASCII is folded: the Kelvin sign in an address must not pass for a K. */
+    /**
+     * Returns whether two names are the same person's. Only ASCII is case-folded: the Kelvin sign in an address must
+     * not pass for a K.
+     */
     static boolean isSame(String one, String other) {
         var ascii = (one + other).chars().allMatch(character -> character < 0x80);
         return ascii ? one.toLowerCase(Locale.ROOT).equals(other.toLowerCase(Locale.ROOT)) : one.equals(other);

@@ -6,10 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key that {@code kontor keys} has made. The secret itself is stored nowhere.
+ * A key that {@code kontor keys} has created. The secret itself is never stored.
  *
  * @param secrets the current secret last; none after a revocation
- * @param expiresAt the key's end, null for none
+ * @param expiresAt the time of expiry; null for never
  * @param changes the first and the latest changes, oldest first
  */
 public record StoredKey(
@@ -32,7 +32,7 @@ public record StoredKey(
      * An entry of a key's history.
      *
      * @param operation {@code add}, {@code rotate} or {@code revoke}
-     * @param by the caller, null where nobody is known
+     * @param by the caller; null if unknown
      */
     public record Change(String operation, @Nullable String by, Instant at) {}
 

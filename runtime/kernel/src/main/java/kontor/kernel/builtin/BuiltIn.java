@@ -33,8 +33,8 @@ import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The business that every node runs: it answers the built-in words. Mail and Slack become deliveries, invoices and
- * payments are kept, API keys are made, events and usage are noted.
+ * The business that every node runs, which implements the built-in words. It turns mail and Slack messages into
+ * deliveries, stores invoices and payments, generates API keys, and records events and usage.
  */
 public final class BuiltIn implements Business {
     @Override
@@ -59,7 +59,7 @@ public final class BuiltIn implements Business {
             return mail.audience();
         }
 
-        // One child run each: whoever has been written to is not written to again after a crash.
+        // One child run for each recipient, so that no one is mailed again after a crash.
         private static void toEverybody(Email.Mail mail, Audience.Query audience) {
             Run.current().each(audience.noun(), audience.where(), person -> {
                 var address = addressOf(person, audience.address());
@@ -78,7 +78,7 @@ public final class BuiltIn implements Business {
             return mail.unsubscribe(unsubscribe.replace("{id}", escaped));
         }
 
-        // Where the field is empty an id that is an address will do.
+        // If the field is empty, an id that is an address is used instead.
         private static @Nullable String addressOf(Map<String, Object> person, String field) {
             if (person.get(field) instanceof String address && !address.isBlank()) {
                 return address;
@@ -166,7 +166,8 @@ public final class BuiltIn implements Business {
 
         final Rule pendingRefund = on($.Refund.pending, refund -> lookAgain(() -> Refunding.look(refund)));
 
-        // After an hour, then once a day for three months: a bank takes weeks at most, a person who has to act longer.
+        // Polls after an hour, then daily for three months: a bank takes weeks at most, but a person who has to act may
+        // take longer.
         private static void lookAgain(BooleanSupplier decided) {
             sleep(hours(1));
             for (int day = 0; day < DAYS && !decided.getAsBoolean(); day++) {
@@ -194,7 +195,7 @@ public final class BuiltIn implements Business {
         });
     }
 
-    /** {@code $.Task}: a person's answer counts once, whoever asks how often. */
+    /** {@code $.Task}: a task is answered once, however many answers arrive. */
     static final class Tasks {
         final Rule complete = on($.Task.complete, said -> {
             var task = db.get($.Task, said.id());

@@ -21,21 +21,23 @@ import kontor.sdk.builtin.Payment.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes money, once for an invoice or an order. A payment is {@code due} before its charge leaves; one that is due and
- * says neither an error nor an intent belongs to a run whose charge may have arrived. Only that run may go on with it, for
- * only its step has the idempotency key under which the provider knows the charge.
+ * Charges an invoice or an order once.
+ *
+ * <p>A payment is stored as {@code due} before its charge is sent. A due payment with neither an error nor an intent
+ * belongs to a run whose charge may have reached the provider. Only that run may continue with it, because only its
+ * step has the idempotency key under which the provider knows the charge.
  */
 final class Charging {
-    /** No provider is configured, or it does not let us in: nothing has been asked of a customer's account. */
+    /** No provider is configured, or it rejects the credentials: no customer has been charged. */
     static final Set<String> NO_PROVIDER = Set.of("KON-4210", "KON-4211");
-    /** The provider, or our own look at the request, said no. */
+    /** The provider, or the connector's own validation, rejected the request. */
     static final Set<String> REFUSED = Set.of("KON-4213", "KON-4214", "KON-4220");
 
     private static final String CURRENCY = "eur";
 
     private Charging() {}
 
-    /** Charges an invoice; one that is paid stays as it is. */
+    /** Charges an invoice, unless it is already paid. */
     static Payment charge(String id) {
         var invoice = db.get($.Invoice, id);
         var known = db.find($.Payment, id);
@@ -51,7 +53,7 @@ final class Charging {
         return payment;
     }
 
-    /** Looks at a payment that the provider had not decided; returns whether it has by now. */
+    /** Polls a pending payment, and returns whether the provider has now decided it. */
     static boolean look(Payment pending) {
         var standing = api.stripe.paymentStatus(Objects.requireNonNull(pending.intent()));
         var status = status(standing.status());
@@ -72,7 +74,7 @@ final class Charging {
         return true;
     }
 
-    /** Takes the money for an order; one that is paid stays as it is. */
+    /** Charges an order, unless it is already paid. */
     static void process(Payment.Process order) {
         var known = db.find($.Payment, order.order());
         var wanted = wanted(order.order(), order.customer(), order.amount(), null, order.order());
@@ -101,12 +103,12 @@ final class Charging {
         }
     }
 
-    // Taken, or with the provider, which has not made up its mind yet.
+    // Succeeded, or pending at the provider.
     private static boolean settled(Payment payment) {
         return payment.status() == Status.SUCCEEDED || payment.status() == Status.DUE && payment.intent() != null;
     }
 
-    // Before the charge leaves, the payment says that it may have left.
+    // Records that a charge may have been sent, before it is sent.
     private static Payment due(Optional<Payment> known, Payment wanted) {
         if (known.isEmpty()) {
             return db.create($.Payment, wanted);

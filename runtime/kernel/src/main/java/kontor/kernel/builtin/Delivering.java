@@ -19,15 +19,15 @@ import kontor.sdk.spi.Run;
 import kontor.sdk.words.Change;
 
 /**
- * Hands a delivery to its channel's server, again and again until it is taken, refused, or given up. Each try is a step
- * of its own: the delivery shows how many there were, and a crash repeats at most the one that was under way.
+ * Hands a delivery to its channel's server, and retries until it is accepted, is refused, or times out. Each attempt is
+ * a separate step, so the delivery shows the number of attempts and a crash repeats at most the one in progress.
  *
- * <p>All tries but the first belong to the rule of {@code Delivery.release}, whose runs for one delivery take turns, and
- * a run that finds that another one has tried meanwhile leaves the delivery to it. So it may be released at any time, and
- * is never handed over by two runs at once.
+ * <p>All attempts but the first belong to the rule of {@code Delivery.release}, whose runs for one delivery take turns.
+ * A run stops when it finds that another run has made an attempt in the meantime. A delivery can therefore be released
+ * at any time, and is never handed over by two runs at once.
  */
 final class Delivering {
-    /** How long a delivery is tried: the time that RFC 5321 (4.5.4.1) gives a mail. */
+    /** The time for which a delivery is retried, which RFC 5321 (4.5.4.1) gives for mail. */
     static final Duration PATIENCE = Duration.ofDays(5);
 
     private static final Duration SHORTEST = Duration.ofSeconds(1);
@@ -35,7 +35,7 @@ final class Delivering {
 
     private Delivering() {}
 
-    /** The first try of a delivery that was just made. */
+    /** Makes the first attempt for a new delivery. */
     static void first(Delivery delivery) {
         var handed = handOver(delivery);
         if (note(delivery, handed, stateAfter(handed, now())).state() == State.QUEUED) {
@@ -43,7 +43,7 @@ final class Delivering {
         }
     }
 
-    /** Delivers what is held, waits for its next try, or has failed; leaves what has arrived. */
+    /** Sends a delivery that is held, is waiting for a retry, or has failed. Does nothing if it has been sent. */
     static void again(String id) {
         var began = now();
         var delivery = db.get($.Delivery, id);
@@ -72,7 +72,7 @@ final class Delivering {
         }
     }
 
-    // Without an attempt it is queued while its first one is under way.
+    // A queued delivery without attempts has its first attempt in progress.
     private static boolean isOpen(Delivery delivery) {
         return switch (delivery.state()) {
             case HELD, FAILED -> true;
@@ -112,8 +112,8 @@ final class Delivering {
         return noted;
     }
 
-    // As long again as it has been tried. A little longer by chance, so that deliveries that failed together do not all
-    // come back together.
+    // The pause equals the time spent retrying so far, plus jitter so that deliveries that failed together do not retry
+    // together.
     private static Duration pause(Handed handed, Instant began) {
         var pause = Duration.between(began, now());
         pause = pause.compareTo(SHORTEST) < 0 ? SHORTEST : pause;

@@ -6,26 +6,26 @@ import kontor.kernel.port.Meters.Called;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a channel's connector answers to {@code deliver}. That a server is down is an answer too, and not an exception:
- * it is recorded, so that the rule that delivers can count its tries and show them.
+ * The result of a channel connector's {@code deliver}. An unavailable server is a result too, not an exception: it is
+ * recorded, so that the delivering rule can count and show its attempts.
  *
- * @param outcome what became of it
- * @param detail the server's words, null when it took the message
- * @param after the seconds that the server asked to wait before the next try, null when it did not say
- * @param back true when the server was away until now: what waits for it may be tried at once
+ * @param outcome the outcome of the attempt
+ * @param detail the server's error; null if it accepted the message
+ * @param after the seconds that the server asked to wait before a retry; null if it did not say
+ * @param back true if the server has just become available again, so that waiting deliveries may be retried immediately
  */
 public record Handed(
         Outcome outcome,
         @Nullable String detail,
         @Nullable Long after,
         @Nullable Boolean back) {
-    /** What became of a message that was handed over. */
+    /** The outcome of an attempt to deliver a message. */
     public enum Outcome {
-        /** The server has taken it. */
+        /** The server has accepted it. */
         SENT,
-        /** The server will never take it. */
+        /** The server will never accept it. */
         REFUSED,
-        /** It may take it later: down, busy, out of time. */
+        /** The server may accept it later: it is down or busy, or the attempt timed out. */
         LATER,
         /** No server is configured. */
         HELD
@@ -51,7 +51,7 @@ public record Handed(
         return new Handed(Outcome.HELD, null, null, null);
     }
 
-    /** How the answer to an operation of a channel counts in the figures. */
+    /** Returns how the result of a channel's operation counts in the metrics. */
     public static Called outcome(String operation, JsonNode answer) {
         var handed = operation.equals("deliver") ? Json.as(answer, Handed.class) : null;
         return switch (handed == null ? Outcome.SENT : handed.outcome) {
@@ -61,7 +61,7 @@ public record Handed(
         };
     }
 
-    /** The same, from a server that was away until now. */
+    /** Returns a copy that reports that the server is available again. */
     public Handed andBack() {
         return new Handed(outcome, detail, after, true);
     }

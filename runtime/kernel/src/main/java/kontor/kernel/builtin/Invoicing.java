@@ -8,9 +8,9 @@ import java.util.List;
 import kontor.sdk.builtin.Invoice;
 
 /**
- * Makes invoices whose lines add up. Amounts are exact until here, and rounded here only: the running total is rounded to
- * cents, and a line is the difference between two of these totals. To round each line by itself would make three lines of 0.335
- * one cent more than their sum.
+ * Creates invoices whose lines add up. Amounts are exact up to this point and are rounded only here: the running total
+ * is rounded to cents, and each line is the difference between two such totals. Rounding each line separately would
+ * make three lines of 0.335 one cent more than their sum.
  */
 final class Invoicing {
     private Invoicing() {}

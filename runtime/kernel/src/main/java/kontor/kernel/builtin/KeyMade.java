@@ -4,9 +4,9 @@ import kontor.sdk.Secret;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A new key, as the connector {@code keys} answers it.
+ * The result of the connector {@code keys}: a new key.
  *
- * @param key the key; not recorded, so it is null when a run is replayed
- * @param hash SHA-256 of the key, hexadecimal
+ * @param key the key; it is not recorded, so it is null when a run is replayed
+ * @param hash the SHA-256 of the key, in hexadecimal
  */
 public record KeyMade(@Secret @Nullable String key, String hash) {}

@@ -1,7 +1,7 @@
 package kontor.kernel.builtin;
 
 /**
- * What the connector {@code keys} is asked for.
+ * The request to the connector {@code keys}.
  *
  * @param id the key's id
  */

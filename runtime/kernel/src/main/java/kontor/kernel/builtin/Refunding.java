@@ -17,8 +17,8 @@ import kontor.sdk.builtin.Refund.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives an order's payment back, never more than was paid, and once for each thing that it is given back for. As with a
- * payment, a refund that is due without an error belongs to the run that has asked for it.
+ * Refunds an order's payment: never more than was paid, and once for each refund id. As with a payment, a refund that
+ * is due without an error belongs to the run that requested it.
  */
 final class Refunding {
     private Refunding() {}
@@ -47,7 +47,7 @@ final class Refunding {
         }
     }
 
-    // Given back, or with the provider, which has not carried it out yet.
+    // Succeeded, or pending at the provider.
     private static boolean settled(Refund refund) {
         return refund.status() == Status.SUCCEEDED || refund.status() == Status.DUE && refund.reference() != null;
     }
@@ -87,7 +87,7 @@ final class Refunding {
                         + payment.amount();
     }
 
-    // What may have left counts like what has.
+    // A refund that may have been sent counts as refunded.
     private static BigDecimal givenBack(Refund besides) {
         return db.list($.Refund, where($.Refund.order.is(besides.order()))).stream()
                 .filter(refund -> !refund.id().equals(besides.id()))
@@ -115,7 +115,7 @@ final class Refunding {
         }
     }
 
-    /** Looks at a refund that the provider had not carried out; returns whether it has by now. */
+    /** Polls a pending refund, and returns whether the provider has now decided it. */
     static boolean look(Refund pending) {
         var standing = api.stripe.refundStatus(Objects.requireNonNull(pending.reference()));
         var status = status(standing.status());

@@ -3,14 +3,14 @@ package kontor.kernel.builtin;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Slack cuts a message at 40,000 characters without a word; a longer text goes out in numbered parts. */
+/** Splits a long text into numbered parts, because Slack silently truncates a message at 40,000 characters. */
 final class SlackParts {
-    // Room for the number; and &, < and > count as what they are escaped to.
+    // Leaves room for the part's number. The characters &, < and > count with the length of their escapes.
     private static final int LONGEST = 39_900;
 
     private SlackParts() {}
 
-    /** The text, or its parts, each with its number: {@code (1/3) ...}. */
+    /** Returns the text, or its parts, each with its number: {@code (1/3) ...}. */
     static List<String> of(String text) {
         var parts = new ArrayList<String>();
         var begin = 0;
@@ -28,7 +28,7 @@ final class SlackParts {
         return parts;
     }
 
-    // Behind the last line that fits, or the last character where the line alone is too long.
+    // A part ends after the last line that fits, or after the last character that fits if one line is too long.
     private static int end(String text, int begin) {
         var line = begin;
         var room = LONGEST;

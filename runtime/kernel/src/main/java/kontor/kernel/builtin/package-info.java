@@ -1,4 +1,11 @@
-/** The business that every node runs: it answers the built-in words, in the language itself. */
+/**
+ * The business that every node runs, which implements the built-in words in the language itself. Begin with
+ * {@link kontor.kernel.builtin.BuiltIn}.
+ *
+ * <p>The names of classes, methods and fields that a rule reaches here, and its string constants, are part of the
+ * rule's fingerprint. Changing one blocks the runs that an upgrade interrupts (KON-5103), because no release retains
+ * the node's earlier code.
+ */
 @NullMarked
 package kontor.kernel.builtin;
 

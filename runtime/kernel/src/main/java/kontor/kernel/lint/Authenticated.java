@@ -11,8 +11,8 @@ import java.lang.classfile.instruction.StoreInstruction;
 import java.lang.classfile.instruction.TypeCheckInstruction;
 
 /**
- * Whether a rule begins with {@code user.authenticate(call)}. Without an account such a rule answers 401 whatever else it
- * does, so that a call without one need not be stored.
+ * Detects whether a rule begins with {@code user.authenticate(call)}. Such a rule answers 401 to every call without an
+ * account, so those calls need not be stored.
  */
 final class Authenticated {
     private static final String USERS = "kontor/sdk/Users";
@@ -21,7 +21,7 @@ final class Authenticated {
 
     static boolean first(Reachable.Method body) {
         var code = body.model().code().orElse(null);
-        // Somebody who catches the early answer may give another one.
+        // A handler could catch the early answer and return another one.
         if (code == null || !code.exceptionHandlers().isEmpty()) {
             return false;
         }

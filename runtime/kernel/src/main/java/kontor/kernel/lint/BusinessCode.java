@@ -22,7 +22,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.words.Index;
 import org.jspecify.annotations.Nullable;
 
-/** Businesses with what their class files tell: the model, and for each rule what it does, uses and waits for. */
+/** Businesses with the analysis of their class files: the model, and each rule's effects, words and waits. */
 public final class BusinessCode {
     private final Wires wires;
     private final Model model;
@@ -38,9 +38,9 @@ public final class BusinessCode {
     public record FutileWait(String rule, String type, String problem) {}
 
     /**
-     * Reads businesses. Refused with KON-11xx where they do not fit together.
+     * Reads businesses. Refused with KON-11xx if they are inconsistent.
      *
-     * @param classes the bytes of a class by its internal name; null where there are none
+     * @param classes returns the bytes of a class by its internal name, or null if there is no such class
      */
     public BusinessCode(
             Collection<Index> indexes,
@@ -91,17 +91,20 @@ public final class BusinessCode {
                 : noun;
     }
 
-    /** The model of this code on its own. */
+    /** Returns the model of this code, without other releases. */
     public Model model() {
         return model;
     }
 
-    /** The places that would not do the same when they are replayed. */
+    /** Returns the places that would behave differently on replay. */
     public List<DeterminismLint.Finding> findings() {
         return findings;
     }
 
-    /** Rules that load, and probably do not do what their author means; each text begins with its code. */
+    /**
+     * Returns warnings about rules that load but probably do not do what their author intends. Each begins with its
+     * code.
+     */
     public List<String> warnings() {
         var warnings = new ArrayList<String>();
         for (var rule : model.rules()) {
@@ -159,7 +162,7 @@ public final class BusinessCode {
         return futile;
     }
 
-    /** Refuses (KON-1114) code with such waits. */
+    /** Refuses (KON-1114) code that has a {@link FutileWait}. */
     public void refuseFutileWaits() {
         var futile = futileWaits();
         if (!futile.isEmpty()) {

@@ -11,8 +11,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds "looks, calls outside, then writes": between the read and the write the run may give up its turn, and another run may
- * pass the same check. It follows the instructions from top to bottom, into lambdas and the business's own methods.
+ * Finds check-then-act races: a read, an external call, and then a write. Between the read and the write the run may
+ * lose its turn, and another run may pass the same check. The scan follows the instructions from top to bottom, into
+ * lambdas and the business's own methods.
  */
 final class CheckThenAct {
     private static final String DB = "kontor/sdk/Db";
@@ -60,7 +61,7 @@ final class CheckThenAct {
         code.methods().get(index).model().code().ifPresent(body -> body.forEach(this::take));
         line = caller;
         entered.remove(key);
-        // Helpers that call each other would else be followed exponentially often.
+        // Otherwise helpers that call each other would be followed exponentially often.
         if (verbs == verbsBefore) {
             idle.add(key);
         }
@@ -76,7 +77,7 @@ final class CheckThenAct {
                         call.name().stringValue(),
                         call.type().stringValue()));
             default -> {
-                // Neither a verb nor a way to one.
+                // Cannot reach a verb.
             }
         }
     }

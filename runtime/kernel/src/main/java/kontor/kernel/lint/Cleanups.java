@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds verbs inside {@code try} with {@code finally} or resources. A run may give up its thread at any verb, and nothing is thrown
- * then: the cleanup would never run.
+ * Finds verbs inside {@code try} with {@code finally} or resources. A run may release its thread at any verb without an
+ * exception being thrown, so the cleanup would never run.
  */
 final class Cleanups {
     private static final Pattern VERB = Pattern.compile(
@@ -25,8 +25,8 @@ final class Cleanups {
 
     Cleanups(Reachable code, Reachable.Method method) {
         this.code = code;
-        // The compiler writes finally as a handler without a type, and resources as handlers of Throwable that add a
-        // suppressed one.
+        // The compiler emits finally as a handler without a type, and resources as handlers of Throwable that call
+        // addSuppressed.
         var resources = calls(method).anyMatch(call -> call.name().equalsString("addSuppressed"));
         this.handlers = method.model().code().stream()
                 .flatMap(body -> body.exceptionHandlers().stream())
@@ -36,7 +36,7 @@ final class Cleanups {
                 .toList();
     }
 
-    /** Takes the method's elements in order; returns whether this one reaches a verb with a cleanup around it. */
+    /** Takes the method's elements in order, and returns whether this one reaches a verb inside such a {@code try}. */
     boolean surroundsVerb(CodeElement element) {
         if (element instanceof LabelTarget target) {
             passed.add(target.label());

@@ -11,8 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds what would not be the same when a rule is replayed: the wall clock, chance, threads, state outside the run, and
- * the order of collections that have none. It sees the rule's body and what that calls of its own package.
+ * Finds code that would behave differently on replay: the wall clock, randomness, threads, state outside the run, and
+ * iteration over unordered collections. It checks the rule's body and the methods of its own package that the body
+ * calls.
  */
 public final class DeterminismLint {
     private final List<Finding> findings = new ArrayList<>();
@@ -28,14 +29,14 @@ public final class DeterminismLint {
     }
 
     /**
-     * Something that is not the same when it is replayed.
+     * A place that would behave differently on replay.
      *
-     * @param type the class, as {@code com.acme.Shop$Orders}
-     * @param method the method; a lambda's name tells where it stands
+     * @param type the class, such as {@code com.acme.Shop$Orders}
+     * @param method the method; a lambda's name includes its enclosing method
      * @param file the source file
-     * @param line the line in it, 0 when it is not known
-     * @param what what is done there
-     * @param instead what to write instead
+     * @param line the line in the file; 0 if unknown
+     * @param what the offending operation
+     * @param instead the suggested replacement
      */
     public record Finding(String type, String method, String file, int line, String what, String instead) {
         @Override
@@ -69,7 +70,7 @@ public final class DeterminismLint {
                                     "keep it in an entity: every run and every node sees the same there");
                         case MonitorInstruction _ -> found(Forbidden.LOCK.what(), Forbidden.LOCK.instead());
                         default -> {
-                            // Nothing to object to.
+                            // Deterministic.
                         }
                     }
                     if (cleanups.surroundsVerb(element)) {

@@ -34,8 +34,8 @@ import java.util.stream.Collectors;
 import kontor.kernel.message.Ids;
 
 /**
- * The fingerprint of code: a hash of its instructions with symbolic operands. Names that the compiler makes up (lambdas,
- * anonymous classes) are replaced by the order in which they are met, because they change with the rest of the file.
+ * The fingerprint of code: a hash of its instructions with symbolic operands. Compiler-generated names (lambdas,
+ * anonymous classes) are replaced by their order of appearance, because they change with the rest of the file.
  */
 final class Fingerprint {
     private final Reachable code;
@@ -86,7 +86,7 @@ final class Fingerprint {
     private void element(CodeElement element) {
         switch (element) {
             case LineNumber _, LocalVariable _, LocalVariableType _, CharacterRange _ -> {
-                // Where and under which names, not what.
+                // Debug information does not affect behaviour.
             }
             case LabelTarget target -> line("label", label(target.label()));
             case ExceptionCatch handler ->

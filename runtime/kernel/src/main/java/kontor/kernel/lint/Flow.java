@@ -14,8 +14,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What a rule's code does to the world: what it sends, waits for, writes and calls, as far as a look at the code tells.
- * For pictures; nothing is decided by it but whether a call of the API needs an account.
+ * Reads a rule's effects from its code, as far as static analysis can: sends, waits, writes and external calls. They
+ * are shown in diagrams, give the nouns and verbs of a permission on a business, and decide whether an API call needs
+ * an account.
  */
 public final class Flow {
     private static final String DO = "kontor/sdk/Do";
@@ -30,18 +31,18 @@ public final class Flow {
 
     private final Wires wires;
     private final LinkedHashSet<Does> found = new LinkedHashSet<>();
-    // The words that have been loaded and not been used yet, the last one on top: verbs and nouns by their wire names.
+    // The wire names of the verbs and nouns that have been loaded but not yet used, the last one on top.
     private final Deque<String> loaded = new ArrayDeque<>();
 
     /**
-     * One thing that a rule does.
+     * One effect of a rule.
      *
      * @param kind {@code sends}, {@code waits}, {@code writes} or {@code calls}
      * @param target a verb, or a connector's operation
      */
     public record Does(String kind, String target) {}
 
-    /** Begins with {@code user.authenticate}: who calls without an account is answered 401. */
+    /** The rule begins with {@code user.authenticate}, so a call without an account is answered with 401. */
     public static final Does ACCOUNT = new Does("needs", "account");
 
     private Flow(Wires wires) {
@@ -63,7 +64,7 @@ public final class Flow {
             when field.opcode() == Opcode.GETSTATIC -> {
                 var type = field.type().stringValue();
                 var noun = type.startsWith("L") ? wires.noun(type.substring(1, type.length() - 1)) : null;
-                // A noun without entities has no name of its own; its place is taken all the same.
+                // A noun without entities has no name here, but still needs a placeholder.
                 if (noun != null || field.owner().asInternalName().endsWith("/$")) {
                     loaded.push(noun == null ? "" : noun);
                 }
@@ -109,7 +110,7 @@ public final class Flow {
         }
     }
 
-    // The last verb that was loaded; nouns above it were for conditions.
+    // Takes the last verb that was loaded; the nouns above it were for conditions.
     private void verb(String kind) {
         while (!loaded.isEmpty()) {
             var word = loaded.pop();
@@ -120,7 +121,8 @@ public final class Flow {
         }
     }
 
-    // The last noun that was loaded, once for itself and once for each of its fields in conditions and changes.
+    // Takes the last noun that was loaded. It is on the stack once for itself, and once for each of its fields in
+    // conditions and changes.
     private String noun() {
         var noun = loaded.isEmpty() ? "" : loaded.pop();
         while (!loaded.isEmpty() && loaded.peek().equals(noun)) {

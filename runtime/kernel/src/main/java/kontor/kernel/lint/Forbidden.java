@@ -4,10 +4,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A kind of call that has another answer each time.
+ * A kind of call that is not deterministic.
  *
- * @param what what it does
- * @param instead what to write instead
+ * @param what the offending operation
+ * @param instead the suggested replacement
  */
 record Forbidden(String what, String instead) {
     private static final Forbidden CLOCK = new Forbidden(
@@ -42,7 +42,7 @@ record Forbidden(String what, String instead) {
             "java/util/concurrent/ThreadPoolExecutor",
             "java/util/concurrent/ExecutorService");
 
-    /** What is wrong with a call; null when nothing is. */
+    /** Classifies a call; returns null if it is allowed. */
     static @Nullable Forbidden of(String owner, String name, String descriptor) {
         if (readsClock(owner, name, descriptor)) {
             return CLOCK;

@@ -29,8 +29,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Follows values through one method, far enough to tell the arguments of calls. It keeps the top of the operand stack, one entry a
- * value, and the variables that are assigned once. At anything else it forgets, so a value that it tells is certain.
+ * Tracks values through one method, far enough to identify the arguments of calls. It models the top of the operand
+ * stack, one entry per value, and the variables that are assigned once. Anything else discards what it knows, so every
+ * value that it reports is certain.
  */
 final class Operands {
     /** A value about which nothing is known. */
@@ -41,7 +42,7 @@ final class Operands {
     private final Meanings meanings;
     private int line;
 
-    /** Gives values their meaning. */
+    /** Supplies the abstract values of fields and calls. */
     interface Meanings {
         /** The value of a field. */
         Object field(FieldInstruction load);

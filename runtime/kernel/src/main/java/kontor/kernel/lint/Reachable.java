@@ -17,8 +17,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The methods that a rule's body consists of: itself, its lambdas, and what it calls of its own package and those below
- * it, in the order in which they are met.
+ * The methods that make up a rule's body, in the order in which they are found: the body itself, its lambdas, and the
+ * methods that it calls in its own package and subpackages.
  */
 final class Reachable {
     private final Function<String, byte @Nullable []> classes;
@@ -27,7 +27,7 @@ final class Reachable {
     private final Map<Key, Method> methods = new LinkedHashMap<>();
     private final List<Method> waiting = new ArrayList<>();
 
-    /** What names a method. */
+    /** Identifies a method. */
     record Key(String owner, String name, String descriptor) {}
 
     /** A method with its class. */
@@ -43,20 +43,19 @@ final class Reachable {
         }
     }
 
-    /** The methods in the order in which they were met. */
     List<Method> methods() {
         return List.copyOf(methods.values());
     }
 
-    /** The place of a method among these, -1 when it is none of them. */
+    /** Returns the index of a method in {@link #methods}, or -1 if it is not reachable. */
     int index(Key key) {
         return new ArrayList<>(methods.keySet()).indexOf(key);
     }
 
-    /** A class of the rule's own business; null when it is none. */
+    /** Returns a class of the rule's own business, or null for any other class. */
     @Nullable
     ClassModel own(String name) {
-        // What is in no package has none below it: all the world begins with an empty name.
+        // The unnamed package has no subpackages: its empty prefix would match every class.
         var here = home.isEmpty() ? name.indexOf('/') < 0 : name.startsWith(home);
         return here ? parsed.computeIfAbsent(name, this::parse) : null;
     }
@@ -91,12 +90,12 @@ final class Reachable {
             case InvokeDynamicInstruction dynamic -> handles(dynamic).forEach(this::visit);
             case NewObjectInstruction made -> anonymous(made.className().asInternalName());
             default -> {
-                // Leads nowhere.
+                // Calls no method.
             }
         }
     }
 
-    /** The methods that a dynamic call names: a lambda's body, the target of a method reference. */
+    /** Returns the methods that a dynamic call names: a lambda's body, or the target of a method reference. */
     static List<Key> handles(InvokeDynamicInstruction dynamic) {
         var found = new ArrayList<Key>();
         for (var argument : dynamic.bootstrapArgs()) {
@@ -109,7 +108,7 @@ final class Reachable {
         return found;
     }
 
-    // Whoever makes an anonymous class uses all of it.
+    // Instantiating an anonymous class makes all its methods reachable.
     private void anonymous(String name) {
         var model = isAnonymous(name) ? own(name) : null;
         if (model != null) {

@@ -6,14 +6,15 @@ import java.util.function.Function;
 import kontor.kernel.message.Ids;
 import org.jspecify.annotations.Nullable;
 
-/** The code of a rule's lambda, and of what it calls of its own business. */
+/** Reads the code of a rule's lambda, and of the methods of its own business that it calls. */
 public final class RuleCode {
     private final Function<String, byte @Nullable []> classes;
 
     /**
      * Reads code from class files.
      *
-     * @param classes the bytes of a class by its internal name, as {@code com/acme/Shop}; null where there are none
+     * @param classes returns the bytes of a class by its internal name, such as {@code com/acme/Shop}, or null if there
+     *     is no such class
      */
     public RuleCode(Function<String, byte @Nullable []> classes) {
         this.classes = classes;
@@ -22,7 +23,7 @@ public final class RuleCode {
     /** The method that holds a lambda's body. */
     private record Body(String owner, String name, String descriptor) {}
 
-    /** Reads the code of a lambda, once for all that is asked of it. */
+    /** Reads the code of a lambda, once for all analyses. */
     public Reading read(Object lambda) {
         var body = body(lambda);
         return new Reading(
@@ -40,8 +41,8 @@ public final class RuleCode {
         }
 
         /**
-         * The fingerprint of a rule's code: the same as long as the instructions of its body, and of what the body calls of
-         * its own package, are the same. Line numbers and the rest of the file do not matter.
+         * Returns the fingerprint of the rule's code. It depends only on the instructions of the body and of the
+         * methods of its own package that the body calls, not on line numbers or the rest of the file.
          */
         public String fingerprint() {
             return code == null ? Ids.hash(lambda.getClass().getName()) : Fingerprint.of(code);
@@ -55,12 +56,14 @@ public final class RuleCode {
             return code == null ? List.of() : code.methods();
         }
 
-        /** What in a rule's code would not be the same when it is replayed. */
+        /** Returns the places in the rule's code that would behave differently on replay. */
         public List<DeterminismLint.Finding> findings() {
             return code == null ? List.of() : DeterminismLint.check(code);
         }
 
-        /** What a rule's code sends, writes, waits for and calls; first of all {@link Flow#ACCOUNT} where it needs one. */
+        /**
+         * Returns the rule's sends, writes, waits and calls, preceded by {@link Flow#ACCOUNT} if it needs an account.
+         */
         public List<Flow.Does> does(Wires wires) {
             if (code == null || code.methods().isEmpty()) {
                 return List.of();
@@ -73,7 +76,8 @@ public final class RuleCode {
         }
     }
 
-    // Rules' lambdas are serializable only for this: their serial form names the method that holds the body.
+    // This is the only reason why rules' lambdas are serializable: the serial form names the method that holds the
+    // body.
     private static @Nullable Body body(Object lambda) {
         try {
             var replace = lambda.getClass().getDeclaredMethod("writeReplace");
@@ -82,7 +86,7 @@ public final class RuleCode {
                     ? new Body(form.getImplClass(), form.getImplMethodName(), form.getImplMethodSignature())
                     : null;
         } catch (ReflectiveOperationException e) {
-            // Not a lambda: a class of its own.
+            // An ordinary class, not a lambda.
             return null;
         }
     }

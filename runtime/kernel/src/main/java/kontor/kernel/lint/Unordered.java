@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Follows collections without an order through one method, as far as a look at neighbouring instructions goes: from where
- * they are made, through local variables and static fields, to where somebody goes through them.
+ * Tracks unordered collections through one method, as far as neighbouring instructions show: from their creation,
+ * through local variables and static fields, to an iteration.
  */
 final class Unordered {
     private static final Set<String> HASHED = Set.of("java/util/HashMap", "java/util/HashSet");
@@ -28,14 +28,14 @@ final class Unordered {
     private final Set<Integer> locals = new HashSet<>();
     private final Map<String, Set<String>> fields = new HashMap<>();
     private boolean onTop;
-    /** Whether it lies below a lambda that has just been made. */
+    /** Whether an unordered collection is on the stack directly below a lambda that has just been created. */
     private boolean below;
 
     Unordered(Reachable code) {
         this.code = code;
     }
 
-    /** Takes in the next element; whether it goes through a collection without an order. */
+    /** Takes the next element, and returns whether it iterates over an unordered collection. */
     boolean iterates(CodeElement element) {
         if (!(element instanceof Instruction instruction)) {
             return false;
@@ -53,7 +53,7 @@ final class Unordered {
                 && (HASHED.contains(call.owner().asInternalName()) || (name.equals("forEach") ? below : unordered));
     }
 
-    // Whether a collection without an order is on top of the stack after the instruction.
+    // Whether an unordered collection is on top of the stack after the instruction.
     private boolean leaves(Instruction instruction, boolean before) {
         return switch (instruction) {
             case InvokeInstruction call -> makes(call) || views(call, before);
@@ -91,7 +91,7 @@ final class Unordered {
                 .contains(field.name().stringValue());
     }
 
-    // Static fields that are given a collection without an order when their class is initialized.
+    // The static fields that the class initializer assigns an unordered collection.
     private Set<String> unorderedFields(String owner) {
         var found = new HashSet<String>();
         var type = code.own(owner);

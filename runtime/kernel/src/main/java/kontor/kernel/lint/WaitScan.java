@@ -23,7 +23,7 @@ import kontor.sdk.words.Field;
 import kontor.sdk.words.PayloadField;
 import org.jspecify.annotations.Nullable;
 
-/** Reads off class files which messages a business waits for, and by which fields. */
+/** Scans class files for the messages that a business waits for, and the fields by which it waits. */
 final class WaitScan implements Operands.Meanings {
     private static final String WORDS = "kontor/sdk/words/";
 
@@ -50,8 +50,8 @@ final class WaitScan implements Operands.Meanings {
     }
 
     /**
-     * The types that businesses may wait for. Where the message of some wait is not known, as in a helper that takes it as a parameter,
-     * all that their code mentions.
+     * Returns the types that businesses may wait for. If the message of any wait is unknown, as in a helper that takes
+     * it as a parameter, returns all types that their code mentions.
      */
     static Set<String> awaited(
             Collection<? extends Class<?>> businesses, Function<String, byte @Nullable []> classes, Wires wires) {
@@ -71,7 +71,7 @@ final class WaitScan implements Operands.Meanings {
                     Stream.of("java/", "kontor/sdk/", "kontor/kernel/builtin/").anyMatch(name::startsWith)
                             ? null
                             : classes.apply(name);
-            // A library that knows nothing of the sdk is not followed.
+            // A library that does not refer to the sdk is not followed.
             if (bytes != null
                     && (homes.stream().anyMatch(name::startsWith)
                             || new String(bytes, StandardCharsets.ISO_8859_1).contains("kontor/sdk/"))) {

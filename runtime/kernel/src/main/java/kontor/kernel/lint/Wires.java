@@ -11,7 +11,10 @@ import kontor.sdk.words.Relation;
 import kontor.sdk.words.Verb;
 import org.jspecify.annotations.Nullable;
 
-/** The wire names behind the fields by which code reaches nouns and verbs: read once off the vocabularies' {@code $}. */
+/**
+ * Maps the Java fields through which code reaches nouns and verbs to their wire names. The map is read once from the
+ * {@code $} of each vocabulary.
+ */
 public final class Wires {
     private final Map<String, String> names = new HashMap<>();
     private final Map<String, Object> members = new HashMap<>();
@@ -75,19 +78,24 @@ public final class Wires {
         return key(words) + " " + field;
     }
 
-    /** The wire name of the entity noun whose words are of this class (internal name), null when it is none. */
+    /**
+     * Returns the wire name of the entity noun whose words have this class (internal name), or null if there is none.
+     */
     @Nullable
     String noun(String words) {
         return names.get(words);
     }
 
-    /** The wire name of a verb, by the class of its noun's words (internal name) and its field; null when it is none. */
+    /**
+     * Returns the wire name of a verb by the class of its noun's words (internal name) and its field, or null if there
+     * is none.
+     */
     @Nullable
     String verb(String words, String field) {
         return names.get(words + " " + field);
     }
 
-    /** The verb or field that an instruction loads; null when it loads none. */
+    /** Returns the verb or field that an instruction loads, or null if it loads neither. */
     @Nullable
     Object word(FieldInstruction load) {
         return members.get(load.owner().asInternalName() + " " + load.name().stringValue());

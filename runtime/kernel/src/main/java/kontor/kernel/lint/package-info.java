@@ -1,4 +1,7 @@
-/** What a rule's class file says: its fingerprint, and what would not be the same when it is replayed. Works on bytes only. */
+/**
+ * Static analysis of the class files of rules: fingerprints, effects, waits, and code that would behave differently on
+ * replay. Begin with {@link kontor.kernel.lint.BusinessCode}.
+ */
 @NullMarked
 package kontor.kernel.lint;
 

@@ -13,27 +13,27 @@ import kontor.kernel.model.WebhookWords;
 import kontor.kernel.webhook.IncomingWebhook;
 import org.jspecify.annotations.Nullable;
 
-/** Checks what comes from outside and makes a message of it: pure, nothing is stored. */
+/** Validates external input and turns it into a message. It is pure: nothing is stored. */
 public final class Admission {
-    /** The most bytes that one event's data may have: 256 KiB. */
+    /** The maximum size of one event's data, in bytes: 256 KiB. */
     public static final int MAX_DATA = Limits.MESSAGE;
-    /** The most bytes that an id may have in UTF-8. */
+    /** The maximum size of an id, in bytes of UTF-8. */
     public static final int MAX_ID = 512;
 
     private Admission() {}
 
     /**
-     * What came from outside.
+     * An unvalidated message from outside.
      *
-     * @param id the id, or one made for it
-     * @param source who says so
+     * @param id the given id, or a generated one
+     * @param source the sender
      * @param type the wire name
-     * @param subject the subject, where one was given
-     * @param time the time given, or now
-     * @param data the payload as it came
+     * @param subject the subject, if one was given
+     * @param time the given time, or the current one
+     * @param data the payload as it was received
      * @param pointer a JSON pointer to the payload in the body
-     * @param by who asks, null when nobody is known
-     * @param traceparent where in which trace it comes from, as it was said; ignored when it is not valid
+     * @param by the caller; null if unknown
+     * @param traceparent the caller's trace context as it was sent; ignored if invalid
      */
     public record Inbound(
             String id,
@@ -45,7 +45,7 @@ public final class Admission {
             String pointer,
             @Nullable String by,
             @Nullable String traceparent) {
-        /** What came without a trace. */
+        /** Creates an inbound message without a trace. */
         public Inbound(
                 String id,
                 String source,
@@ -60,8 +60,9 @@ public final class Admission {
     }
 
     /**
-     * Makes a message. Refused with KON-1421 (unknown type), KON-1422 (the payload does not fit), KON-1423 (nobody
-     * answers), KON-1424 (not to be sent from outside), KON-1413 (too large), KON-1425 (the id is not allowed).
+     * Validates the input and returns its message. Refused with KON-1421 (unknown type), KON-1422 (the payload does not
+     * fit), KON-1423 (no rule answers), KON-1424 (must not be sent from outside), KON-1413 (too large) or KON-1425
+     * (invalid id).
      */
     public static Message admit(Model model, Inbound inbound) {
         var verb = model.verb(inbound.type());
@@ -98,7 +99,7 @@ public final class Admission {
         return fitted(verb, inbound);
     }
 
-    /** The same for a verb that only the node sends, such as a webhook that it has verified. */
+    /** Like {@link #admit}, for a verb that only the node sends, such as a verified webhook. */
     public static Message admitInternal(Model model, Inbound inbound) {
         var verb = model.verb(inbound.type());
         if (verb == null) {
@@ -143,7 +144,10 @@ public final class Admission {
         return message.within(inbound.traceparent());
     }
 
-    /** Refuses (KON-1425) ids that are empty, longer than 512 bytes, or hold control characters or half characters. */
+    /**
+     * Refuses (KON-1425) an id that is empty, is longer than 512 bytes, or contains control characters or unpaired
+     * surrogates.
+     */
     public static void checkId(String id, String pointer) {
         var bytes = id.getBytes(StandardCharsets.UTF_8).length;
         if (id.isEmpty() || bytes > MAX_ID || id.codePoints().anyMatch(Admission::isNotAllowed)) {
@@ -155,14 +159,14 @@ public final class Admission {
         }
     }
 
-    // Half of a surrogate pair has no UTF-8: all of them would become the same question mark.
+    // An unpaired surrogate has no UTF-8 encoding: every one would become the same question mark.
     private static boolean isNotAllowed(int character) {
         return Character.isISOControl(character) || Character.getType(character) == Character.SURROGATE;
     }
 
-    /** The bytes of a text in UTF-8; 0 where there are surely no more than {@link #MAX_DATA}. */
+    /** Returns the size of a text in UTF-8, or 0 if it certainly does not exceed {@link #MAX_DATA}. */
     public static int bytesIfLarge(String text) {
-        // A character has at most three bytes in UTF-8 (a pair has four): most texts need not be counted.
+        // A char takes at most three bytes in UTF-8 (a pair takes four), so most texts need not be encoded.
         return text.length() * 3L <= MAX_DATA ? 0 : text.getBytes(StandardCharsets.UTF_8).length;
     }
 

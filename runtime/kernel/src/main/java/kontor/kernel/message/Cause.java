@@ -6,17 +6,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why something happened.
+ * The origin of a message or a change.
  *
  * @param event the id of the message that started the run
  * @param type that message's type
  * @param run the run
  * @param rule its rule
  * @param step the step's index in the run
- * @param by who asked over HTTP, where somebody did
- * @param traceparent the place in a trace from which it comes, as {@link TraceContext} writes it
- * @param tracestate what other tracing systems want to be passed on with that trace
- * @param persons the {@linkplain kontor.kernel.personal.Persons persons} whose values the run has copied into what it caused
+ * @param by the HTTP caller, if there was one
+ * @param traceparent the trace context that it comes from, as {@link TraceContext} writes it
+ * @param tracestate the state of other tracing systems, which is propagated with that trace
+ * @param persons the {@linkplain kontor.kernel.personal.Persons persons} whose values the run has copied into the
+ *     message or change
  */
 public record Cause(
         @Nullable String event,
@@ -30,7 +31,7 @@ public record Cause(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> persons) {
 
     public Cause {
-        // Left out of the JSON where there are none.
+        // The JSON omits an empty list.
         persons = persons == null ? List.of() : persons;
     }
 
@@ -57,7 +58,7 @@ public record Cause(
         this(event, type, run, rule, step, by, null, null);
     }
 
-    /** A cause in a trace with which nothing is to be passed on. */
+    /** A cause with a trace but no {@code tracestate}. */
     public Cause(
             @Nullable String event,
             @Nullable String type,
@@ -69,17 +70,17 @@ public record Cause(
         this(event, type, run, rule, step, by, traceparent, null);
     }
 
-    /** The same cause, at another place in a trace. */
+    /** Returns a copy with another {@code traceparent} and no {@code tracestate}. */
     public Cause within(@Nullable String other) {
         return new Cause(event, type, run, rule, step, by, other, null, persons);
     }
 
-    /** The same cause, at another place in a trace, with what is passed on there. */
+    /** Returns a copy with the {@code traceparent} and {@code tracestate} of a trace context. */
     public Cause at(TraceContext place) {
         return new Cause(event, type, run, rule, step, by, place.traceparent(), place.state(), persons);
     }
 
-    /** The same cause, of something with values of these persons. */
+    /** Returns a copy for a message or change that contains values of these persons. */
     public Cause about(Collection<String> others) {
         return new Cause(event, type, run, rule, step, by, traceparent, tracestate, List.copyOf(others));
     }

@@ -6,9 +6,12 @@ import java.util.List;
 import kontor.kernel.flow.GateSignal;
 import org.jspecify.annotations.Nullable;
 
-/** What travels from shard to shard through outboxes: exactly once, in order. */
+/** An item that travels from shard to shard through outboxes, exactly once and in order. */
 public sealed interface Envelope {
-    /** A message; {@code stamp} is when it was sent, by the {@link LogicalClock}, and null from an earlier release. */
+    /**
+     * A message. Its {@code stamp} is the {@link LogicalClock} time at which it was sent, or null if an earlier release
+     * sent it.
+     */
     record Sent(
             Message message,
 
@@ -23,10 +26,12 @@ public sealed interface Envelope {
     /** The answer to a command, for the step that waits. */
     record Reply(String run, int step, Outcome outcome) implements Envelope {}
 
-    /** From a run to a gate of its flow control, or back. */
+    /** A signal from a run to a gate of its flow control, or back. */
     record Flow(GateSignal signal) implements Envelope {}
 
-    /** All runs of one page of an {@code each} are done; some of those that did not complete are named. */
+    /**
+     * All runs of one page of an {@code each} have ended. {@code failures} names some of those that did not complete.
+     */
     record PageDone(
             String run,
             int step,
@@ -36,17 +41,17 @@ public sealed interface Envelope {
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RowFailure> failures)
             implements Envelope {
         public PageDone {
-            // Nodes of earlier releases name none.
+            // Nodes of earlier releases send no list.
             failures = failures == null ? List.of() : List.copyOf(failures);
         }
 
-        /** None is named. */
+        /** Names no failures. */
         public PageDone(String run, int step, int page, int completed, int failed) {
             this(run, step, page, completed, failed, List.of());
         }
     }
 
-    /** The run of an {@code each} was cancelled: so are the runs of this page that have not ended. */
+    /** The run of an {@code each} was cancelled, which cancels the open runs of this page. */
     record PageCancelled(
             String run, int step, int page, @Nullable String by) implements Envelope {}
 }

@@ -20,14 +20,17 @@ import kontor.kernel.model.WebhookWords;
 import kontor.sdk.words.Change;
 import org.jspecify.annotations.Nullable;
 
-/** Writes of entities from outside: checked here, then carried out in a run like any other write. */
+/** Writes to entities over HTTP. They are validated here, and then executed in a run like any other write. */
 public final class HttpWrite {
     /** The type of the message that carries such a write. */
     public static final String TYPE = "kontor.write";
-    /** Its source. */
+    /** The source of that message. */
     public static final String SOURCE = "/http/db";
 
-    /** The member of its data that asks to forget the person; also the operation that does nothing else. */
+    /**
+     * The member of the message's data that requests forgetting the person, and the name of the operation that only
+     * forgets.
+     */
     public static final String FORGET = "forget";
 
     private static final Map<String, Change.Kind> WORDS = Map.of(
@@ -39,13 +42,13 @@ public final class HttpWrite {
     private HttpWrite() {}
 
     /**
-     * Who asks for a write, and under which condition.
+     * The caller and the precondition of a write.
      *
      * @param key the message's id: the {@code Idempotency-Key}, or a new id
-     * @param now the time
-     * @param by who asks, null when nobody is known
-     * @param ifMatch the version the entity must be at, -1 for any as long as it exists, null for no condition
-     * @param traceparent where in which trace it comes from, as it was said; ignored when it is not valid
+     * @param now the current time
+     * @param by the caller; null if unknown
+     * @param ifMatch the version that the entity must have; -1 if it only has to exist; null for no precondition
+     * @param traceparent the caller's trace context as it was sent; ignored if invalid
      */
     public record Asked(
             String key,
@@ -53,13 +56,13 @@ public final class HttpWrite {
             @Nullable String by,
             @Nullable Long ifMatch,
             @Nullable String traceparent) {
-        /** What was asked for without a trace. */
+        /** Creates a request without a trace. */
         public Asked(String key, Instant now, @Nullable String by, @Nullable Long ifMatch) {
             this(key, now, by, ifMatch, null);
         }
     }
 
-    /** Creates an entity from its state; refused (KON-1422) when it does not fit. */
+    /** Returns the message that creates an entity. Refused (KON-1422) if the state does not fit. */
     public static Message create(NounModel noun, String id, JsonNode body, Asked asked) {
         if (!body.isObject()) {
             throw Refusal.at("KON-1422", "", "expected an object with the fields of " + noun.name());
@@ -73,7 +76,7 @@ public final class HttpWrite {
         return message(noun, id, Json.object().put("op", "create").<ObjectNode>set("entity", fit.value()), asked);
     }
 
-    /** Changes some fields; refused (KON-1422) when they do not fit. */
+    /** Returns the message that changes some fields. Refused (KON-1422) if they do not fit. */
     public static Message update(NounModel noun, String id, JsonNode body, Asked asked) {
         if (!body.isObject()) {
             throw Refusal.at("KON-1422", "", "expected an object with the fields to change");
@@ -89,12 +92,12 @@ public final class HttpWrite {
         return message(noun, id, Json.object().put("op", "update").<ObjectNode>set("changes", changes), asked);
     }
 
-    /** Deletes an entity. */
+    /** Returns the message that deletes an entity. */
     public static Message delete(NounModel noun, String id, Asked asked) {
         return message(noun, id, Json.object().put("op", "delete"), asked);
     }
 
-    /** Forgets a person, after deleting the entity if that is asked for. */
+    /** Returns the message that forgets a person, after deleting the entity if {@code deletes} is set. */
     public static Message forget(NounModel noun, String id, boolean deletes, Asked asked) {
         return message(
                 noun, id, Json.object().put("op", deletes ? "delete" : FORGET).put(FORGET, true), asked);
@@ -171,7 +174,7 @@ public final class HttpWrite {
         return message.within(asked.traceparent());
     }
 
-    /** The entity command that a message of this type carries. */
+    /** Returns the entity command in the data of a message of this type. */
     public static EntityCommand command(JsonNode data) {
         var command = switch (data.get("op").asText()) {
             case "create" -> new EntityCommand.Create((ObjectNode) data.get("entity"));
@@ -183,7 +186,7 @@ public final class HttpWrite {
                 : command;
     }
 
-    /** The changes in the data of a message of this type. */
+    /** Returns the changes in the data of a message of this type. */
     public static List<FieldChange> changes(JsonNode changes) {
         var result = new ArrayList<FieldChange>();
         changes.forEach(change -> result.add(new FieldChange(

@@ -6,12 +6,17 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.HexFormat;
 
-/** Ids and hashes: functions of what they name, so that every replay makes the same ones. */
+/**
+ * Deterministic ids and hashes. Each is a function of the thing that it names, so every replay produces the same ones.
+ */
 public final class Ids {
     private static final char[] ALPHABET = "0123456789abcdefghjkmnpqrstvwxyz".toCharArray();
     private static final int OF_TIME = 9;
     private static final int OF_HASH = 14;
-    /** Only ever cloned: each run has a new thread, and asking the providers for each costs more than its hashes. */
+    /**
+     * Only ever cloned: each run has a new thread, and a provider look-up for each would cost more than the run's
+     * hashes.
+     */
     private static final MessageDigest SHA256 = sha256();
 
     private Ids() {}
@@ -24,7 +29,7 @@ public final class Ids {
         }
     }
 
-    /** SHA-256 of the parts, each ended by a zero byte so that no two lists collide. */
+    /** Returns the SHA-256 of the parts, each terminated by a zero byte so that no two lists collide. */
     public static byte[] digest(String... parts) {
         try {
             var digest = (MessageDigest) SHA256.clone();
@@ -35,20 +40,20 @@ public final class Ids {
         }
     }
 
-    /** A hash in 32 hexadecimal digits. */
+    /** Returns a hash of 32 hexadecimal digits. */
     public static String hash(String... parts) {
         return HexFormat.of().formatHex(digest(parts), 0, 16);
     }
 
     /**
-     * A run's id: when its message was accepted, so that what is made together lies together in the store, and a hash of
-     * the message, the rule and, for a child of an {@code each}, the row.
+     * Returns a run's id. It begins with the time at which the message was accepted, so that runs created together are
+     * adjacent in the store. The rest is a hash of the message, the rule and, for a child of an {@code each}, the row.
      */
     public static String run(String source, String message, String rule, String row, Instant accepted) {
         return "r" + time(accepted) + base32(digest("run", source, message, rule, row), OF_HASH);
     }
 
-    /** The id of what a step makes; it begins with the time of its run, where that has one. */
+    /** Returns the id of something that a step creates. It begins with the time in the run's id, if that id has one. */
     public static String ofStep(String run, int step, String what) {
         var digest = digest("step", run, Integer.toString(step), what);
         return run.length() == 1 + OF_TIME + OF_HASH
@@ -56,7 +61,7 @@ public final class Ids {
                 : base32(digest, 20);
     }
 
-    // Milliseconds in 45 bits: in the order of time until the year 3084.
+    // Milliseconds in 45 bits, which sort chronologically until the year 3084.
     private static String time(Instant instant) {
         var text = new char[OF_TIME];
         long millis = instant.toEpochMilli();
@@ -77,7 +82,7 @@ public final class Ids {
         return result.toString();
     }
 
-    /** The shard of a subject: stable for a store's life, the same in every JVM. */
+    /** Returns the shard of a subject, which is stable for a store's life and the same in every JVM. */
     public static int shard(String subject, int shards) {
         int h = 0x811c9dc5;
         for (int i = 0; i < subject.length(); i++) {

@@ -7,20 +7,20 @@ import kontor.kernel.model.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What rules react to.
+ * An event, action or command that rules react to.
  *
- * @param id with {@code source} its identity
- * @param source who says so: {@code /events} by default; {@code /runs} for what rules sent, {@code /db} for what
- *     entities caused, {@code /schedules} for ticks
- * @param type the wire name, as {@code Customer.signup}
- * @param subject what it is about; decides its shard; its own id where the payload names nothing
- * @param time the time given with it, else when it was accepted
- * @param accepted when it was accepted, by the {@link LogicalClock}; the shard sets it
+ * @param id its id, which together with {@code source} is its identity
+ * @param source the sender: {@code /events} by default, {@code /runs} for rules, {@code /db} for entities' writes,
+ *     {@code /schedules} for ticks
+ * @param type the wire name, such as {@code Customer.signup}
+ * @param subject the id that it is about, which selects its shard; its own id if the payload names none
+ * @param time the time given with it, or else the time at which it was accepted
+ * @param accepted its stamp from the {@link LogicalClock}, which the shard sets
  * @param data the payload in normal form
- * @param hash what identifies the content: another message under the same identity with another hash is a conflict
- * @param cause what sent it, and from where in which trace; null from outside when nothing is known of either
- * @param depth how many sends led to it, 0 from outside
- * @param replyTo the step that waits for the answer, null where none does
+ * @param hash the hash of the content; another message with the same identity and another hash is a conflict
+ * @param cause its origin and trace context; null for a message from outside about which neither is known
+ * @param depth the number of sends that led to it; 0 for a message from outside
+ * @param replyTo the step that waits for the answer; null if none does
  */
 public record Message(
         String id,
@@ -34,11 +34,11 @@ public record Message(
         @Nullable Cause cause,
         int depth,
         @Nullable ReplyTo replyTo) {
-    /** The source of what comes from outside when none is given. */
+    /** The default source of messages from outside. */
     public static final String EVENTS = "/events";
-    /** The source of what rules send. */
+    /** The source of messages that rules send. */
     public static final String RUNS = "/runs";
-    /** The source of what entities' writes cause. */
+    /** The source of messages that entities' writes cause. */
     public static final String DB = "/db";
     /** The source of ticks. */
     public static final String SCHEDULES = "/schedules";
@@ -49,16 +49,16 @@ public record Message(
      * @param shard the shard of its run
      * @param run its run
      * @param step its index
-     * @param chain the rules and subjects that wait for one another, to find cycles
+     * @param chain the rules and subjects that wait for one another, to detect cycles
      */
     public record ReplyTo(int shard, String run, int step, List<String> chain) {}
 
-    /** Its source and id in one, which no other message has. */
+    /** Returns its source and id as one string, which is unique. */
     public String identity() {
         return source + "\u0000" + id;
     }
 
-    /** The same message within the trace that its sender names; what is no valid {@code traceparent} is ignored. */
+    /** Returns a copy within the sender's trace. An invalid {@code traceparent} is ignored. */
     public Message within(@Nullable String traceparent) {
         var context = TraceContext.parse(traceparent);
         if (context == null) {
@@ -69,27 +69,27 @@ public record Message(
         return new Message(id, source, type, subject, time, accepted, data, hash, traced, depth, replyTo);
     }
 
-    /** The same message, whose content another hash identifies: one that leaves out what differs from try to try. */
+    /** Returns a copy with another content hash, which omits the parts that differ between attempts. */
     public Message identifiedBy(String other) {
         return new Message(id, source, type, subject, time, accepted, data, other, cause, depth, replyTo);
     }
 
-    /** The same message from another source. */
+    /** Returns a copy with another source. */
     public Message from(String other) {
         return new Message(id, other, type, subject, time, accepted, data, hash, cause, depth, replyTo);
     }
 
-    /** The same message, accepted at this time. */
+    /** Returns a copy that was accepted at this time. */
     public Message acceptedAt(Instant now) {
         return new Message(id, source, type, subject, time, now, data, hash, cause, depth, replyTo);
     }
 
-    /** The same message with an empty payload. */
+    /** Returns a copy with an empty payload. */
     public Message withoutData() {
         return new Message(id, source, type, subject, time, accepted, Json.object(), hash, cause, depth, replyTo);
     }
 
-    /** The same message, written otherwise. */
+    /** Returns a copy with another type and payload. */
     public Message as(String otherType, JsonNode otherData) {
         return new Message(id, source, otherType, subject, time, accepted, otherData, hash, cause, depth, replyTo);
     }

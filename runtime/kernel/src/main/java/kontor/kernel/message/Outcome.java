@@ -4,28 +4,28 @@ import com.fasterxml.jackson.databind.JsonNode;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
 
-/** How a step or a run came out. */
+/** The outcome of a step or a run. */
 public sealed interface Outcome {
-    /** It gave a value; JSON null where there is nothing to say. */
+    /** A result; JSON null if there is none. */
     record Done(JsonNode value) implements Outcome {}
 
     /**
-     * It was refused.
+     * A refusal.
      *
      * @param code the stable code
-     * @param detail what was given, what was expected, what to do
+     * @param detail the explanation: what was given, what was expected, and what to do
      */
     record Refused(String code, String detail) implements Outcome {
-        /** The refusal as the author's code meets it. */
+        /** Returns the exception that the author's code sees. */
         public KontorException thrown() {
             return new KontorException(code, detail);
         }
     }
 
-    /** What whoever waits for a run gets when it is cancelled. */
+    /** The outcome that the callers waiting for a run get when it is cancelled. */
     Refused CANCELLED = new Refused("KON-2501", "the run that answers was cancelled");
 
-    /** Nothing to say. */
+    /** Returns a success without a result. */
     static Outcome done() {
         return new Done(Json.of(null));
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import kontor.kernel.model.Problem;
 import kontor.sdk.KontorException;
 
-/** A refusal of what came from outside, with everything that is wrong and where. */
+/** A refusal of external input, with every problem and its location. */
 public final class Refusal extends KontorException {
     private static final long serialVersionUID = 1L;
     private final transient List<Problem> problems;
@@ -14,12 +14,12 @@ public final class Refusal extends KontorException {
         this.problems = problems;
     }
 
-    /** A refusal for one thing. */
+    /** Returns a refusal with one problem. */
     public static Refusal at(String code, String pointer, String detail) {
         return new Refusal(code, detail, List.of(new Problem(pointer, detail)));
     }
 
-    /** Refuses something that does not fit; the message tells of the first problem. */
+    /** Returns a refusal of input that does not fit its shape. The message reports the first problem. */
     public static Refusal misfit(String code, String what, List<Problem> problems) {
         var first = problems.getFirst();
         return new Refusal(code, what + " does not fit: " + first.detail() + " (" + first.pointer() + ")", problems);

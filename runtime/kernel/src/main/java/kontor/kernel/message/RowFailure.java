@@ -5,11 +5,11 @@ package kontor.kernel.message;
  *
  * @param row the row's id
  * @param run its run
- * @param code what it ended with
+ * @param code the error code with which the run ended
  */
 public record RowFailure(String row, String run, String code) {
-    /** How many are named; the others are only counted. */
+    /** The maximum number of failures that are named; the others are only counted. */
     public static final int MOST = 5;
-    /** One that is not known by name any more. */
+    /** A failure whose row is no longer known. */
     public static final RowFailure UNKNOWN = new RowFailure("", "", "");
 }

@@ -6,13 +6,16 @@ import kontor.kernel.model.Equivalence;
 import kontor.kernel.personal.Erasure;
 
 /**
- * Whether two messages say the same. Programs write one value in several ways: 29.90 and 29.9, the members of an object in any
- * order. A retry by such a program is no other message.
+ * Compares the content of two messages. Programs write one value in several ways: 29.90 and 29.9, or the members of an
+ * object in any order. A retry from such a program is still the same message.
  */
 public final class SameContent {
     private SameContent() {}
 
-    /** Whether they have the same type, subject and data. Their hashes are equal only where they are written alike, too. */
+    /**
+     * Returns whether the messages have the same type, subject and data. Their hashes are equal only if they are also
+     * written identically.
+     */
     public static boolean test(Message a, Message b) {
         // A retry of a message whose person is forgotten cannot be compared, and must not bring the person back.
         return a.hash().equals(b.hash())
@@ -21,7 +24,7 @@ public final class SameContent {
                         && (b.hash().equals(Erasure.HASH) || Equivalence.test(meaning(a), meaning(b)));
     }
 
-    // The exact bytes of a call differ wherever it is written in another way.
+    // The exact bytes of a call differ whenever the same body is written another way.
     private static JsonNode meaning(Message message) {
         return message.type().equals("API.called")
                         && message.data() instanceof ObjectNode data

@@ -6,13 +6,13 @@ import kontor.kernel.text.InstantText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place in a trace, as the W3C's Trace Context (level 1) has it. The ids of spans are functions of what they are about,
- * so that nobody has to keep them: a replay, another node and a later reader find the same ones.
+ * A position in a trace, as defined by W3C Trace Context (level 1). Span ids are hashes of the things that they
+ * describe, so they need not be stored: a replay, another node and a later reader compute the same ones.
  *
  * @param id the trace: 32 hexadecimal digits
- * @param span the span: 16 hexadecimal digits, all zeros where the trace begins here
+ * @param span the span: 16 hexadecimal digits, all zeros if the trace begins here
  * @param sampled whether the trace is to be recorded
- * @param state what other tracing systems want to be passed on with it, as {@code tracestate} says it
+ * @param state the {@code tracestate} of other tracing systems, which is propagated with the trace
  */
 public record TraceContext(
         String id, String span, boolean sampled, @Nullable String state) {
@@ -20,19 +20,19 @@ public record TraceContext(
     private static final String NO_TRACE = "0".repeat(32);
     private static final int LENGTH = 55;
 
-    /** A place with which nobody wants anything to be passed on. */
+    /** Creates a context without a {@code tracestate}. */
     public TraceContext(String id, String span, boolean sampled) {
         this(id, span, sampled, null);
     }
 
-    /** Both headers of a caller in one, for {@link #parse}. */
+    /** Joins a caller's two headers into one string for {@link #parse}. */
     public static String said(String traceparent, @Nullable String tracestate) {
         return tracestate == null ? traceparent : traceparent.strip() + " " + tracestate;
     }
 
     /**
-     * Reads a {@code traceparent} from outside, with the {@code tracestate} behind it where there is one; null when there is
-     * none or it is not valid, which W3C says to ignore. What a later version has beyond the parts known today is left out.
+     * Parses an incoming {@code traceparent}, optionally followed by its {@code tracestate}. Returns null if it is
+     * missing or invalid, which W3C says to ignore. The additional parts of a later version are dropped.
      */
     public static @Nullable TraceContext parse(@Nullable String said) {
         var text = said == null ? "" : said.strip();
@@ -74,20 +74,19 @@ public record TraceContext(
                 text.substring(3, 35), text.substring(36, 52), (Character.digit(text.charAt(54), 16) & 1) == 1, state);
     }
 
-    /** A trace that begins here; its id is a hash of the parts. Whether it is recorded is decided where it goes on. */
+    /** Starts a trace whose id is a hash of the parts. Sampling is decided later, where the trace continues. */
     public static TraceContext root(String... parts) {
         return new TraceContext(HexFormat.of().formatHex(Ids.digest(parts), 0, 16), NO_SPAN, false);
     }
 
     /**
-     * Where a message comes from: the place in the trace that it names, else a trace that it begins.
+     * Returns a message's parent context: the one in its cause, or else the root of a new trace.
      *
-     * @param samples whether a trace that begins with it is to be recorded, by the trace's id
+     * @param samples decides by a trace's id whether a trace that begins with this message is recorded
      */
     public static TraceContext above(Message message, Predicate<String> samples) {
         var cause = message.cause();
-        // The time is in it because the same ids are used again elsewhere: in tests, on other nodes, by other
-        // businesses.
+        // The time is included because the same ids recur elsewhere: in tests, on other nodes, in other businesses.
         var from = cause != null && cause.traceparent() != null
                 ? read(cause.traceparent(), cause.tracestate())
                 : root("trace", message.source(), message.id(), InstantText.of(message.accepted()));
@@ -119,7 +118,7 @@ public record TraceContext(
         return HexFormat.of().formatHex(Ids.digest(parts), 0, 8);
     }
 
-    /** Another place in the same trace. */
+    /** Returns the context of another span in the same trace. */
     public TraceContext at(String other) {
         return new TraceContext(id, other, sampled, state);
     }
@@ -129,7 +128,7 @@ public record TraceContext(
         return span.equals(NO_SPAN);
     }
 
-    /** As the header {@code traceparent} says it. */
+    /** Returns the value of the {@code traceparent} header. */
     public String traceparent() {
         return "00-" + id + "-" + span + (sampled ? "-01" : "-00");
     }

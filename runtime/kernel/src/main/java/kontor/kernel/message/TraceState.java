@@ -5,18 +5,24 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What other tracing systems have a trace carry: {@code tracestate} (https://www.w3.org/TR/trace-context/#tracestate-header). */
+/**
+ * Validates {@code tracestate}, the data that other tracing systems attach to a trace
+ * (https://www.w3.org/TR/trace-context/#tracestate-header).
+ */
 final class TraceState {
     private static final Pattern MEMBER = Pattern.compile(
             "[a-z0-9][a-z0-9_*/@-]{0,255}=[\\x20-\\x2b\\x2d-\\x3c\\x3e-\\x7e]{0,255}[\\x21-\\x2b\\x2d-\\x3c\\x3e-\\x7e]");
     private static final int MOST_MEMBERS = 32;
-    // What W3C asks to be passed on at least; it is stored with each message.
+    // The minimum length that W3C asks to be propagated. It is stored with each message.
     private static final int MOST = 512;
     private static final int LARGE = 128;
 
     private TraceState() {}
 
-    /** What is passed on of it; null where it is not valid. What is too long loses large members first, then the last. */
+    /**
+     * Returns the part to propagate, or null if the header is invalid. A header that is too long loses its large
+     * members first, then its last ones.
+     */
     static @Nullable String valid(String given) {
         var members = new ArrayList<>(Arrays.stream(given.split(","))
                 .map(String::strip)

@@ -12,11 +12,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import kontor.kernel.model.Json;
 
 /**
- * The kernel's own records as JSON, for stores and outboxes. Kinds have logical names, never class names; a reader skips
- * members it does not know, so that an older node can read what a newer one wrote.
+ * Serializes the kernel's own records as JSON, for stores and outboxes. Subtypes have logical names, never class names.
+ * A reader skips unknown members, so an older node can read what a newer one wrote.
  */
 public final class Wire {
-    /** The version of these forms; kept with what is stored. */
+    /** The version of this format, which is stored with the data. */
     public static final int VERSION = 1;
 
     private static final JsonMapper MAPPER = mapper();
@@ -44,7 +44,10 @@ public final class Wire {
         return mapper;
     }
 
-    /** As JSON; {@code type} is the sealed interface where there is one, so that the kind is written. */
+    /**
+     * Serializes a value. For a member of a sealed interface, {@code type} must be that interface, so that the kind is
+     * written.
+     */
     public static byte[] write(Object value, Class<?> type) {
         try {
             return WRITERS.computeIfAbsent(type, MAPPER::writerFor).writeValueAsBytes(value);
@@ -53,7 +56,6 @@ public final class Wire {
         }
     }
 
-    /** From JSON. */
     public static <T> T read(byte[] json, Class<T> type) {
         try {
             return MAPPER.readValue(json, type);
@@ -62,12 +64,10 @@ public final class Wire {
         }
     }
 
-    /** As a JSON tree. */
     public static JsonNode tree(Object value) {
         return MAPPER.valueToTree(value);
     }
 
-    /** From a JSON tree. */
     public static <T> T of(JsonNode tree, Class<T> type) {
         try {
             return MAPPER.treeToValue(tree, type);

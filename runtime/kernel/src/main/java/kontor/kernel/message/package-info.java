@@ -1,4 +1,7 @@
-/** Messages: what a rule reacts to, what caused it, and what travels between shards. */
+/**
+ * Messages: their admission, identity and causes, and the envelopes in which they travel between shards. Begin with
+ * {@link kontor.kernel.message.Message}.
+ */
 @NullMarked
 package kontor.kernel.message;
 

@@ -6,13 +6,13 @@ import java.math.BigDecimal;
 import java.util.stream.IntStream;
 
 /**
- * Compares JSON by meaning. Programs write one value in several ways: members in any order, 99 and 99.0, a component that is null
- * or left out.
+ * Compares JSON by value. Programs write one value in several ways: members in any order, 99 and 99.0, a component that
+ * is null or omitted.
  */
 public final class Equivalence {
     private Equivalence() {}
 
-    /** Whether two values mean the same. The order of a list counts. */
+    /** Returns whether two values are equivalent. The order of a list matters. */
     public static boolean test(JsonNode a, JsonNode b) {
         if (isFinite(a) && isFinite(b)) {
             return decimal(a).compareTo(decimal(b)) == 0;

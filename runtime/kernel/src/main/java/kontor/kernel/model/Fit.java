@@ -11,7 +11,10 @@ import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.text.TimeText;
 import org.jspecify.annotations.Nullable;
 
-/** Checks JSON against a shape and brings it into the normal form: every field there, in order, missing ones null. */
+/**
+ * Validates JSON against a shape and converts it to normal form: every field present and in order, with null for
+ * missing values.
+ */
 public final class Fit {
     private static final int MOST_PROBLEMS = 20;
     private static final int MOST_NAMES = 6;
@@ -27,8 +30,8 @@ public final class Fit {
     /**
      * The outcome of a check.
      *
-     * @param value the JSON in normal form; meaningless when there are problems
-     * @param problems what does not fit, at most 20
+     * @param value the JSON in normal form; meaningless if there are problems
+     * @param problems the violations, at most 20
      */
     public record Result(JsonNode value, List<Problem> problems) {
         public boolean fits() {
@@ -41,7 +44,7 @@ public final class Fit {
         return new Fit(false, false).result(node, shape, pointer);
     }
 
-    /** Checks a whole value that somebody else made: members that a record does not have are dropped. */
+    /** Checks a whole value from another system, dropping members that a record does not have. */
     public static Result known(JsonNode node, Shape shape, String pointer) {
         return new Fit(false, true).result(node, shape, pointer);
     }
@@ -84,7 +87,7 @@ public final class Fit {
         return node;
     }
 
-    // Binary fractions as decimals, so that what is written and read again has the same text, and so the same hash.
+    // Converts binary fractions to decimals, so that a value that is written and read again has the same text and hash.
     private static JsonNode exact(JsonNode node) {
         return switch (node.getNodeType()) {
             case NUMBER ->
@@ -168,7 +171,7 @@ public final class Fit {
         return result;
     }
 
-    /** A field's value under any of its names, else its default. */
+    /** Returns a field's value under any of its names, or else its default. */
     private @Nullable JsonNode given(JsonNode object, FieldShape field, String pointer) {
         var value = object.get(field.name());
         for (var name : field.evolution().names()) {
@@ -231,7 +234,7 @@ public final class Fit {
         }
     }
 
-    /** A name as a part of a JSON pointer (RFC 6901). */
+    /** Escapes a name for use in a JSON pointer (RFC 6901). */
     public static String escape(String name) {
         return name.replace("~", "~0").replace("/", "~1");
     }

@@ -6,15 +6,15 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Halves of characters outside the first 65,536, as emojis are: what a text has at its end that was cut by a number of UTF-16
- * units. They have no form in UTF-8, so no store could keep them.
+ * Finds unpaired surrogates: halves of characters above U+FFFF, such as emojis. Truncating a text by UTF-16 units can
+ * leave one at its end. They have no UTF-8 encoding, so no store could keep them.
  */
 public final class HalfCharacters {
     private static final char INSTEAD = '\uFFFD';
 
     private HalfCharacters() {}
 
-    /** Whether a text has one. */
+    /** Returns whether a text contains an unpaired surrogate. */
     public static boolean in(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (isHalf(text, i)) {
@@ -34,7 +34,7 @@ public final class HalfCharacters {
                 : at == 0 || !Character.isHighSurrogate(text.charAt(at - 1));
     }
 
-    /** The text with the replacement character for each. */
+    /** Replaces each unpaired surrogate with U+FFFD. */
     static String replaced(String text) {
         if (!in(text)) {
             return text;
@@ -48,7 +48,9 @@ public final class HalfCharacters {
         return whole.toString();
     }
 
-    /** A JSON pointer to the first text or name in a document that has one, null where there is none. */
+    /**
+     * Returns a JSON pointer to the first string or member name with an unpaired surrogate, or null if there is none.
+     */
     static @Nullable String place(byte[] utf8) {
         if (!mayHave(utf8)) {
             return null;
@@ -62,12 +64,12 @@ public final class HalfCharacters {
             }
             return null;
         } catch (IOException e) {
-            // Whoever reads the document says what is wrong with it.
+            // The caller's own parse reports the syntax error.
             return null;
         }
     }
 
-    // As an escape (\\ud83c), or as bytes that are no UTF-8 but are often taken for it.
+    // A surrogate appears as an escape (\\ud83c), or as bytes that are invalid UTF-8 but are often accepted as UTF-8.
     private static boolean mayHave(byte[] utf8) {
         for (int i = 0; i < utf8.length; i++) {
             var escaped = utf8[i] == '\\'

@@ -40,14 +40,14 @@ import kontor.sdk.Ref;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JSON as it is on the wire and in journals: times in RFC 3339, decimals exact, enum constants in lower case,
- * references as ids. No type names, no polymorphism.
+ * JSON as it is sent and stored: times in RFC 3339, exact decimals, enum constants in lower case, and references as
+ * ids. There are no type names and no polymorphism.
  */
 public final class Json {
-    /** Depth of nesting past which JSON is refused. */
+    /** The maximum nesting depth; deeper JSON is refused. */
     public static final int MAX_DEPTH = 64;
 
-    // Jackson would keep its buffers by thread, and each run has a new one.
+    // By default Jackson pools its buffers per thread, and each run has a new thread.
     static final JsonMapper MAPPER = LaterParts.leftOut(JsonMapper.builder(JsonFactory.builder()
                     .recyclerPool(JsonRecyclerPools.newBoundedPool(64))
                     .build()))
@@ -60,12 +60,12 @@ public final class Json {
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
 
-            // Else an emoji takes twelve bytes, where the limits have counted four.
+            // Otherwise an emoji takes twelve bytes, while the limits count four.
             .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
             .disable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
-            // A month later the zone has another offset.
+            // An offset is not enough: a month later the zone may have another one.
             .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
             .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
             .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
@@ -78,7 +78,7 @@ public final class Json {
                         .build());
     }
 
-    // A record's components are its fields; what else it can tell of itself (isOverdue(), getTotal()) is not.
+    // Only a record's components are serialized, not its other getters (isOverdue(), getTotal()).
     private static final class ComponentsOnly extends DefaultAccessorNamingStrategy.Provider {
         private static final long serialVersionUID = 1L;
 
@@ -100,12 +100,12 @@ public final class Json {
 
     private Json() {}
 
-    /** A mapper with the wire's forms, for the caller to add to. */
+    /** Returns a copy of the mapper, which the caller may extend. */
     public static JsonMapper mapper() {
         return MAPPER.copy();
     }
 
-    /** Drops what was learnt about classes, so that those of a release can be unloaded. */
+    /** Clears the caches of class metadata, so that the classes of a release can be unloaded. */
     public static void forgetClasses() {
         MAPPER.clearCaches();
     }
@@ -120,7 +120,7 @@ public final class Json {
         return MAPPER.createArrayNode();
     }
 
-    /** Parses text; refused (KON-1400) when it is not JSON. */
+    /** Parses text. Refused (KON-1400) if it is not JSON. */
     public static JsonNode parse(String text) {
         try {
             return MAPPER.readTree(text);
@@ -129,7 +129,7 @@ public final class Json {
         }
     }
 
-    /** Parses UTF-8; refused (KON-1400) when it is not JSON, or there is nothing. */
+    /** Parses UTF-8. Refused (KON-1400) if it is empty or not JSON. */
     public static JsonNode parse(byte[] utf8) {
         try {
             var node = MAPPER.readTree(utf8);
@@ -145,8 +145,8 @@ public final class Json {
     }
 
     /**
-     * Parses UTF-8 that somebody else wrote: refused (KON-1441) where a text was cut through a character, because it could
-     * not be stored as it is.
+     * Parses UTF-8 from outside. Refused (KON-1441) if it contains an unpaired surrogate, which could not be stored
+     * unchanged.
      */
     public static JsonNode parseWhole(byte[] utf8) {
         var half = HalfCharacters.place(utf8);
@@ -159,7 +159,7 @@ public final class Json {
         return parse(utf8);
     }
 
-    /** Parses text that somebody else wrote; refused like {@link #parseWhole(byte[])}. */
+    /** Parses text from outside, like {@link #parseWhole(byte[])}. */
     public static JsonNode parseWhole(String text) {
         return parseWhole(text.getBytes(StandardCharsets.UTF_8));
     }
@@ -170,12 +170,12 @@ public final class Json {
         return new KontorException("KON-1400", "not JSON" + where + ": " + e.getOriginalMessage());
     }
 
-    /** Compact text. */
+    /** Writes compact text. */
     public static String text(JsonNode node) {
         return JsonText.of(node);
     }
 
-    /** The same by Jackson's generator. */
+    /** Writes compact text with Jackson's generator. */
     static String generated(JsonNode node) {
         try {
             return MAPPER.writeValueAsString(node);
@@ -184,7 +184,7 @@ public final class Json {
         }
     }
 
-    /** Compact UTF-8. */
+    /** Writes compact UTF-8. */
     public static byte[] bytes(JsonNode node) {
         var text = text(node);
         if (!HalfCharacters.in(text)) {
@@ -197,7 +197,7 @@ public final class Json {
         }
     }
 
-    /** A value as JSON. */
+    /** Converts a value to JSON. */
     public static JsonNode of(@Nullable Object value) {
         if (value == null) {
             return NullNode.getInstance();
@@ -216,7 +216,7 @@ public final class Json {
         return value instanceof BigInteger number ? nodes.numberNode(number) : MAPPER.valueToTree(value);
     }
 
-    /** JSON as a value of the type; null for JSON null. Refused (KON-1422) when it does not fit. */
+    /** Converts JSON to a value of the type, or to null for JSON null. Refused (KON-1422) if it does not fit. */
     public static <T> @Nullable T as(JsonNode node, Class<T> type) {
         try {
             return MAPPER.treeToValue(node, type);
@@ -252,7 +252,7 @@ public final class Json {
         };
     }
 
-    /** An enum constant on the wire: {@code PAST_DUE} is {@code past_due}. */
+    /** Returns an enum constant's wire name: {@code PAST_DUE} gives {@code past_due}. */
     public static String wireName(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
     }

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import kontor.kernel.model.Shape.FieldShape;
 
 /**
- * Shapes as JSON Schema 2020-12, in the subset that language models take: objects with {@code properties},
- * {@code required} and {@code additionalProperties}, arrays, enums, {@code anyOf} with null, and formats of times.
+ * Converts shapes to JSON Schema 2020-12, in the subset that language models accept: objects with {@code properties},
+ * {@code required} and {@code additionalProperties}, arrays, enums, {@code anyOf} with null, and time formats.
  */
 public final class JsonSchema {
     private final boolean forApi;
@@ -14,12 +14,15 @@ public final class JsonSchema {
         this.forApi = forApi;
     }
 
-    /** The schema that goes with a prompt. */
+    /** Returns the schema that is sent with a prompt. */
     public static ObjectNode of(Shape shape) {
         return new JsonSchema(false).schema(shape);
     }
 
-    /** The same with OpenAPI's formats of numbers, as {@code int64}; a field with a default may be left out. */
+    /**
+     * Returns the schema for OpenAPI: numbers have formats such as {@code int64}, and a field with a default is
+     * optional.
+     */
     public static ObjectNode forApi(Shape shape) {
         return new JsonSchema(true).schema(shape);
     }
@@ -54,7 +57,7 @@ public final class JsonSchema {
             case "Instant", "OffsetDateTime" -> schema.put("format", "date-time");
             case "LocalDate" -> schema.put("format", "date");
             case "Duration" -> schema.put("format", "duration");
-            // The format has no names of zones, and none for times without a zone.
+            // JSON Schema has no format for a named zone, or for a time without a zone.
             case "ZonedDateTime" -> example(schema, "2026-11-02T09:00:00+01:00[Europe/Berlin]");
             case "LocalTime" -> example(schema, "09:00:00");
             default -> example(schema, "2026-11-02T09:00:00");

@@ -11,8 +11,9 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.HexFormat;
 
 /**
- * Writes a tree as compact text, character for character as Jackson does: stored hashes are of this text. A message is written about ten
- * times, in pieces of some dozen bytes, and for those Jackson takes longer to set up a generator than to write.
+ * Writes a tree as compact text, exactly as Jackson does, because stored hashes are computed from this text. A message
+ * is written about ten times, in pieces of a few dozen bytes, and for those Jackson takes longer to set up a generator
+ * than to write.
  */
 final class JsonText {
     private static final HexFormat HEX = HexFormat.of().withUpperCase();

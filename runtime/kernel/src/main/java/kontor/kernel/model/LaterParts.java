@@ -8,7 +8,7 @@ import kontor.sdk.api.StripeApi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Components that requests to the outside world were given in later releases. They are left out while they are null: during a rolling upgrade a node of the
+ * Omits null components that later releases added to connector requests. During a rolling upgrade, a node of the
  * earlier release compares a request with the recorded one by its JSON text.
  */
 final class LaterParts {

@@ -14,11 +14,11 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names that one thing has had, and the same for its parts. The root has nouns and rules; a noun has fields and verbs; a field
- * has fields or constants. Things with one name and no backfill are left out.
+ * The names that one thing has had, and the lineages of its parts. The root has nouns and rules; a noun has fields and
+ * verbs; a field has fields or constants. Things with one name and no backfill are omitted.
  *
- * <p>The store keeps the union of all that releases have declared. So old code learns the new names, a rollback finds its data, and
- * a default that was given to rows stays theirs.
+ * <p>The store keeps the union of the lineages that all releases have declared. Old code therefore learns the new
+ * names, a rollback finds its data, and rows keep the default that they were given.
  *
  * @param names oldest first
  * @param backfill a field's value in stored data that lacks it, as JSON text
@@ -70,7 +70,7 @@ public record Lineage(List<String> names, @Nullable String backfill, List<Lineag
         };
     }
 
-    /** With one more part, which is joined with those that share a name with it. */
+    /** Adds a part, merging it with the parts that share a name with it. */
     Lineage with(Lineage part) {
         if (part.names.size() == 1 && part.backfill == null && part.parts.isEmpty()) {
             return this;
@@ -86,20 +86,19 @@ public record Lineage(List<String> names, @Nullable String backfill, List<Lineag
         return new Lineage(names, backfill, List.copyOf(all));
     }
 
-    /** Joined with a later lineage of the same thing. First names and backfills stay. */
+    /** Merges a later lineage of the same thing into this one. First names and backfills are kept. */
     public Lineage then(Lineage later) {
         var all = Stream.concat(names.stream(), later.names.stream()).distinct().toList();
         return later.parts.stream()
                 .reduce(new Lineage(all, backfill == null ? later.backfill : backfill, parts), Lineage::with);
     }
 
-    /** The names alone. */
     Lineage withoutBackfills() {
         return new Lineage(
                 names, null, parts.stream().map(Lineage::withoutBackfills).toList());
     }
 
-    /** The part that has had this name; one without a past where there is none. */
+    /** Returns the part that has had this name, or a lineage of this name alone if there is none. */
     public Lineage part(String name) {
         for (var part : parts) {
             if (part.names.contains(name)) {
@@ -109,7 +108,7 @@ public record Lineage(List<String> names, @Nullable String backfill, List<Lineag
         return named(List.of(name));
     }
 
-    /** All names that a type of message may have had, asked of the root. */
+    /** Returns all names that a message type may have had. Call it on the root. */
     public List<String> spellings(String type) {
         var match = parts.isEmpty() ? null : TYPE.matcher(type);
         if (match == null || !match.matches()) {
@@ -133,7 +132,7 @@ public record Lineage(List<String> names, @Nullable String backfill, List<Lineag
                 .toList();
     }
 
-    // --- teaching a model
+    // --- applying the lineage to a model
 
     NounModel applyTo(NounModel noun) {
         var own = part(noun.name());
@@ -198,7 +197,10 @@ public record Lineage(List<String> names, @Nullable String backfill, List<Lineag
 
     // --- one thing, one name at a time
 
-    /** Refuses (KON-1115) a model in which two things have names of one: nobody could tell whose the stored data is. */
+    /**
+     * Refuses (KON-1115) a model in which two things have names from one lineage, because their stored data could not
+     * be told apart.
+     */
     public void refuseAmbiguity(Model model) {
         refuseShared("the nouns", model.nouns().stream().map(NounModel::name).toList(), name -> part(name).names);
         refuseShared("the rules", model.rules().stream().map(RuleModel::name).toList(), name -> part(name).names);
@@ -220,7 +222,7 @@ public record Lineage(List<String> names, @Nullable String backfill, List<Lineag
             case Shape.ListOf(var element) -> refuseAmbiguity(element);
             case Shape.MapOf(var element) -> refuseAmbiguity(element);
             default -> {
-                // A constant may take its name back.
+                // A constant may reuse an earlier name.
             }
         }
     }

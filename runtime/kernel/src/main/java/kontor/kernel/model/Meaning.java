@@ -7,24 +7,27 @@ import kontor.kernel.model.Shape.FieldShape;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** The text by whose meaning an entity is found: its searchable fields together. */
+/** The text that is embedded for semantic search: an entity's searchable fields, joined. */
 public final class Meaning {
-    /** The type of the message that tells that an entity's text has changed; its data is {@code {"noun","id"}}. */
+    /** The type of the message that reports a change of an entity's text; its data is {@code {"noun","id"}}. */
     public static final String TYPE = "kontor.embed";
 
     private Meaning() {}
 
-    /** The data of that message. */
+    /** Returns the data of that message. */
     public static JsonNode data(String noun, String id) {
         return Json.object().put("noun", noun).put("id", id);
     }
 
-    /** Whether entities of the noun are found by meaning at all. */
+    /** Returns whether the noun has a searchable field. */
     public static boolean any(NounModel noun) {
         return noun.shape().fields().stream().anyMatch(FieldShape::searchable);
     }
 
-    /** The text of an entity's state, a line for each field that has one; empty where it says nothing. */
+    /**
+     * Returns the text of an entity's state, with a line for each searchable field that is not blank. The text is empty
+     * if it would have no letter or digit.
+     */
     public static String text(NounModel noun, @Nullable JsonNode state) {
         if (state == null) {
             return "";

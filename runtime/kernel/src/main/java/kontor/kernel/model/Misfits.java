@@ -6,13 +6,16 @@ import java.util.Arrays;
 import java.util.List;
 import kontor.kernel.model.Shape.FieldShape;
 
-/** Finds the places in which stored JSON does not fit today's shape. Unlike {@link Fit}, it asks only whether a rule can read it. */
+/**
+ * Finds the places where stored JSON does not fit the current shape. Unlike {@link Fit}, it checks only whether a rule
+ * can read the data.
+ */
 public final class Misfits {
     private final List<Misfit> found = new ArrayList<>();
 
     private Misfits() {}
 
-    /** What a misfit means. */
+    /** The kinds of misfit. */
     public enum Kind {
         /** A rule cannot read the value. */
         UNREADABLE,
@@ -24,17 +27,19 @@ public final class Misfits {
         GONE
     }
 
-    /** A misfit at a dotted path. The problem has no values of people in it, so that equal ones can be counted and logged. */
+    /**
+     * A misfit at a dotted path. The problem contains no personal values, so equal misfits can be counted and logged.
+     */
     public record Misfit(String path, Kind kind, String problem) {}
 
-    /** All misfits of a stored record. */
+    /** Returns all misfits of a stored record. */
     public static List<Misfit> of(Shape.Struct shape, JsonNode stored) {
         var misfits = new Misfits();
         misfits.check(shape, Translation.value(shape, stored), "");
         return misfits.found;
     }
 
-    /** Those that keep a rule from reading it. */
+    /** Returns the misfits that prevent a rule from reading a stored record. */
     public static List<Misfit> unreadable(Shape.Struct shape, JsonNode stored) {
         return of(shape, stored).stream()
                 .filter(one -> one.kind() == Kind.UNREADABLE || one.kind() == Kind.MISSING)
@@ -90,7 +95,7 @@ public final class Misfits {
         }
     }
 
-    /** The value of a field that was never set: null, but 0 or false for a primitive. */
+    /** Returns the value of a field that was never set: null, or 0 or false for a primitive. */
     public static JsonNode unset(Shape.Struct shape, FieldShape field) {
         if (!field.required() || !isPrimitive(shape, field)) {
             return Json.of(null);

@@ -20,7 +20,10 @@ import kontor.kernel.webhook.IncomingWebhook;
 import kontor.sdk.words.Trigger;
 import org.jspecify.annotations.Nullable;
 
-/** All that a node knows of its businesses. Immutable but for {@link #forward}; built by {@link ModelBuilder}. Look-ups take the names of any release. */
+/**
+ * The nouns, verbs and rules of a node's businesses, built by {@link ModelBuilder}. It is immutable except for
+ * {@link #forward}. Look-ups accept the names of any release.
+ */
 public final class Model {
     private final Map<String, NounModel> nouns = new LinkedHashMap<>();
     private final Map<String, VerbModel> verbs = new LinkedHashMap<>();
@@ -34,7 +37,7 @@ public final class Model {
     private final PersonalData personal;
     private final Set<String> awaited = new TreeSet<>();
     private final Map<String, List<String>> watched = new HashMap<>();
-    /** For each name that a noun, a type or a rule has in other releases, its name here. */
+    /** Maps each name that a noun, a type or a rule has in other releases to its name in this one. */
     private final Map<String, String> nounAliases = new HashMap<>();
 
     private final Map<String, String> typeAliases = new HashMap<>();
@@ -85,12 +88,12 @@ public final class Model {
         }
     }
 
-    /** The type of the message that tells waiting runs of a field's change. It starts no rule. */
+    /** Returns the type of the message that notifies waiting runs of a field's change. It starts no rule. */
     public static String written(String noun, String field) {
         return noun + "." + field + ".written";
     }
 
-    /** The same code in a store that has seen other releases. */
+    /** Returns the model of the same code in a store that has seen other releases. */
     public Model in(Deployment other) {
         var all = new TreeSet<>(deployment.awaited());
         all.addAll(other.awaited());
@@ -100,8 +103,8 @@ public final class Model {
     }
 
     /**
-     * The same code as a kept release. It learns the names of the newest one, but no later default: its runs must read their recorded
-     * steps as they did.
+     * Returns the model of the same code as a retained release. It learns the names of the newest release but no later
+     * defaults, because its runs must read their recorded steps as they did before.
      *
      * @param own the store's lineage when the release was deployed
      */
@@ -118,12 +121,12 @@ public final class Model {
         return deployment;
     }
 
-    /** Which values are personal. */
+    /** Returns the locations of personal values. */
     public PersonalData personal() {
         return personal;
     }
 
-    /** The id of its release. */
+    /** Returns the id of its release. */
     public String release() {
         return deployment.release();
     }
@@ -132,39 +135,48 @@ public final class Model {
         return deployment.lineage();
     }
 
-    /** Whether the code of some release waits for this type, which a write causes only on demand. */
+    /** Returns whether the code of any release waits for this type, which a write causes only on demand. */
     public boolean isAwaited(String type) {
         return awaited.contains(type);
     }
 
-    /** The fields of a noun for whose edges some code waits. */
+    /** Returns the fields of a noun on whose triggers any code waits. */
     public List<String> watched(String noun) {
         return watched.getOrDefault(noun, List.of());
     }
 
-    /** A message of any release in the names of this one. */
+    /** Translates a message of any release into the names of this one. */
     public Message translate(Message message) {
         var verb = lineage().parts().isEmpty() ? null : verb(message.type());
         return verb == null ? message : message.as(verb.name(), Translation.value(verb.shape(), message.data()));
     }
 
-    /** The name under which a rule has its turns and its schedule in every release. */
+    /** Returns the name that identifies a rule's turns and schedule in every release. */
     public String firstNameOf(String rule) {
         return lineage().parts().isEmpty() ? rule : lineage().part(rule).names().getFirst();
     }
 
-    /** The rule that decides about a run's turn, retries and answer: today's, else that of its own release. */
+    /**
+     * Returns the rule that governs a run's turn, retries and answer: the current one, or else that of the run's own
+     * release.
+     */
     public @Nullable RuleModel ruleOf(RunRecord run) {
         var rule = rule(run.rule());
         return rule == null ? keptRuleOf(run) : rule;
     }
 
-    /** A run's rule in its own release, without the code; null where that release is this one, or is not kept. */
+    /**
+     * Returns a run's rule in its own release, without the code. Returns null if that release is this one, or is not
+     * retained.
+     */
     public @Nullable RuleModel keptRuleOf(RunRecord run) {
         return keptRule(releaseOf(run), run);
     }
 
-    /** A run's own release. For one that began before releases were kept, the oldest that has the code of its rule; else empty. */
+    /**
+     * Returns a run's own release. For a run that began before releases were retained, this is the oldest release with
+     * its rule's fingerprint, or empty if there is none.
+     */
     public String releaseOf(RunRecord run) {
         if (!run.release().id().isEmpty()) {
             return run.release().id();
@@ -186,8 +198,8 @@ public final class Model {
     }
 
     /**
-     * Lets the rule that forwards events to subscriptions hear the types of these patterns, and no others. Subscriptions come and
-     * go between deployments, and a type without one must not cost a run.
+     * Makes the rule that forwards events to subscriptions listen to exactly the types of these patterns. Subscriptions
+     * change between deployments, and a type without a subscription must not cost a run.
      */
     public void forward(Collection<String> patterns) {
         var next = listenersByType(byType.keySet());
@@ -221,18 +233,18 @@ public final class Model {
                 .toList();
     }
 
-    /** The rules that a message of this type starts, before their {@code when}. */
+    /** Returns the rules that a message of this type starts, before their {@code when} is applied. */
     public List<RuleModel> rulesFor(String type) {
         var known = byType.get(typeAliases.getOrDefault(type, type));
         return known != null ? known : listeners(type);
     }
 
-    /** Whether anything listens to messages of this type. */
+    /** Returns whether any rule listens to messages of this type. */
     public boolean isHeard(String type) {
         return !rulesFor(type).isEmpty();
     }
 
-    /** The rule that carries out a command or action; null when none does. */
+    /** Returns the rule that carries out a command or action, or null if none does. */
     public @Nullable RuleModel answering(String type) {
         for (var rule : rulesFor(type)) {
             if (rule.answers()) {
@@ -246,7 +258,7 @@ public final class Model {
         return nouns.get(nounAliases.getOrDefault(name, name));
     }
 
-    /** The noun of a record class; null when it is none. */
+    /** Returns the noun of a record class, or null if the class is not a noun. */
     public @Nullable NounModel noun(Class<?> record) {
         return byRecord.get(record);
     }
@@ -271,12 +283,12 @@ public final class Model {
         return rules.values();
     }
 
-    /** Rules that listen to everything, or to everything of a noun. */
+    /** Returns the rules that listen to every message, or to every message of a noun. */
     public List<RuleModel> wildcards() {
         return wildcards;
     }
 
-    /** The triggers that rules listen to, of one noun. */
+    /** Returns the triggers on a noun that rules listen to. */
     public List<Trigger<?>> triggers(String noun) {
         return triggers.getOrDefault(noun, List.of());
     }

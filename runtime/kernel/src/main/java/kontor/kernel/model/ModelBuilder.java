@@ -26,7 +26,7 @@ import kontor.sdk.words.Trigger;
 import kontor.sdk.words.Verb;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the model of a node from its vocabularies and businesses, and refuses what does not fit together. */
+/** Builds the model of a node from its vocabularies and businesses, and refuses inconsistent ones. */
 public final class ModelBuilder {
     private final Map<String, NounModel> nouns = new LinkedHashMap<>();
     private final Map<String, VerbModel> verbs = new LinkedHashMap<>();
@@ -47,7 +47,7 @@ public final class ModelBuilder {
      *
      * @param indexes the vocabularies
      * @param classes the businesses' classes
-     * @param fingerprint the fingerprint of a lambda's code
+     * @param fingerprint computes the fingerprint of a lambda's code
      */
     public static Model build(
             Collection<Index> indexes,
@@ -122,7 +122,7 @@ public final class ModelBuilder {
         if (noun == null || payload.isAnnotationPresent(kontor.sdk.Noun.class)) {
             return Lineage.ofVerb(List.of(words[0]), List.of(words[1]), verb);
         }
-        // People write the record's old name, or the whole wire name, as often as the verb.
+        // In @Was, authors give the record's old name or the whole wire name as often as the verb.
         var names = Shapes.names(payload, words[1]).stream()
                 .map(name -> name.substring(name.indexOf('.') + 1))
                 .map(name -> name.equals(words[1]) ? name : decapitalized(name))
@@ -136,7 +136,7 @@ public final class ModelBuilder {
         var owner = payload.isAnnotationPresent(kontor.sdk.Noun.class) || payload.getEnclosingClass() == null
                 ? payload
                 : payload.getEnclosingClass();
-        // A rename of the noun or of the component leaves messages their subject, and so their order.
+        // Renaming the noun or the component must not change the subject of messages, and with it their order.
         var named = Shapes.names(owner, noun).stream()
                 .map(ModelBuilder::decapitalized)
                 .toList();

@@ -4,11 +4,11 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
-/** Guesses what somebody meant who misspelt a name. */
+/** Suggests corrections for a misspelt name. */
 public final class Nearest {
     private Nearest() {}
 
-    /** The known names nearest to the given one, nearest first, at most three, none that is far off. */
+    /** Returns up to three known names that are close to the given one, nearest first. */
     public static List<String> of(String given, Collection<String> known) {
         var limit = Math.max(2, given.length() / 3);
         record Scored(String name, int distance) {}
@@ -21,7 +21,7 @@ public final class Nearest {
                 .toList();
     }
 
-    /** "did you mean …?" where something is near, else the other words. */
+    /** Returns "did you mean …?" if a known name is close, and {@code otherwise} if none is. */
     public static String hint(String given, Collection<String> known, String otherwise) {
         var near = of(given, known);
         return near.isEmpty() ? otherwise : "did you mean " + String.join(", ", near) + "?";

@@ -6,13 +6,13 @@ import kontor.sdk.words.Noun;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entity noun as a node knows it.
+ * The runtime model of a noun with entities.
  *
  * @param name the wire name
  * @param noun the word
  * @param shape the record's shape; its first field is {@code id}
  * @param fact whether it is written once and never changed
- * @param business the business (or vocabulary package) it comes from
+ * @param business the business or vocabulary package that declares it
  * @param names its names in all releases, oldest first
  */
 public record NounModel(
@@ -28,12 +28,12 @@ public record NounModel(
         this(name, noun, shape, fact, business, List.of(name));
     }
 
-    /** The name that addresses its entities in every release. */
+    /** Returns the name that addresses its entities in every release. */
     public String firstName() {
         return names.getFirst();
     }
 
-    /** The field of this name: the record's own, or one that every entity has; null when there is none. */
+    /** Returns the field of this name, either the record's own or one that every entity has; null if there is none. */
     public @Nullable FieldShape field(String field) {
         for (var kept : KEPT) {
             if (kept.name().equals(field)) {

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Numbers that stand in a text under a name, as {@code "currentPrice":12.50} does under {@code price}. */
+/** Finds named numbers in a text: {@code "currentPrice":12.50} matches the name {@code price}. */
 final class NumbersInText {
     private static final Pattern MEMBER =
             Pattern.compile("\"(\\w{1,64})\"\\s*:\\s*(\\d{1,12}(?:\\.\\d{1,6})?)(?![\\d.eE])");
@@ -14,7 +14,7 @@ final class NumbersInText {
 
     private NumbersInText() {}
 
-    /** 15 % more than the first number above 0 under the name, with two decimals; null where there is none. */
+    /** Returns the first positive number with this name plus 15 %, with two decimal places; null if there is none. */
     static @Nullable BigDecimal moreThan(String text, String name) {
         var members = MEMBER.matcher(text);
         while (members.find()) {

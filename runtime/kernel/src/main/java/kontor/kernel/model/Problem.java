@@ -1,9 +1,9 @@
 package kontor.kernel.model;
 
 /**
- * One thing that does not fit.
+ * One validation error.
  *
- * @param pointer a JSON pointer to it
- * @param detail what was given and what is expected
+ * @param pointer a JSON pointer to the invalid value
+ * @param detail the explanation: what was given and what is expected
  */
 public record Problem(String pointer, String detail) {}

@@ -18,7 +18,7 @@ import kontor.sdk.words.Trigger;
 import kontor.sdk.words.Verb;
 import org.jspecify.annotations.Nullable;
 
-/** Makes rule models whose bodies take messages as JSON from rules whose bodies take records. */
+/** Adapts the sdk's rules, whose bodies take records, to rule models, whose bodies take JSON messages. */
 final class RuleBodies {
     private RuleBodies() {}
 
@@ -70,7 +70,7 @@ final class RuleBodies {
         };
     }
 
-    // A test that throws starts the run, which then fails where everybody can see it.
+    // If the test throws, the run is started anyway, so that it fails visibly.
     private static When lenient(When when) {
         return message -> {
             try {
@@ -98,7 +98,7 @@ final class RuleBodies {
                 FlowControls.of(name, rule));
     }
 
-    // A schedule without any tick is a slip, like the 30th of February.
+    // A schedule that never ticks, such as one for February 30, is a mistake.
     private static Cron cron(String rule, Rule.Every every) {
         try {
             var cron = Cron.of(every.schedule().cron(), every.zone());

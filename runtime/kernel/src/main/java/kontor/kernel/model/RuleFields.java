@@ -55,7 +55,7 @@ final class RuleFields {
         }
     }
 
-    // Reflection gives no order; by name, so that every node has the same one.
+    // Reflection guarantees no order. Sorting by name gives every node the same one.
     private static List<Class<?>> declared(Class<?> outer) {
         var classes = new ArrayList<>(List.of(outer.getDeclaredClasses()));
         classes.sort(java.util.Comparator.comparing(Class::getName));
@@ -81,7 +81,7 @@ final class RuleFields {
         }
     }
 
-    /** The paths of a member, today's last. An earlier name with a dot is a whole path. */
+    /** Returns the paths of a member, the current one last. An earlier name with a dot is a complete path. */
     private static List<String> below(List<String> paths, AnnotatedElement member, String name) {
         var all = new LinkedHashSet<String>();
         paths.forEach(

@@ -10,15 +10,15 @@ import kontor.sdk.Retry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A rule as a node knows it.
+ * The runtime model of a rule.
  *
- * @param name the field's path, as {@code AcmeAnalytics.Lifecycle.signup}
+ * @param name the field's path, such as {@code AcmeAnalytics.Lifecycle.signup}
  * @param business the business it belongs to
- * @param listens what it listens to or when it runs
- * @param options how it runs
- * @param fingerprint of its code
- * @param when which messages start a run
- * @param body its body; what it returns is the run's result
+ * @param listens the messages or ticks that start it
+ * @param options its retries, timeout and turns
+ * @param fingerprint the fingerprint of its code
+ * @param when the test that a message must pass to start a run
+ * @param body its body, which returns the run's result
  * @param flow the gates that its runs pass
  */
 public record RuleModel(
@@ -36,21 +36,21 @@ public record RuleModel(
         this(name, business, listens, options, fingerprint, when, body, FlowControl.NONE);
     }
 
-    /** What starts a rule. */
+    /** The messages or ticks that start a rule. */
     public sealed interface Listens {
         /** Messages of a type; {@code answers} marks the one rule that carries out a command or action. */
         record To(String type, boolean answers) implements Listens {}
 
-        /** Messages of a noun, or all when null. */
+        /** The messages of a noun, or all messages if the noun is null. */
         record ToAny(@Nullable String noun) implements Listens {}
 
-        /** Ticks. */
+        /** The ticks of a schedule. */
         record Ticks(Cron cron, Missed missed, boolean overlap) implements Listens {}
     }
 
-    /** How a rule runs; {@code inOrder} lets a run that is tried again keep its turn. */
+    /** The options of a rule; {@code inOrder} lets a run that waits for a retry keep its turn. */
     public record Options(Retry retry, @Nullable Duration timeout, boolean parallel, boolean inOrder) {
-        /** Runs that are tried again let others pass. */
+        /** Creates options under which a run that waits for a retry lets others pass. */
         public Options(Retry retry, @Nullable Duration timeout, boolean parallel) {
             this(retry, timeout, parallel, false);
         }
@@ -68,7 +68,7 @@ public record RuleModel(
         JsonNode run(Message message) throws Exception;
     }
 
-    /** Whether it is the rule that carries out a command or action. */
+    /** Returns whether this is the rule that carries out a command or action. */
     public boolean answers() {
         return listens instanceof Listens.To to && to.answers();
     }

@@ -11,9 +11,12 @@ import kontor.kernel.message.Ids;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands in for a language model where there is none: values that fit a schema, the same ones for the same prompt. Texts
- * repeat the prompt's first words, so that nobody takes them for a model's; the first of several names, true, two elements
- * a list, small numbers; 15 % more than a number that the prompt has under the same name.
+ * A stand-in for a language model, used when none is configured. It generates values that fit a schema, always the same
+ * ones for the same prompt.
+ *
+ * <p>Strings repeat the prompt's first words, so that they are not mistaken for a model's output. An enum gets its
+ * first name, a boolean true, and a list two elements. Numbers are small, or 15 % more than a number of the same name
+ * in the prompt.
  */
 public final class SchemaFiller {
     private static final int WORDS = 12;
@@ -38,11 +41,11 @@ public final class SchemaFiller {
     }
 
     /**
-     * A whole answer to a request of {@code ai.generate}: {@code {"value", "model", "inputTokens", "outputTokens",
-     * "cost"}}, where nothing costs 0.
+     * Returns a complete response to a request of {@code ai.generate}: {@code {"value", "model", "inputTokens",
+     * "outputTokens", "cost"}}, with a cost of 0.
      *
      * @param request the request, as {@code {"prompt", "schema"}}
-     * @param model who is said to have answered
+     * @param model the model name to report
      */
     public static JsonNode answer(JsonNode request, String model) {
         var prompt = request.path("prompt").asText();
@@ -60,7 +63,7 @@ public final class SchemaFiller {
         return (text.length() + 3) / 4;
     }
 
-    /** A value for a prompt; a text where there is no schema. */
+    /** Returns a value for a prompt, or a string if there is no schema. */
     public static JsonNode fill(String prompt, @Nullable JsonNode schema) {
         var filler = new SchemaFiller(prompt);
         return schema == null ? Json.of(filler.text("text", Integer.MAX_VALUE)) : filler.value(schema, "text", "");

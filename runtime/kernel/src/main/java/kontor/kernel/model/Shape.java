@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a value looks like on the wire, read off a record. */
+/** The JSON form of a value, derived from a record's declaration. */
 public sealed interface Shape {
-    /** A text. */
+    /** A string. */
     record Text() implements Shape {}
 
     /**
-     * A whole number.
+     * An integer.
      *
      * @param bits 32 or 64
      */
@@ -27,9 +27,9 @@ public sealed interface Shape {
     record Bool() implements Shape {}
 
     /**
-     * A point or stretch of time as text in ISO 8601.
+     * A time or a duration, as ISO 8601 text.
      *
-     * @param type the Java type, as {@code Instant}
+     * @param type the Java type, such as {@code Instant}
      */
     record Time(Class<?> type) implements Shape {}
 
@@ -37,7 +37,7 @@ public sealed interface Shape {
      * One of several names.
      *
      * @param names the wire names
-     * @param aliases for each name that a constant has in other releases, its name here
+     * @param aliases maps each name that a constant has in other releases to its name in this one
      */
     record Choice(List<String> names, Map<String, String> aliases) implements Shape {
         /** Constants that were never renamed. */
@@ -49,7 +49,7 @@ public sealed interface Shape {
     /** A list of elements of one shape. */
     record ListOf(Shape element) implements Shape {}
 
-    /** An object with any names and values of one shape. */
+    /** An object with arbitrary member names, and values of one shape. */
     record MapOf(Shape value) implements Shape {}
 
     /**
@@ -60,7 +60,7 @@ public sealed interface Shape {
      * @param open whether other members are dropped instead of refused
      */
     record Struct(Class<?> type, List<FieldShape> fields, boolean open) implements Shape {
-        /** The field that has this name, here or in another release; else null. */
+        /** Returns the field that has this name in this release or another, or null if there is none. */
         public @Nullable FieldShape field(String name) {
             for (var field : fields) {
                 if (field.name().equals(name)) {
@@ -83,13 +83,13 @@ public sealed interface Shape {
      * A field of a {@link Struct}.
      *
      * @param name the wire name
-     * @param shape what it holds
-     * @param required whether it must be there and not null
-     * @param indexed whether an index was asked for
+     * @param shape the shape of its value
+     * @param required whether it must be present and not null
+     * @param indexed whether it has an index
      * @param secret whether it is shown once and never stored
-     * @param searchable whether {@code search} finds entities by its meaning
+     * @param searchable whether semantic search includes it
      * @param unique whether no two entities may have the same value
-     * @param least the least number it may hold, null when there is none
+     * @param least its minimum; null if there is none
      * @param evolution its other names, and its defaults
      */
     record FieldShape(
@@ -129,21 +129,21 @@ public sealed interface Shape {
             return new FieldShape(name, other, required, indexed, secret, searchable, unique, least, evolved);
         }
 
-        /** A field without any marks. */
+        /** Returns a field without annotations. */
         public static FieldShape plain(String name, Shape shape, boolean required) {
             return new FieldShape(name, shape, required, false, false, false, false, null);
         }
 
-        /** The same field with an index. */
+        /** Returns a copy with an index. */
         FieldShape withIndex() {
             return new FieldShape(name, shape, required, true, secret, searchable, unique, least, evolution);
         }
     }
 
     /**
-     * How a field reads what other releases wrote.
+     * The names and defaults with which a field reads data from other releases.
      *
-     * @param names its names in all releases, oldest first; may be empty where it has only one
+     * @param names its names in all releases, oldest first; may be empty if it has only one
      * @param fallback the value in input that lacks it
      * @param backfill the value in stored data that lacks it
      */
@@ -154,7 +154,7 @@ public sealed interface Shape {
         public static final Evolution NONE = new Evolution(List.of(), null, null);
     }
 
-    /** How people call it, for errors and the API: {@code text}, {@code list of decimal}. */
+    /** Returns its name in errors and in the API, such as {@code text} or {@code list of decimal}. */
     default String word() {
         return switch (this) {
             case Text _ -> "text";

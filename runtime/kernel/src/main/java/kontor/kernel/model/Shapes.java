@@ -35,9 +35,12 @@ import kontor.sdk.Verb;
 import kontor.sdk.Was;
 import org.jspecify.annotations.Nullable;
 
-/** Reads shapes off records by reflection, once for each. */
+/** Derives shapes from records by reflection, once for each class. */
 public final class Shapes {
-    /** Rules ask for the shapes of connectors' answers at each call. The value lives in its class, so a release can be unloaded. */
+    /**
+     * Rules need the shape of a connector's result at each call. The value is held by its class, so a release can be
+     * unloaded.
+     */
     private static final ClassValue<Shape.Struct> RECORDS = new ClassValue<>() {
         @Override
         protected Shape.Struct computeValue(Class<?> record) {
@@ -52,12 +55,12 @@ public final class Shapes {
         return RECORDS.get(record);
     }
 
-    /** The shape of a class: of a record, or of a value in one. */
+    /** Returns the shape of a record class, or of a component's class. */
     public static Shape of(Class<?> type) {
         return ofClass(type, new HashSet<>());
     }
 
-    /** A value of a record without what is shown only once. */
+    /** Returns the JSON of a record with its {@code @Secret} components set to null. */
     public static JsonNode withoutSecrets(Class<?> record, JsonNode value) {
         return withoutSecrets(struct(record), value);
     }
@@ -108,7 +111,7 @@ public final class Shapes {
                 new Shape.Evolution(names.size() > 1 ? names : List.of(), fallback, fallback));
     }
 
-    /** The names of {@code @Was}, and then today's. */
+    /** Returns the names in {@code @Was}, followed by the current one. */
     static List<String> names(AnnotatedElement element, String name) {
         var was = element.getAnnotation(Was.class);
         return was == null

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts the bytes of JSON in UTF-8, without writing it. */
 public final class Sizes {
-    /** For each character of ASCII, how many bytes its escape has more than one. */
+    /** For each ASCII character, the number of bytes that escaping adds. */
     private static final byte[] ESCAPES = new byte[0x80];
 
     static {
@@ -19,7 +19,7 @@ public final class Sizes {
 
     private Sizes() {}
 
-    /** The bytes of a value as compact text; 0 for none. */
+    /** Returns the size of a value as compact text, or 0 for null. */
     public static long of(@Nullable JsonNode node) {
         if (node == null) {
             return 0;
@@ -42,7 +42,7 @@ public final class Sizes {
         return sum;
     }
 
-    /** The bytes of a text, with its quotes and escapes. */
+    /** Returns the size of a string, including its quotes and escapes. */
     public static long ofText(String text) {
         long sum = text.length() + 2L;
         for (int i = 0; i < text.length(); i++) {

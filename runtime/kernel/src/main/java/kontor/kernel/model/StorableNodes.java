@@ -9,8 +9,8 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes only what a store gives back as it was: decimals are exact, and those that a few characters blow up are refused
- * ({@code 1e999999999} has a billion digits); half of a character, which UTF-8 cannot write, becomes U+FFFD.
+ * Creates only nodes that a store returns unchanged. Decimals are exact, and those that expand enormously are refused
+ * ({@code 1e999999999} has a billion digits). An unpaired surrogate, which UTF-8 cannot encode, becomes U+FFFD.
  */
 final class StorableNodes extends JsonNodeFactory {
     private static final long serialVersionUID = 1L;

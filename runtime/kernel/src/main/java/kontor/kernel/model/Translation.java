@@ -15,7 +15,7 @@ import kontor.kernel.model.Shape.FieldShape;
 public final class Translation {
     private Translation() {}
 
-    /** A value in the names of a shape. */
+    /** Translates a value into the names of a shape. */
     public static JsonNode value(Shape shape, JsonNode value) {
         return switch (shape) {
             case Shape.Choice choice
@@ -26,7 +26,7 @@ public final class Translation {
         };
     }
 
-    /** A whole record. */
+    /** Translates a whole record, and adds its backfills. */
     public static ObjectNode record(Shape.Struct shape, ObjectNode object) {
         var result = members(shape, object);
         for (var field : shape.fields()) {
@@ -38,7 +38,7 @@ public final class Translation {
         return result;
     }
 
-    /** Some members of a record, as in a change: nothing is added. */
+    /** Translates some members of a record, as in a change, without adding backfills. */
     @SuppressWarnings("ReferenceEquality") // An unchanged value is the same object.
     public static ObjectNode members(Shape.Struct shape, ObjectNode object) {
         var result = object;
@@ -61,7 +61,7 @@ public final class Translation {
         return result;
     }
 
-    /** A value in the names of a shape, without the members that its records do not have. */
+    /** Translates a value into the names of a shape, and drops the members that its records do not have. */
     public static JsonNode known(Shape shape, JsonNode value) {
         var translated = value(shape, value);
         if (!(shape instanceof Shape.Struct struct) || !translated.isObject()) {
@@ -102,7 +102,7 @@ public final class Translation {
         return Json.object().setAll(object);
     }
 
-    /** A dotted path in the names of a shape, as far as the shape knows its parts. */
+    /** Translates a dotted path into the names of a shape, as far as the shape knows its parts. */
     public static String path(Shape shape, String path) {
         int dot = path.indexOf('.');
         var first = dot < 0 ? path : path.substring(0, dot);
@@ -116,7 +116,10 @@ public final class Translation {
         return dot < 0 ? field.name() : field.name() + "." + path(field.shape(), path.substring(dot + 1));
     }
 
-    /** A text that changes when a field's stored values are translated otherwise; empty where they are read as they are. */
+    /**
+     * Returns a string that changes whenever the translation of a field's stored values does. It is empty if the values
+     * are read unchanged.
+     */
     public static String signature(FieldShape field) {
         var backfill = field.evolution().backfill();
         return (backfill == null ? "" : "=" + Json.text(backfill)) + signature(field.shape());
@@ -136,7 +139,9 @@ public final class Translation {
         };
     }
 
-    /** Whether a field may be stored under another name, or with another value than it reads. */
+    /**
+     * Returns whether a field may be stored under another name, or with a value other than the one that it reads as.
+     */
     public static boolean affects(FieldShape field) {
         return field.names().size() > 1 || !signature(field).isEmpty();
     }

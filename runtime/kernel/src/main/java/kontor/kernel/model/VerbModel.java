@@ -4,14 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A verb as a node knows it.
+ * The runtime model of a verb.
  *
  * @param name the wire name
- * @param kind how it is answered
+ * @param kind event, action or command
  * @param shape the payload's shape
- * @param subject the payload's field that names the subject, null when there is none
- * @param reply the answer's shape, null when there is no answer or any
- * @param external whether it may be sent from outside: entity events may not
+ * @param subject the payload's field that holds the subject; null if there is none
+ * @param reply the answer's shape; null if there is no answer, or it may have any shape
+ * @param external whether it may be sent from outside, which entity events may not
  */
 public record VerbModel(
         String name,
@@ -20,25 +20,25 @@ public record VerbModel(
         @Nullable String subject,
         Shape.@Nullable Struct reply,
         boolean external) {
-    /** How a verb is answered. */
+    /** The kinds of verb. */
     public enum Kind {
         EVENT,
         ACTION,
         COMMAND;
 
-        /** The word on the wire. */
+        /** Returns the wire name. */
         public String word() {
             return name().toLowerCase(java.util.Locale.ROOT);
         }
     }
 
-    /** What a payload is about; null when it does not say. */
+    /** Returns the subject of a payload, or null if it has none. */
     public @Nullable String subjectOf(JsonNode data) {
         var value = subject == null ? null : data.get(subject);
         return value == null || value.isNull() ? null : value.asText();
     }
 
-    /** The answer without what is shown only once. */
+    /** Returns the answer with its {@code @Secret} components set to null. */
     public JsonNode withoutSecrets(JsonNode answer) {
         return reply == null ? answer : Shapes.withoutSecrets(reply, answer);
     }

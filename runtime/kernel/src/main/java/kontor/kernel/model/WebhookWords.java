@@ -17,8 +17,8 @@ import kontor.sdk.words.Noun;
 import kontor.sdk.words.Verb;
 
 /**
- * The built-in words of webhooks. Businesses that are older than these words may have their names: then the business keeps the
- * name, and the node goes without that direction of its webhooks.
+ * The built-in words of webhooks. A business that predates these words may use the same names. It then keeps them, and
+ * the node disables webhooks in that direction.
  */
 public final class WebhookWords {
     private static final List<Class<?>> NOUNS =
@@ -52,7 +52,10 @@ public final class WebhookWords {
         return NOUNS.contains(record) || VERBS.contains(record);
     }
 
-    /** Whether messages with this payload follow one another for as long as there is work, beyond the limit of sends in a row. */
+    /**
+     * Whether messages with this payload form a chain for as long as there is work, and so are exempt from the limit on
+     * consecutive sends.
+     */
     public static boolean isChained(Class<?> payload) {
         return payload == WebhookQueue.Deliver.class || payload == WebhookSubscription.Replay.class;
     }
@@ -68,7 +71,10 @@ public final class WebhookWords {
         return model.rule(ForwardRule.NAME) != null;
     }
 
-    /** Whether {@code $.everything} leaves a verb out. A rule that answered a delivery with an event would never end. */
+    /**
+     * Whether {@code $.everything} excludes a verb. A rule that reacted to each delivery with an event would loop
+     * forever.
+     */
     static boolean isBookkeeping(VerbModel verb) {
         var record = verb.shape().type();
         return isChained(record) || record == WebhookQueue.class || record == WebhookDelivery.class;

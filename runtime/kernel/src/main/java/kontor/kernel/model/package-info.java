@@ -1,4 +1,7 @@
-/** What a node knows of its businesses: the shapes of their records, their nouns, verbs and rules; and JSON. */
+/**
+ * The runtime model of a node's businesses (the shapes of their records, their nouns, verbs and rules), and the JSON
+ * that fits it. Begin with {@link kontor.kernel.model.Model}, which {@link kontor.kernel.model.ModelBuilder} builds.
+ */
 @NullMarked
 package kontor.kernel.model;
 

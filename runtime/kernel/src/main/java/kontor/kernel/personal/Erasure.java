@@ -10,12 +10,12 @@ import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Undo;
 import org.jspecify.annotations.Nullable;
 
-/** How forgotten data reads, and what that means for the runs and writes that meet it. */
+/** The placeholders for forgotten data, and the errors of runs and writes that encounter it. */
 public final class Erasure {
     /** The hash of a message or step that has lost some of its data. */
     public static final String HASH = "forgotten";
 
-    /** Stands in for a text that cannot be null: an error's detail, the body of a delivery. */
+    /** The placeholder for a string that cannot be null, such as an error's detail or the body of a delivery. */
     public static final String TEXT = "[forgotten]";
 
     /** The kind of the step that forgets a person. */
@@ -24,19 +24,22 @@ public final class Erasure {
     /** A run has ended because its only person was forgotten. */
     public static final String RUN_ENDED = "KON-3601";
 
-    /** A run cannot continue, and somebody must look at the work that it leaves undone. */
+    /** A run cannot continue, and an operator must review its unfinished work. */
     public static final String RUN_FAILED = "KON-3602";
 
     private Erasure() {}
 
-    /** Whether a value is what an erased one reads as where it cannot be null: the stand-in text, or the 0 or false of a primitive. */
+    /** Returns whether a value is the placeholder for erased data that cannot be null: {@link #TEXT}, 0 or false. */
     public static boolean isBlank(JsonNode value) {
         return TEXT.equals(value.textValue())
                 || (value.isBoolean() && !value.booleanValue())
                 || (value.isNumber() && value.decimalValue().signum() == 0);
     }
 
-    /** The error that ends a run whose record has lost data; null where it is complete. A replay without it could take other paths. */
+    /**
+     * Returns the error that ends a run whose record has lost data, or null if the record is complete. A replay without
+     * that data could take another path.
+     */
     public static Outcome.@Nullable Refused ofRun(Message message, Collection<StepRecord> steps, RunPersons persons) {
         // The message of a batch's run is only one of its members.
         var isBatch = steps.stream().anyMatch(step -> step.kind().equals(BatchSteps.MEMBERS));
@@ -56,7 +59,7 @@ public final class Erasure {
                 : new Outcome.Refused(RUN_ENDED, "the person that this run is about was forgotten, so it ends here");
     }
 
-    /** The refusal to forget an entity that is no person. */
+    /** Returns the refusal to forget an entity that is not a person. */
     public static Outcome.Refused noPerson(PersonalData data, NounModel noun) {
         var persons = data.persons();
         return new Outcome.Refused(
@@ -67,13 +70,13 @@ public final class Erasure {
                                 : "name the person, who is one of: " + String.join(", ", persons)));
     }
 
-    /** The refusal of a person of whom nothing is stored: most often the id is mistyped. */
+    /** Returns the refusal to forget a person of whom nothing is stored, which usually means a mistyped id. */
     public static Outcome.Refused unknown(NounModel noun, String id) {
         return new Outcome.Refused(
                 "KON-2404", "there has never been a " + noun.name() + " '" + id + "', so nothing was forgotten");
     }
 
-    /** The refusal of a write that has personal values of somebody who is forgotten. */
+    /** Returns the refusal of a write that contains personal values of a forgotten person. */
     public static Outcome.Refused ofWrite(NounModel noun, String id) {
         return new Outcome.Refused(
                 "KON-3607",

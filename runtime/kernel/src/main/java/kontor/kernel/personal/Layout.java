@@ -13,23 +13,23 @@ import kontor.kernel.model.Shape;
 import kontor.sdk.words.Change;
 import org.jspecify.annotations.Nullable;
 
-/** The places of personal values in the JSON of a record, under the names of any release. */
+/** The locations of personal values in the JSON of a record, under the names of any release. */
 public final class Layout {
     private final @Nullable Owner owner;
     private final List<Member> members;
 
-    /** Gives the value that is to stand in place of a personal one. */
+    /** Returns the replacement for a personal value. */
     @FunctionalInterface
     public interface Replacement {
         JsonNode apply(String person, JsonNode value);
     }
 
     /**
-     * The component that names a person.
+     * The component that identifies a person.
      *
      * @param noun the first name of the noun whose id it holds
      * @param names the component's names
-     * @param isReference whether that entity only belongs to a person
+     * @param isReference whether that entity belongs to a person, rather than being one
      */
     record Owner(String noun, List<String> names, boolean isReference) {
         @Nullable
@@ -51,8 +51,8 @@ public final class Layout {
     /**
      * A component that is personal, or has personal parts.
      *
-     * @param owner null where it belongs to the record's person
-     * @param parts the layout of the records in it; null where it is personal as a whole
+     * @param owner null if it belongs to the record's person
+     * @param parts the layout of the records in it; null if it is personal as a whole
      */
     record Member(
             List<String> names,
@@ -60,7 +60,7 @@ public final class Layout {
             @Nullable Owner owner,
             @Nullable Layout parts) {}
 
-    /** A layout without an owner belongs to the person of the record around it. */
+    /** A layout without an owner belongs to the person of the enclosing record. */
     Layout(@Nullable Owner owner, List<Member> members) {
         this.owner = owner;
         this.members = List.copyOf(members);
@@ -88,12 +88,15 @@ public final class Layout {
         return member(path.split("\\.", 2)[0]) != null;
     }
 
-    /** A copy of a record with its personal values replaced. Null is not a value. */
+    /** Returns a copy of a record with its personal values replaced. Nulls are skipped. */
     public JsonNode map(JsonNode record, Replacement replacement) {
         return map(record, null, replacement);
     }
 
-    /** The same; {@code outer} is the person of values for which the record names none. Without one they stay. */
+    /**
+     * Like {@link #map(JsonNode, Replacement)}. Values for which the record names no person belong to {@code outer},
+     * and are left unchanged if that is null.
+     */
     JsonNode map(JsonNode record, @Nullable String outer, Replacement replacement) {
         if (!(record instanceof ObjectNode object)) {
             return record;
@@ -144,7 +147,7 @@ public final class Layout {
         };
     }
 
-    /** Reports each personal value of a record with its person. */
+    /** Visits each personal value of a record, with its person. */
     public void forEach(JsonNode record, @Nullable String outer, BiConsumer<String, JsonNode> consumer) {
         map(record, outer, (person, value) -> {
             consumer.accept(person, value);
@@ -172,13 +175,13 @@ public final class Layout {
                 .toList();
     }
 
-    /** The person of a field, whether or not it has a value; null where the field is not personal. */
+    /** Returns the person of a field, whether or not it has a value, or null if the field is not personal. */
     public @Nullable String personOf(String field, JsonNode record) {
         var member = member(field);
         return member == null ? null : personOf(member, record, null);
     }
 
-    /** The values of some changes, in the places that they have in the entity. */
+    /** Returns the values of the changes, arranged as they are in the entity. */
     public ObjectNode fields(String id, List<FieldChange> changes) {
         var fields = Json.object().put("id", id);
         changes.forEach(change ->

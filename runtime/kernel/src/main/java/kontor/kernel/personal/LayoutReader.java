@@ -23,9 +23,12 @@ import kontor.sdk.builtin.Event;
 import kontor.sdk.builtin.Task;
 import org.jspecify.annotations.Nullable;
 
-/** Reads layouts off the {@link Personal} marks of a model's records, and refuses marks that cannot be kept. */
+/**
+ * Derives layouts from the {@link Personal} annotations of a model's records, and refuses annotations that cannot be
+ * honoured.
+ */
 final class LayoutReader {
-    /** The components of built-in nouns into which rules copy text. Authors cannot mark them. */
+    /** The components of built-in nouns into which rules copy text. Authors cannot annotate them. */
     static final Map<Class<?>, Set<String>> COPIES = Map.of(
             Delivery.class, Set.of("to", "subject", "body", "html", "error", "unsubscribe"),
             Task.class, Set.of("title", "reason", "data"),
@@ -39,7 +42,7 @@ final class LayoutReader {
         this.model = model;
     }
 
-    /** Whether a shape has a mark anywhere. */
+    /** Whether a shape has a {@link Personal} component at any depth. */
     static boolean hasMarks(Shape shape) {
         var struct = structIn(shape);
         return struct != null
@@ -49,7 +52,7 @@ final class LayoutReader {
                         || struct.fields().stream().anyMatch(field -> hasMarks(field.shape())));
     }
 
-    /** The layout of a noun, an answer or a record inside another; null where nothing in it is personal. */
+    /** Returns the layout of a noun, an answer or a nested record, or null if nothing in it is personal. */
     @Nullable
     Layout of(Shape.Struct struct) {
         var noun = model.noun(struct.type());

@@ -17,7 +17,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.personal.Layout.Replacement;
 import org.jspecify.annotations.Nullable;
 
-/** The personal data that a model declares: where it is in entities and messages, and whose it is. */
+/** The personal data that a model declares: its locations in entities and messages, and its owners. */
 public final class PersonalData {
     /** Verbs with text that a rule has composed. */
     private static final Set<String> PROSE = Set.of("Email.send", "Slack.post");
@@ -32,7 +32,7 @@ public final class PersonalData {
 
     private final boolean isEmpty;
 
-    /** Reads the marks of a model. Refused with KON-1720 or KON-1721. */
+    /** Reads the annotations of a model. Refused with KON-1720 or KON-1721. */
     public PersonalData(Model model) {
         this.model = model;
         this.isEmpty = Stream.concat(
@@ -76,12 +76,12 @@ public final class PersonalData {
         }
     }
 
-    /** Whether no record has a mark: then nothing is personal, not even a delivery. */
+    /** Whether no record has a {@code @Personal} component. Then nothing is personal, not even a delivery. */
     public boolean isEmpty() {
         return isEmpty;
     }
 
-    /** The layout of a noun's entities; null where they have nothing personal. */
+    /** Returns the layout of a noun's entities, or null if they have nothing personal. */
     public @Nullable Layout ofNoun(String name) {
         var noun = isEmpty ? null : model.noun(name);
         return noun == null ? null : nouns.get(noun.name());
@@ -104,7 +104,7 @@ public final class PersonalData {
         return persons.contains(noun.firstName());
     }
 
-    /** The nouns for which that holds. */
+    /** Returns the names of the nouns whose entities are persons. */
     public List<String> persons() {
         return model.nouns().stream()
                 .filter(this::isPerson)
@@ -117,25 +117,31 @@ public final class PersonalData {
         return LayoutReader.COPIES.containsKey(noun.shape().type());
     }
 
-    /** Whether a verb's payload is text that a rule has composed, in which a personal value may be cut or reworded. */
+    /**
+     * Whether a verb's payload is text that a rule has composed, in which a personal value may be truncated or
+     * reworded.
+     */
     static boolean isProse(String type) {
         return PROSE.contains(type);
     }
 
-    /** The persons whose values a rule has copied into a message. All of its payload but the subject is theirs. */
+    /**
+     * Returns the persons whose values a rule has copied into a message. The whole payload, except the subject, belongs
+     * to them.
+     */
     public static List<String> copiedInto(Message message) {
         return message.cause() == null || !message.source().equals(Message.RUNS)
                 ? List.of()
                 : message.cause().persons();
     }
 
-    /** The payload's member that names the subject; null where there is none. */
+    /** Returns the payload's member that holds the subject, or null if there is none. */
     public @Nullable String subjectOf(String type) {
         var verb = model.verb(type);
         return verb == null ? null : verb.subject();
     }
 
-    /** A message's data with its declared personal values replaced. */
+    /** Returns a message's data with its declared personal values replaced. */
     public JsonNode map(Message message, Replacement replacement) {
         var data = message.data();
         if (message.type().equals(HttpWrite.TYPE)) {

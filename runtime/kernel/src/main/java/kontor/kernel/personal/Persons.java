@@ -19,7 +19,7 @@ public final class Persons {
 
     private Persons() {}
 
-    /** The person that an entity is. */
+    /** Returns the person name of an entity. */
     public static String of(NounModel noun, String id) {
         return of(noun.firstName(), id);
     }
@@ -51,7 +51,7 @@ public final class Persons {
         return person.startsWith(ANONYMOUS);
     }
 
-    /** The name of the key of a person that is no reference. */
+    /** Returns the name of a person's key. The person must not be a reference. */
     public static String key(String person) {
         return isAnonymous(person) ? person.substring(ANONYMOUS.length()) : person;
     }

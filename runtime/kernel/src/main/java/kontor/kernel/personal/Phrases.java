@@ -13,9 +13,9 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Finds known phrases in JSON. A phrase is found where all its words are, in any order and case.
+ * Finds known phrases in JSON. A phrase matches if all its words occur, in any order and case.
  *
- * @param <T> what a phrase belongs to
+ * @param <T> the type of a phrase's owner
  */
 final class Phrases<T> {
     /** An address, a date or a number with its punctuation is one word. */
@@ -36,7 +36,7 @@ final class Phrases<T> {
         return known;
     }
 
-    /** For each phrase among these words, its owners. */
+    /** Returns the owners of each phrase that occurs in these words. */
     List<Set<T>> among(Set<String> words) {
         return words.stream()
                 .flatMap(word -> byLongestWord.getOrDefault(word, List.of()).stream())
@@ -55,7 +55,7 @@ final class Phrases<T> {
         return words;
     }
 
-    /** The words of all texts, numbers and member names in a value. */
+    /** Returns the words of all strings, numbers and member names in a value. */
     static Set<String> words(JsonNode value) {
         var words = new HashSet<String>();
         leaves(value, leaf -> words.addAll(words(leaf.asText())));
@@ -68,7 +68,7 @@ final class Phrases<T> {
         value.forEach(part -> names(part, words));
     }
 
-    /** Reports the texts and numbers in a value. */
+    /** Visits the strings and numbers in a value. */
     static void leaves(JsonNode value, Consumer<JsonNode> consumer) {
         if (value.isTextual() || value.isNumber()) {
             consumer.accept(value);

@@ -21,18 +21,19 @@ import kontor.kernel.run.StepRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The personal values that a run has seen, which tell whose a copy is. The run asks this about its messages and deliveries, the store
- * about its steps, result and error; both show it the same message and steps.
+ * Tracks the personal values that a run has seen, to find out whose data a copy contains. The run uses it for its
+ * messages and deliveries, and the store for the run's steps, result and error. Both feed it the same message and
+ * steps.
  */
 public final class RunPersons {
     /** The steps that return entities of the noun in their target. */
     private static final Set<String> OF_ENTITIES =
             Set.of("get", "find", "row", "create", "update", "upsert", "write", "list", "search");
 
-    /** A shorter word or value would be found by chance. */
+    /** A shorter word or value would match by accident. */
     private static final int SHORTEST = 3;
 
-    /** A value with more words is prose, whose single words say nothing; a name or an address has fewer. */
+    /** A value with more words is prose, whose single words identify no one. A name or an address has fewer. */
     private static final int MOST_WORDS = 6;
 
     /** A value that more persons share identifies none of them. */
@@ -40,7 +41,7 @@ public final class RunPersons {
 
     private final PersonalData data;
 
-    // A group is the persons of one value: one, or several where the value is itself a copy.
+    // A group is the persons of one value: one person, or several if the value is itself a copy.
     private final Set<Set<String>> groups = new HashSet<>();
     private final Set<Set<String>> ofMessage = new HashSet<>();
     private final Phrases<Set<String>> values = new Phrases<>();
@@ -52,7 +53,7 @@ public final class RunPersons {
         this.data = data;
     }
 
-    /** Takes note of the message that began the run. */
+    /** Observes the message that started the run. */
     public void see(Message message) {
         data.map(message, (person, value) -> {
             declared(person, value);
@@ -68,7 +69,7 @@ public final class RunPersons {
         ofMessage.addAll(groups);
     }
 
-    /** Takes note of a step. */
+    /** Observes a step. */
     public void see(StepRecord step) {
         var layout = layoutOfEntities(step);
         if (layout != null && (step.kind().equals("create") || step.kind().equals("upsert"))) {
@@ -98,7 +99,9 @@ public final class RunPersons {
         }
     }
 
-    /** A message as a batch's step records it: its data, and what else tells whose that is. */
+    /**
+     * Returns a message as a batch's step records it: its data, and the information that identifies the data's owners.
+     */
     public static JsonNode member(Message message) {
         var member = Json.object().<ObjectNode>set("data", message.data());
         var copied = PersonalData.copiedInto(message);
@@ -120,7 +123,7 @@ public final class RunPersons {
         }
     }
 
-    /** Takes note of the answer to a command. */
+    /** Observes the answer to a command. */
     public void seeAnswer(String type, JsonNode answer) {
         var layout = data.ofAnswer(type);
         if (layout != null) {
@@ -128,12 +131,15 @@ public final class RunPersons {
         }
     }
 
-    /** Whether a step returns entities. Their marks say whose they are; the rest of them is not encrypted in their rows either. */
+    /**
+     * Whether a step returns entities. Their annotations identify the owners; the other fields are not encrypted in
+     * their rows either.
+     */
     public boolean returnsEntities(StepRecord step) {
         return OF_ENTITIES.contains(step.kind());
     }
 
-    /** The layout of the entities that a step returns; null where it returns none with personal data. */
+    /** Returns the layout of the entities that a step returns, or null if it returns none with personal data. */
     public @Nullable Layout layoutOfEntities(StepRecord step) {
         return returnsEntities(step) ? data.ofNoun(step.target().split("/", 2)[0]) : null;
     }
@@ -154,7 +160,7 @@ public final class RunPersons {
         see(Set.of(person), value);
     }
 
-    // A message that named nobody is this person's if it brought one of the entity's values.
+    // An anonymous message belongs to this person if it contained one of the entity's values.
     private void identified(String person, JsonNode value) {
         declared(person, value);
         if (!Persons.isAnonymous(person)) {
@@ -167,7 +173,7 @@ public final class RunPersons {
         }
     }
 
-    /** Takes note of a value that belongs to these persons together. */
+    /** Observes a value that belongs to these persons jointly. */
     public void see(Collection<String> persons, JsonNode value) {
         if (persons.isEmpty() || value.isNull() || Erasure.isBlank(value)) {
             return;
@@ -192,21 +198,22 @@ public final class RunPersons {
         return hasDeclared;
     }
 
-    /** Returns, once, the keys of messages that have turned out to be a person's, by person. */
+    /** Returns and clears the keys of messages that have turned out to belong to a person, by person. */
     public Map<String, Set<String>> takeLinks() {
         var taken = Map.copyOf(links);
         links.clear();
         return taken;
     }
 
-    /** The persons of whom a value contains a whole personal text. */
+    /** Returns the persons of whom a value contains a complete personal string. */
     public Set<String> quotedIn(JsonNode value) {
         return groups.isEmpty() ? Set.of() : persons(distinctive(values.among(Phrases.words(value))));
     }
 
     /**
-     * The persons from whom a value may be derived: those of whom it has a word. If it has none it may still be about them, so it
-     * belongs to all that the run has seen; in a run that has seen many, to those of its message.
+     * Returns the persons from whom a value may be derived: those with whose data it shares a word. A value without
+     * such a word may still be about them, so it belongs to all persons that the run has seen or, if there are many, to
+     * those of the run's message.
      */
     public Set<String> behind(JsonNode value) {
         if (groups.size() <= 1) {
@@ -226,7 +233,7 @@ public final class RunPersons {
         return PersonalData.isProse(type) ? behind(payload) : quotedIn(payload);
     }
 
-    // Two patients live in Berlin. A mail with one's name and that city is not the other's.
+    // If two patients live in Berlin, a mail with that city and the name of one does not belong to the other.
     private static Set<Set<String>> distinctive(List<Set<Set<String>>> matches) {
         var certain = new HashSet<Set<String>>();
         matches.stream().filter(owners -> owners.size() == 1).forEach(certain::addAll);

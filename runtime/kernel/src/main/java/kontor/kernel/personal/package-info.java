@@ -1,4 +1,4 @@
-/** Which values are personal, and whose they are. Begin with {@link kontor.kernel.personal.PersonalData}. */
+/** Determines which values are personal, and whose they are. Begin with {@link kontor.kernel.personal.PersonalData}. */
 @NullMarked
 package kontor.kernel.personal;
 

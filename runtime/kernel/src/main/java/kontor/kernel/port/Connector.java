@@ -4,33 +4,36 @@ import com.fasterxml.jackson.databind.JsonNode;
 import kontor.kernel.port.Meters.Called;
 
 /**
- * A way to the outside world: mail, Slack, a payment provider. Called on a virtual thread; may block.
+ * An adapter for an external service: mail, Slack, a payment provider. It is called on a virtual thread and may block.
  */
 public interface Connector {
-    /** The name by which rules call it, as {@code email}. */
+    /** Returns the name by which rules call it, such as {@code email}. */
     String name();
 
     /**
-     * Whether an operation only finds something out and changes nothing outside. It may then be done again after a crash
-     * without anybody noticing, so the attempt itself need not be recorded.
+     * Returns whether an operation is read-only. Such an operation can safely be repeated after a crash, so the attempt
+     * itself need not be recorded.
      */
     default boolean reads(String operation) {
         return false;
     }
 
     /**
-     * Carries out an operation: at least once, so it passes the key on where the other side takes one.
+     * Carries out an operation. It is called at least once, so it passes the key on if the service accepts one.
      *
-     * @param operation what to do
-     * @param request with what
-     * @param idempotencyKey the same for each try of one step
-     * @return the answer, recorded with the step
-     * @throws kontor.sdk.KontorException refused for good: the rule's body sees it
-     * @throws Exception anything else: the run is tried again later
+     * @param operation the operation's name
+     * @param request its argument
+     * @param idempotencyKey the same for each attempt of one step
+     * @return the result, which is recorded with the step
+     * @throws kontor.sdk.KontorException for a permanent refusal, which the rule's body sees
+     * @throws Exception for any other failure, after which the run is retried
      */
     JsonNode call(String operation, JsonNode request, String idempotencyKey) throws Exception;
 
-    /** How an answered call counts in the figures: that a mail server is down is an answer, and yet a failure. */
+    /**
+     * Returns how a call that returned counts in the metrics. "The mail server is down" is a result, but counts as a
+     * failure.
+     */
     default Called outcome(String operation, JsonNode answer) {
         return Called.DONE;
     }

@@ -1,14 +1,14 @@
 package kontor.kernel.port;
 
-/** Makes a vector of a text's meaning, on this machine or by asking for it. May block: never called from an actor. */
+/** Computes embeddings, locally or through a service. It may block, so it is never called from an actor. */
 public interface Embedder {
     /**
-     * The meaning of a text: {@link #dimensions()} numbers, of length 1.
+     * Returns the embedding of a text: a unit vector of {@link #dimensions()} numbers.
      *
-     * @throws kontor.sdk.KontorException refused for good, as KON-4xxx; anything else may be tried again
+     * @throws kontor.sdk.KontorException for a permanent refusal (KON-4xxx); any other failure may be retried
      */
     float[] embed(String text);
 
-    /** How many numbers a vector has; always the same for one model. */
+    /** Returns the number of components of a vector, which is constant for a model. */
     int dimensions();
 }

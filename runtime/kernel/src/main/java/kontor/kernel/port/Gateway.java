@@ -16,63 +16,73 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.schedule.ScheduleChange;
 import org.jspecify.annotations.Nullable;
 
-/** The way in: what HTTP and the command line ask of a running node. Nothing here blocks. */
+/** The interface of a running node for HTTP and the command line. No method blocks. */
 public interface Gateway {
     /**
-     * Takes messages, all or none; completes once they are durable, or with {@code wait} once their runs are done or
-     * the time is up. Messages have been checked by {@code Admission}.
+     * Accepts messages, all or none. Completes once they are durable or, with a {@code wait}, once their runs have
+     * ended or the wait has timed out. The messages must have passed {@code Admission}.
      *
-     * <p>Fails with a {@link kontor.sdk.KontorException}: KON-1409 same identity with another body, KON-1503 overloaded,
-     * KON-1504 too many are waiting.
+     * <p>Fails with a {@link kontor.sdk.KontorException}: KON-1409 (same identity with another body), KON-1503
+     * (overloaded) or KON-1504 (too many callers are waiting).
      */
     default CompletionStage<List<Admitted>> submit(List<Message> messages, Duration wait) {
         return submit(messages, wait, false);
     }
 
-    /** The same; {@code fresh} says that the ids were made just now, so that nobody can have sent them before. */
+    /**
+     * Like {@link #submit(List, Duration)}. {@code fresh} means that the ids were just generated, so they cannot be
+     * duplicates.
+     */
     CompletionStage<List<Admitted>> submit(List<Message> messages, Duration wait, boolean fresh);
 
     /**
-     * Operates a run: retry one that has failed or was refused, cancel one at its next step or dismiss a failed one, wake a
-     * sleeping or retrying one. Fails with KON-1404 when
-     * there is no such run, KON-1410 when its state does not allow it (the detail says which do).
+     * Operates on a run: retries a failed or refused one, cancels one at its next step or dismisses a failed one, or
+     * wakes a sleeping or retrying one. Fails with KON-1404 if there is no such run, and with KON-1410 if its state
+     * does not allow the operation (the detail lists the states that do).
      */
     CompletionStage<RunState> operate(String run, Operation operation);
 
-    /** The same; {@code by} stands in the run's record. */
+    /** Like {@link #operate(String, Operation)}, and notes the caller {@code by} in the run's record. */
     default CompletionStage<RunState> operate(String run, Operation operation, @Nullable String by) {
         return operate(run, operation);
     }
 
-    /** Every rule's schedule: the next tick and whether it is paused. */
+    /** Returns every rule's schedule, with its next tick and whether it is paused. */
     CompletionStage<List<ScheduleView>> schedules();
 
-    /** Runs a schedule's rule now; answers what was started. Fails with KON-1404 when no {@code every} rule has the name. */
+    /**
+     * Runs a schedule's rule now, and returns the tick with its run. Fails with KON-1404 if no {@code every} rule has
+     * the name.
+     */
     CompletionStage<Admitted> tickNow(String rule);
 
-    /** The same; {@code by} stands in the cause of the tick. */
+    /** Like {@link #tickNow(String)}, and notes the caller {@code by} in the tick's cause. */
     default CompletionStage<Admitted> tickNow(String rule, @Nullable String by) {
         return tickNow(rule);
     }
 
-    /** Pauses or resumes a schedule. Fails with KON-1404 when no {@code every} rule has the name. */
+    /** Pauses or resumes a schedule. Fails with KON-1404 if no {@code every} rule has the name. */
     CompletionStage<Void> pause(String rule, boolean paused);
 
-    /** The same; {@code by} stands in the schedule's record. */
+    /** Like {@link #pause(String, boolean)}, and notes the caller {@code by} in the schedule's record. */
     default CompletionStage<Void> pause(String rule, boolean paused, @Nullable String by) {
         return pause(rule, paused);
     }
 
-    /** Calls the listener with each message as it is accepted, on a thread that must not be blocked, until closed. */
+    /**
+     * Calls the listener with each message as it is accepted, until the result is closed. The listener must not block.
+     */
     AutoCloseable listen(Consumer<LoggedMessage> listener);
 
-    /** What is not ready yet, by part; empty when the node can take messages. */
+    /**
+     * Returns the parts of the node that are not ready, each with its reason; empty if the node can accept messages.
+     */
     Map<String, String> notReady();
 
-    /** An entity as its live actor holds it in memory; for {@code replay}. */
+    /** Returns an entity as its actor holds it in memory, for {@code replay}. */
     CompletionStage<java.util.Optional<kontor.kernel.entity.EntityState>> live(String noun, String id);
 
-    /** Figures about the node for metrics, as name and value. */
+    /** Returns the node's metrics by name. */
     Map<String, Double> figures();
 
     /** The runs that flow control holds back, in the whole cluster. */
@@ -88,30 +98,32 @@ public interface Gateway {
     /** The nodes, this one first. */
     List<Member> members();
 
-    /** What to do with a run. */
+    /** An operation on a run. */
     enum Operation {
         RETRY,
         CANCEL,
         WAKE,
-        /** Moves a run to the newest code, whatever the values of its recorded steps; one that has stopped is retried. */
+        /**
+         * Moves a run to the newest code, whatever the values of its recorded steps. A run that has stopped is retried.
+         */
         NEWEST;
 
-        /** The word on the wire. */
+        /** Returns the wire name. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
     /**
-     * What became of a message.
+     * The result of submitting a message.
      *
      * @param id its id
      * @param type its type
      * @param duplicate whether it had been accepted before
      * @param done whether all its runs have ended
      * @param runs the runs it started
-     * @param answer the answering rule's outcome, null when there is none (yet)
-     * @param traceparent its own place in its trace
+     * @param answer the answering rule's outcome; null if there is none (yet)
+     * @param traceparent its own trace context
      */
     record Admitted(
             String id,
@@ -122,16 +134,16 @@ public interface Gateway {
             @Nullable Outcome answer,
             String traceparent) {}
 
-    /** A run in one line. */
+    /** A summary of a run. */
     record RunView(String id, String rule, RunState state, Outcome.@Nullable Refused error) {}
 
     /**
      * A node.
      *
-     * @param address where the other nodes reach it
+     * @param address the address at which the other nodes reach it
      * @param self whether it is this one
      * @param state {@code up}, {@code joining}, {@code leaving}, …
-     * @param shards how many shards it holds, null where this node does not know
+     * @param shards the number of shards that it owns; null if this node does not know
      */
     record Member(
             String address,
@@ -139,7 +151,7 @@ public interface Gateway {
             String state,
             @Nullable Integer shards) {}
 
-    /** A schedule, and when it was paused and resumed last, newest first. */
+    /** A schedule, with its latest pauses and resumptions, newest first. */
     record ScheduleView(
             String rule,
             String cron,
@@ -147,7 +159,7 @@ public interface Gateway {
             @Nullable Instant next,
             boolean paused,
             List<ScheduleChange> changes) {
-        /** One that nobody has paused. */
+        /** A schedule that was never paused. */
         public ScheduleView(String rule, String cron, String zone, @Nullable Instant next, boolean paused) {
             this(rule, cron, zone, next, paused, List.of());
         }

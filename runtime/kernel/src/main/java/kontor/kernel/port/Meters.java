@@ -4,14 +4,14 @@ import java.time.Duration;
 import kontor.kernel.run.RunState;
 
 /**
- * Where the parts of a node tell what they do, so that it can be counted. Called on hot paths and from any thread: an
- * implementation neither blocks nor throws. Names are those of the model and of the code, so that there are few.
+ * The sink for a node's metrics. It is called on hot paths and from any thread, so an implementation must neither block
+ * nor throw. Names come from the model and the code, which keeps their cardinality low.
  */
 public interface Meters {
     /** Counts nothing. */
     Meters NONE = new Meters() {};
 
-    /** Where it tells of single messages and runs, for traces. */
+    /** Returns the sink for the spans of individual messages and runs. */
     default Spans spans() {
         return Spans.NONE;
     }
@@ -19,46 +19,46 @@ public interface Meters {
     /** A message was accepted; types that no vocabulary declares are the node's own. */
     default void accepted(String type) {}
 
-    /** A run has ended for good, so long after its message was accepted: sleeps and waits are in it. */
+    /** A run has ended. {@code took} counts from the acceptance of its message, and includes sleeps and waits. */
     default void ended(String rule, RunState state, Duration took) {}
 
-    /** A try of a run has failed and is to be repeated. */
+    /** An attempt of a run has failed, and the run will be retried. */
     default void retried(String rule) {}
 
-    /** A rule's tick was skipped, because the run of an earlier one is still going on. */
+    /** A rule's tick was skipped, because the run of an earlier tick is still open. */
     default void skipped(String rule) {}
 
-    /** So many more runs of a rule wait at a gate of its flow control; negative for fewer. */
+    /** The number of a rule's runs that wait at a gate has changed by this amount. */
     default void queued(String rule, long change) {}
 
-    /** A step was begun that no record answers. */
+    /** A step has begun that is executed rather than replayed. */
     default void began(String kind) {}
 
-    /** A connector has answered, or has not. */
+    /** A call to a connector has returned or failed. */
     default void called(String connector, String operation, Called outcome, long nanos) {}
 
     /** An entity's event is durable. */
     default void written(String noun) {}
 
-    /** A shard's record of some events is durable. */
+    /** A shard's record with this many events is durable. */
     default void recorded(int events) {}
 
     /** The store has made a batch of writes durable. */
     default void committed(long nanos) {}
 
-    /** The store has answered a question. */
+    /** The store has completed a read. */
     default void read(long nanos) {}
 
-    /** How a call of a connector came out. */
+    /** The outcome of a call to a connector. */
     enum Called {
-        /** It was answered. */
+        /** The call returned a result. */
         DONE,
-        /** It was refused for good: the rule's code sees it. */
+        /** The call was refused permanently, and the rule's code sees the refusal. */
         REFUSED,
-        /** It failed: the run is tried again. */
+        /** The call failed, and the run is retried. */
         FAILED;
 
-        /** The word that figures show. */
+        /** Returns the label in metrics. */
         public String word() {
             return name().toLowerCase(java.util.Locale.ROOT);
         }

@@ -10,18 +10,21 @@ import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.run.RunRecord;
 
 /**
- * Collects one page of a list: as many items as were asked for, fewer when they are large. A thousand rows can have a
- * gigabyte, and whoever asks for them must not end the node.
+ * Collects one page of a list: as many items as were requested, or fewer if they are large. A thousand rows can take a
+ * gigabyte, and requesting them must not crash the node.
  *
- * @param <T> what the page lists
+ * @param <T> the type of the items
  */
 public final class PageItems<T> {
-    /** The bytes of a page of up to a thousand items, about. An item that is larger is a page of its own. */
+    /** The approximate size limit of a page of up to a thousand items. A larger item gets a page of its own. */
     private static final long MOST_BYTES = Limits.PAGE;
-    /** Whoever asks for more items than people may has room for them, as long as they are not large. */
+    /**
+     * The budget for each item, so that an internal caller that requests more items than the API allows has room for
+     * small ones.
+     */
     private static final long BYTES_AN_ITEM = 2 * 1024;
 
-    /** What an item has around its data. */
+    /** The overhead of an item in addition to its data. */
     private static final long AROUND = 300;
 
     private static final int FIRST = 32;
@@ -35,10 +38,10 @@ public final class PageItems<T> {
     private boolean full;
 
     /**
-     * A page without items.
+     * Creates an empty page.
      *
-     * @param limit the most items
-     * @param size the bytes of an item's data
+     * @param limit the maximum number of items
+     * @param size returns the size of an item's data in bytes
      */
     public PageItems(int limit, ToLongFunction<T> size) {
         this.limit = limit;
@@ -70,7 +73,10 @@ public final class PageItems<T> {
         return sum;
     }
 
-    /** Takes the next item of the list, unless the page has no room for it: then the next page begins with it. */
+    /**
+     * Adds the next item of the list. Returns false if the page has no room for it; the next page then begins with that
+     * item.
+     */
     public boolean add(T item) {
         if (!full) {
             long more = AROUND + size.applyAsLong(item);
@@ -89,7 +95,10 @@ public final class PageItems<T> {
         return full;
     }
 
-    /** How many items to read next: one more than are likely to fit, which tells whether there is another page. */
+    /**
+     * Returns the number of items to read next: one more than are likely to fit, to detect whether another page
+     * follows.
+     */
     public int room() {
         long fits = items.isEmpty() ? FIRST : (most - bytes) * items.size() / bytes;
         return (int) Math.clamp(fits, 0, Math.min(AT_ONCE, limit - items.size())) + 1;

@@ -25,12 +25,12 @@ import kontor.sdk.KontorException;
 import kontor.sdk.words.Sort;
 import org.jspecify.annotations.Nullable;
 
-/** The part of the {@link Store} that cannot write. It shows only what is durable. */
+/** The read-only part of the {@link Store}. It shows only durable data. */
 public interface Queries {
-    /** How many runs are not ended, by rule. */
+    /** Returns the number of open runs by rule. */
     CompletionStage<Map<String, Long>> openRuns();
 
-    /** An entity as it stands, deleted ones included; empty when there never was one. */
+    /** Returns an entity's current state, even if it is deleted; empty if it never existed. */
     CompletionStage<Optional<EntityState>> entity(String noun, String id);
 
     /** Events of an entity with a version above {@code after}, in order. */
@@ -40,29 +40,30 @@ public interface Queries {
     CompletionStage<Page<EntityRow>> rows(
             String noun, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor);
 
-    /** Ids of rows that match and come after an id, in the order of ids. */
+    /** Returns the ids of the matching rows after an id, in ascending order. */
     CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit);
 
-    /** How many rows match. */
+    /** Counts the matching rows. */
     CompletionStage<Long> count(String noun, Filter where);
 
     /**
-     * Figures over the rows that match, exact for decimals: one without a grouping field, else one a value, greatest first
-     * and then by group, at most {@code limit}. Refused with KON-3430 for an unknown field, KON-3431 for one that has no
-     * numbers or is no group, KON-3414 for too many groups.
+     * Aggregates the matching rows, exactly for decimals. Returns one result if there is no grouping field. Otherwise
+     * returns one for each group, at most {@code limit}, ordered by descending value and then by group. Refused with
+     * KON-3430 for an unknown field, KON-3431 for a field that is not numeric or cannot be grouped by, and KON-3414 for
+     * too many groups.
      */
     CompletionStage<List<Figure>> aggregate(String noun, Filter where, Aggregation what, int limit);
 
     /**
-     * The rows that match and are nearest to a vector, nearest first. Rows whose vector has another length were made by
-     * another model and are passed over; when there are no others, KON-3012.
+     * Returns the matching rows that are nearest to a vector, nearest first. Vectors of another length come from
+     * another model and are skipped. Refused with KON-3012 if there are only such vectors.
      */
     CompletionStage<List<Scored>> nearest(String noun, float[] vector, Filter where, int limit);
 
     /** A message by identity. */
     CompletionStage<Optional<LoggedMessage>> message(String source, String id);
 
-    /** A message by id, whatever its source; the one accepted first where several share it. */
+    /** Finds a message by id, whatever its source. If several share the id, returns the one accepted first. */
     CompletionStage<Optional<LoggedMessage>> message(String id);
 
     /** The message log, newest first. */
@@ -72,22 +73,25 @@ public interface Queries {
     /** The message log after a position, oldest first. */
     CompletionStage<List<LoggedMessage>> messagesAfter(long position, int limit);
 
-    /** The position of the newest message, 0 when there is none. */
+    /** Returns the position of the newest message, or 0 if there is none. */
     CompletionStage<Long> lastPosition();
 
     /** Runs, newest first. */
     CompletionStage<Page<RunRecord>> runs(
             @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor);
 
-    /** The same for the runs that follow a release. No index has them: a page may be short, or empty, and still have a cursor. */
+    /**
+     * Like {@link #runs}, for the runs that follow a release. They have no index, so a page may be short or empty and
+     * still have a cursor.
+     */
     default CompletionStage<Page<RunRecord>> runsOf(
             String release, @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {
         return new ReleaseScan(this, release, state, rule, limit).from(cursor);
     }
 
     /**
-     * How many runs are in a state, counted up to {@code most} (1 or more). A store that cannot count reads them, and stops
-     * at {@link Store#MOST_READ}.
+     * Counts the runs in a state, up to {@code most} (1 or more). A store that cannot count reads the runs instead, and
+     * stops at {@link Store#MOST_READ}.
      */
     default CompletionStage<Counted> countRuns(RunState state, @Nullable String rule, int most) {
         return runs(state, rule, Math.min(most, Store.MOST_READ), null)
@@ -97,7 +101,10 @@ public interface Queries {
     /** A run with its steps. */
     CompletionStage<Optional<RunWithSteps>> run(String id);
 
-    /** How far the open {@code each} of a run is, for people to see; empty where there is none, or a store does not tell. */
+    /**
+     * Returns the progress of a run's open {@code each}, for display. Empty if there is none, or if the store does not
+     * report it.
+     */
     default CompletionStage<Optional<EachState>> openEach(String run) {
         return CompletableFuture.completedStage(Optional.empty());
     }
@@ -105,27 +112,31 @@ public interface Queries {
     /** Schedules that have ticked or were paused, with their last ticks, newest first, at most ten each. */
     CompletionStage<List<ScheduleRow>> schedules();
 
-    /** The same store with personal values as they are kept, encrypted. Hash chains cover that form. */
+    /**
+     * Returns a view of the store that shows personal values in their stored, encrypted form. Hash chains cover that
+     * form.
+     */
     default Queries asStored() {
         return this;
     }
 
     /**
-     * Checks the hash chains and rows of a noun, or of all. Returns the problems, a sentence each; for each entity the first.
+     * Verifies the hash chains and rows of a noun, or of all nouns. Returns the first problem of each entity, as a
+     * sentence.
      */
     default CompletionStage<List<String>> problems(@Nullable String noun) {
         return CompletableFuture.failedStage(new KontorException("KON-1501", "this store cannot verify its histories"));
     }
 
-    /** What kind of store it is, a word for people: {@code embedded}, {@code cassandra}, … */
+    /** Returns the kind of store, for display: {@code embedded}, {@code cassandra}, … */
     default String kind() {
         return "memory";
     }
 
-    /** A problem that makes the store unable to take writes, null when there is none. */
+    /** Returns the problem that prevents the store from accepting writes, or null if there is none. */
     @Nullable
     String trouble();
 
-    /** Figures about the store for metrics, as name and value. */
+    /** Returns the store's metrics by name. */
     Map<String, Double> figures();
 }

@@ -11,7 +11,7 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import org.jspecify.annotations.Nullable;
 
-/** Picks the runs of one release from a store's list, until a page is full or enough were read for one request. */
+/** Filters a store's list of runs by release, until a page is full or the read budget of one request is spent. */
 final class ReleaseScan {
     private static final int MOST_READS = 200;
 
@@ -33,7 +33,7 @@ final class ReleaseScan {
     }
 
     CompletionStage<Page<RunRecord>> from(@Nullable String cursor) {
-        // No more are read than the page has room for, so that the store's cursor is the page's.
+        // Reads no more than the page has room for, so that the store's cursor can be the page's.
         return store.runs(state, rule, limit - found.size(), cursor).thenCompose(page -> {
             for (var run : page.items()) {
                 if (run.release().id().equals(release)) {

@@ -17,50 +17,57 @@ import org.jspecify.annotations.Nullable;
 /** The part of the {@link Store} for a shard's owner: it claims the shard, writes its records and recovers it. */
 public interface ShardStore {
     /**
-     * Makes this node the owner of a shard: whoever had it before can write no more. Answers the epoch that every write
-     * of the shard carries from now on. When it completes, reads see everything that was made durable before. Asked once by
-     * each incarnation of a shard, before anything of the shard is read in order to be changed.
+     * Makes this node the owner of a shard, and fences the previous owner. Returns the epoch that every write of the
+     * shard carries from now on. Once the stage completes, reads see everything that was made durable earlier. Each
+     * incarnation of a shard calls this once, before it reads any data that it will change.
      */
     CompletionStage<Long> own(int shard);
 
-    /** Whether a shard's epoch is this node's, as far as it knows without asking. */
+    /** Returns whether this node holds a shard's epoch, from local knowledge alone. */
     boolean owns(int shard, long epoch);
 
     /**
-     * Whether a shard's epoch still is this node's, asked of whoever else may have claimed it: a node that was away, and has
-     * nothing to write, learns it here. Once the answer was no, {@link #owns} says so, too. A store of one node has nobody to
-     * ask.
+     * Checks with the shared store whether this node still holds a shard's epoch. This is how a node that was
+     * unreachable, and has nothing to write, learns that it is fenced. After a negative result, {@link #owns} returns
+     * false too. A single-node store has nothing to check.
      */
     default CompletionStage<Boolean> stillOwns(int shard, long epoch) {
         return CompletableFuture.completedStage(owns(shard, epoch));
     }
 
     /**
-     * Writes atomically, and completes when it is durable; {@link kontor.kernel.rows.RowChanges} says what that does to rows.
-     * Writes of one shard become durable in the order they were
-     * given. A write that breaks the order (a version or record sequence that is there already, a message identity that
-     * is there already) fails alone with KON-3009 and changes nothing. A write under an epoch that is over fails with
-     * KON-3020: somebody else owns the shard now. Whether it took effect then, the new owner knows.
+     * Writes atomically, and completes when the write is durable. {@link kontor.kernel.rows.RowChanges} defines its
+     * effect on rows. The writes of one shard become durable in the order in which they were submitted.
+     *
+     * <p>A write that breaks the order (a version, record sequence or message identity that already exists) fails alone
+     * with KON-3009 and changes nothing. A write under an expired epoch fails with KON-3020, because another node owns
+     * the shard now. Only the new owner knows whether that write took effect.
      */
     CompletionStage<Void> write(Write write);
 
-    /** The refusal that writes get while the disk is full; null while it has room. */
+    /** Returns the refusal that writes get while the disk is full, or null while it has room. */
     default @Nullable KontorException diskFull() {
         return null;
     }
 
-    /** A shard as its rows tell it. Runs asleep, waiting for something or delayed beyond the horizon stay parked. */
+    /**
+     * Recovers a shard from its rows. Runs that sleep, wait or are delayed beyond the horizon stay suspended in the
+     * store.
+     */
     CompletionStage<ShardSnapshot> shard(int shard, Instant horizon);
 
-    /** A parked run, to go on with it. */
+    /** Loads a suspended run in order to resume it. */
     CompletionStage<Optional<ActiveRun>> parked(String run);
 
-    /** Parked runs and delayed messages of a shard that are due in (after, until]. */
+    /** Returns the suspended runs and delayed messages of a shard that are due in (after, until]. */
     CompletionStage<List<Due>> due(int shard, Instant after, Instant until);
 
-    /** Waits for messages of a type, whose equalities a caller compares. */
+    /** Returns the stored waits for a message type. The caller compares their field values. */
     CompletionStage<List<Waiting>> waiting(String type);
 
-    /** The first message of a type since an instant, whose data has these field values (JSON text), oldest first. */
+    /**
+     * Returns the first messages of a type since an instant whose data has these field values (JSON text), oldest
+     * first.
+     */
     CompletionStage<List<Message>> arrived(String type, Map<String, String> equals, Instant since, int limit);
 }

@@ -6,41 +6,41 @@ import kontor.kernel.message.TraceContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a node tells what it did with each message, as spans of a trace. Called on hot paths and from any thread: an
- * implementation neither blocks nor throws, and rather loses a span.
+ * The sink for the spans that trace a node's handling of each message. It is called on hot paths and from any thread,
+ * so an implementation must drop a span rather than block or throw.
  */
 public interface Spans extends AutoCloseable {
     /** Records nothing. */
     Spans NONE = new Spans() {};
 
-    /** Whether a trace that begins on this node is to be recorded; always the same for one trace. */
+    /** Returns whether a trace that begins on this node is sampled. The result is always the same for one trace. */
     default boolean samples(String trace) {
         return false;
     }
 
-    /** Whether anything is made of the spans of this trace; when not, nobody need make them. */
+    /** Returns whether the spans of this trace are recorded. If they are not, callers need not create them. */
     default boolean records(TraceContext place) {
         return false;
     }
 
-    /** Takes a span that is over. */
+    /** Records a finished span. */
     default void over(Span span) {}
 
-    /** Passes on what it still has, for no longer than a few seconds. */
+    /** Flushes the remaining spans, for at most a few seconds. */
     @Override
     default void close() {}
 
     /**
-     * Something that was done.
+     * A finished unit of work.
      *
-     * @param place its place in the trace
-     * @param above the span that it belongs to, null where the trace begins
-     * @param name what was done, in few different words
-     * @param kind its part in what goes to and fro
-     * @param from when it began
-     * @param until when it was over
-     * @param attributes what else is known: ids and names, never payloads
-     * @param error the code of what went wrong, null when nothing did
+     * @param place its trace context
+     * @param above its parent span; null if the trace begins with it
+     * @param name the operation, from a small set of names
+     * @param kind its role
+     * @param from its start
+     * @param until its end
+     * @param attributes ids and names, never payloads
+     * @param error the error code; null if it succeeded
      */
     record Span(
             TraceContext place,
@@ -52,15 +52,15 @@ public interface Spans extends AutoCloseable {
             Map<String, String> attributes,
             @Nullable String error) {}
 
-    /** A span's part in what goes to and fro, as OpenTelemetry has it. */
+    /** The role of a span, as in OpenTelemetry. */
     enum Kind {
-        /** It answers somebody outside. */
+        /** Handles an incoming request. */
         SERVER,
-        /** It asks somebody outside. */
+        /** Makes an outgoing request. */
         CLIENT,
-        /** It sends a message. */
+        /** Sends a message. */
         PRODUCER,
-        /** It takes a message. */
+        /** Receives a message. */
         CONSUMER,
         /** Anything else. */
         INTERNAL

@@ -16,9 +16,9 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where everything is kept. One port in four parts, several stores; {@code StoreContract} in the testkit is what each must do.
+ * The storage port, in four parts. {@code StoreContract} in the testkit specifies what each implementation must do.
  *
- * <p>Nothing here blocks: stages complete on the store's own threads. A failed stage carries a
+ * <p>No method blocks: stages complete on the store's own threads. A failed stage carries a
  * {@link kontor.sdk.KontorException} whose code begins with {@code KON-3}. Reads see every write whose stage has
  * completed.
  */
@@ -32,8 +32,8 @@ public interface Store extends ShardStore, EntityStore, Queries, Maintenance {
     }
 
     /**
-     * The same store for people, whose lists and figures may take long. Where reads wait for each other, the business does not wait
-     * for theirs.
+     * Returns a view of the store for interactive queries, whose lists and aggregates may be slow. In a store whose
+     * reads queue, the business does not wait behind these.
      */
     default Store forPeople() {
         return this;
@@ -41,26 +41,26 @@ public interface Store extends ShardStore, EntityStore, Queries, Maintenance {
 
     // --- shapes
 
-    /** How many runs are read in order to be counted. */
+    /** The maximum number of runs that are read in order to count them. */
     int MOST_READ = 100;
 
     /** One page of a list; the cursor is null at its end. */
     record Page<T>(List<T> items, @Nullable String cursor) {}
 
     /**
-     * How many there are.
+     * A bounded count.
      *
-     * @param count how many were counted
+     * @param count the number counted
      * @param more whether there are more
      */
     record Counted(long count, boolean more) {}
 
     /**
-     * What is made of many rows.
+     * An aggregation over rows.
      *
-     * @param function of what
-     * @param field the field whose values are taken, null for a count
-     * @param by the field by whose values rows are grouped, null for one group
+     * @param function the aggregate function
+     * @param field the field that is aggregated; null for a count
+     * @param by the field by which rows are grouped; null for a single group
      */
     record Aggregation(
             Function function,
@@ -72,7 +72,7 @@ public interface Store extends ShardStore, EntityStore, Queries, Maintenance {
             }
         }
 
-        /** What is made of the values. */
+        /** An aggregate function. */
         public enum Function {
             COUNT,
             SUM,
@@ -82,10 +82,10 @@ public interface Store extends ShardStore, EntityStore, Queries, Maintenance {
     }
 
     /**
-     * A figure.
+     * The result of an aggregation for one group.
      *
-     * @param group the value of the grouping field as a text, null where it has none or nothing is grouped
-     * @param value the figure; null for the least or greatest of no values
+     * @param group the value of the grouping field as text; null if it has no value or there is no grouping
+     * @param value the result; null for the minimum or maximum of no values
      */
     record Figure(@Nullable String group, java.math.@Nullable BigDecimal value) {}
 
@@ -96,17 +96,17 @@ public interface Store extends ShardStore, EntityStore, Queries, Maintenance {
      * @param field the field
      * @param value the value as text
      * @param id the entity
-     * @param version the version at which the entity has the value, or has it no more
+     * @param version the version at which the entity gains or loses the value
      */
     record Claim(String noun, String field, String value, String id, long version) {}
 
-    /** A row and how near it is: the cosine of the angle, 1 at most. */
+    /** A row and its cosine similarity, at most 1. */
     record Scored(EntityRow row, double score) {}
 
     /** A row. */
     record EntityRow(String id, EntityState entity) {}
 
-    /** A run or a delayed message that is due: exactly one of the two is given. */
+    /** A run or a delayed message that is due; exactly one of the two is set. */
     record Due(Instant at, @Nullable String run, @Nullable Message message) {}
 
     /** A run that waits for a message. */
@@ -115,20 +115,20 @@ public interface Store extends ShardStore, EntityStore, Queries, Maintenance {
     /**
      * A message in the log.
      *
-     * @param position its place in the log, growing
+     * @param position its position in the log, which increases with each message
      * @param message the message
      * @param runs its runs
      */
     record LoggedMessage(long position, Message message, List<RunBrief> runs) {}
 
-    /** A run in one line. */
+    /** A summary of a run. */
     record RunBrief(
             String id,
             String rule,
             RunState state,
             @Nullable JsonNode result,
             Outcome.@Nullable Refused error) {
-        /** A run that nothing went wrong with. */
+        /** A run without an error. */
         public RunBrief(String id, String rule, RunState state, @Nullable JsonNode result) {
             this(id, rule, state, result, null);
         }
@@ -138,9 +138,12 @@ public interface Store extends ShardStore, EntityStore, Queries, Maintenance {
     record RunWithSteps(
             RunRecord run, List<StepRecord> steps, @Nullable Cause cause) {}
 
-    /** A schedule, its last ticks, how many were skipped because a run was still going on, and who paused and resumed it, newest first. */
+    /**
+     * A schedule with its last ticks, the number of ticks skipped because a run was still open, and its pauses and
+     * resumptions, newest first.
+     */
     record ScheduleRow(String rule, boolean paused, List<Tick> ticks, long skipped, List<ScheduleChange> changes) {
-        /** One that nobody has paused. */
+        /** A schedule that was never paused. */
         public ScheduleRow(String rule, boolean paused, List<Tick> ticks) {
             this(rule, paused, ticks, 0, List.of());
         }

@@ -4,11 +4,11 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import kontor.kernel.message.TraceContext;
 
-/** The place in a trace at which a connector is called, which it passes on. */
+/** The trace context in which a connector is called, and which it propagates. */
 public final class Tracing {
-    /** The header that names the place. */
+    /** The header that carries the trace context. */
     public static final String HEADER = "traceparent";
-    /** The header with what other tracing systems want to be passed on. */
+    /** The header that carries the state of other tracing systems. */
     public static final String STATE = "tracestate";
 
     /** Bound while a connector carries out an operation, on the thread that called it. */
@@ -16,7 +16,7 @@ public final class Tracing {
 
     private Tracing() {}
 
-    /** The same on another thread, at this place. */
+    /** Wraps a call so that it runs in the current trace context on another thread. */
     public static <T> Callable<T> here(Callable<T> call) {
         if (!CURRENT.isBound()) {
             return call;
@@ -25,7 +25,7 @@ public final class Tracing {
         return () -> ScopedValue.where(CURRENT, place).call(call::call);
     }
 
-    /** The headers to send along; none where nothing is being traced. */
+    /** Returns the headers to propagate, which are empty outside a trace. */
     public static Map<String, String> headers() {
         if (!CURRENT.isBound()) {
             return Map.of();

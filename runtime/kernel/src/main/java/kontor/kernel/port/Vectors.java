@@ -2,14 +2,14 @@ package kontor.kernel.port;
 
 import kontor.sdk.KontorException;
 
-/** Vectors of meaning: what every store takes, and how near two are. */
+/** Validation and similarity of embedding vectors, shared by all stores. */
 public final class Vectors {
-    /** The most numbers that a vector may have. */
+    /** The maximum number of components of a vector. */
     public static final int LONGEST = 8_192;
 
     private Vectors() {}
 
-    /** Refuses (KON-3013) what is no vector. */
+    /** Refuses (KON-3013) a vector that is too long or has a component that is not finite. */
     public static void check(float[] vector) {
         if (vector.length > LONGEST) {
             throw new KontorException(
@@ -22,7 +22,7 @@ public final class Vectors {
         }
     }
 
-    /** Whether a vector says something: one without a direction does not. */
+    /** Returns whether a vector has a direction, that is, a component other than zero. */
     public static boolean says(float[] vector) {
         for (float number : vector) {
             if (number != 0) {
@@ -32,7 +32,7 @@ public final class Vectors {
         return false;
     }
 
-    /** The vector of length 1 in the same direction; one without a direction stays as it is. */
+    /** Returns the unit vector in the same direction. A zero vector stays zero. */
     public static float[] unit(float[] vector) {
         double length = Math.sqrt(product(vector, vector));
         var unit = vector.clone();
@@ -44,7 +44,7 @@ public final class Vectors {
         return unit;
     }
 
-    /** The cosine of the angle between two vectors of the same length; 0 where one has no direction. */
+    /** Returns the cosine similarity of two vectors with the same dimensions, or 0 if either is a zero vector. */
     public static double cosine(float[] a, float[] b) {
         double lengths = Math.sqrt(product(a, a)) * Math.sqrt(product(b, b));
         return lengths == 0 ? 0 : Math.clamp(product(a, b) / lengths, -1, 1);

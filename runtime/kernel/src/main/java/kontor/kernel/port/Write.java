@@ -5,11 +5,11 @@ import kontor.kernel.entity.Stored;
 import kontor.kernel.shard.ShardRecord;
 
 /**
- * What is written atomically: a {@link kontor.kernel.shard.ShardRecord}, or a {@link kontor.kernel.entity.Stored}. (Not
- * sealed only because Java wants a sealed type's parts in one package.)
+ * An atomic write: a {@link kontor.kernel.shard.ShardRecord} or a {@link kontor.kernel.entity.Stored}. The interface is
+ * not sealed only because Java would require both types to be in its package.
  */
 public interface Write {
-    /** The writes of entities in a write, in order. */
+    /** Returns the entity writes that a write contains, in order. */
     static List<Stored> entitiesOf(Write write) {
         return switch (write) {
             case Stored stored -> List.of(stored);

@@ -24,7 +24,7 @@ public final class WriteSizes {
 
     private WriteSizes() {}
 
-    /** The bytes of a write, about. */
+    /** The approximate bytes of a write. */
     public static long of(Write write) {
         return switch (write) {
             case Stored stored -> {

@@ -1,4 +1,7 @@
-/** The seams to the outside: the store, connectors, the gateway. */
+/**
+ * The interfaces between the kernel and its surroundings: the store, connectors, the gateway, metrics and traces. Begin
+ * with {@link kontor.kernel.port.Store}.
+ */
 @NullMarked
 package kontor.kernel.port;
 

@@ -10,14 +10,14 @@ import kontor.sdk.Allowance;
 import kontor.sdk.Rate;
 
 /**
- * Token buckets by key and rate: a bucket holds as many tokens as the rate has uses in its period, each use takes one, and
- * they come back evenly. So a caller that was quiet may send a whole period's uses at once.
+ * Token buckets by key and rate. A bucket holds one token for each use that the rate allows per period; each use takes
+ * one, and they refill evenly. A caller that has been idle may therefore spend a whole period's uses in one burst.
  *
- * <p>A full bucket tells nothing and is not kept. There are never more than a limit: past it those that were used longest
- * ago are forgotten, which forgives what they had used. Not safe for several threads.
+ * <p>A full bucket carries no information and can be dropped. The number of buckets is bounded: beyond the limit the
+ * least recently used are evicted, which resets their counts. Not thread-safe.
  */
 public final class Buckets {
-    /** The most buckets that are kept. */
+    /** The maximum number of buckets. */
     public static final int MOST = 10_000;
 
     private final int most;
@@ -26,7 +26,7 @@ public final class Buckets {
 
     private record Name(String key, Rate rate) {}
 
-    /** The time as it was passed in. */
+    /** The time that the caller passed in. */
     private static final class Given implements TimeMeter {
         private long nanos;
 
@@ -41,7 +41,6 @@ public final class Buckets {
         }
     }
 
-    /** No bucket yet. */
     public Buckets() {
         this(MOST);
     }
@@ -51,11 +50,11 @@ public final class Buckets {
     }
 
     /**
-     * Takes one use if there is one.
+     * Takes one token if one is available.
      *
-     * @param key whose use it is
-     * @param rate how often the key may
-     * @param nanos the time, in nanoseconds from any beginning
+     * @param key the key whose use is counted
+     * @param rate the key's allowed rate
+     * @param nanos the time, in nanoseconds from an arbitrary origin
      */
     public Allowance take(String key, Rate rate, long nanos) {
         time.nanos = nanos;
@@ -81,7 +80,7 @@ public final class Buckets {
                 .build();
     }
 
-    // A quarter at once, so that a look at all of them is rare.
+    // Frees a quarter at once, so that a full scan is rare.
     private void makeRoom() {
         buckets.entrySet()
                 .removeIf(entry -> entry.getValue().getAvailableTokens()
@@ -93,7 +92,6 @@ public final class Buckets {
         }
     }
 
-    /** How many buckets are kept. */
     int size() {
         return buckets.size();
     }

@@ -1,4 +1,4 @@
-/** How often something may happen: token buckets. */
+/** Rate limiting with token buckets. Begin with {@link kontor.kernel.rate.Buckets}. */
 @NullMarked
 package kontor.kernel.rate;
 

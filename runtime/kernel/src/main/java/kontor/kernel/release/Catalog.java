@@ -18,11 +18,11 @@ import kontor.kernel.model.RuleModel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The releases that a store keeps.
+ * The releases that a store retains.
  *
- * @param deployments how often another release became the newest
+ * @param deployments the number of times that another release became the newest
  * @param releases in the order of their last deployments: the last one is the newest
- * @param report the check of the last deployment, a line each
+ * @param report the lines of the last deployment's check
  */
 public record Catalog(long deployments, List<Release> releases, List<String> report) {
     public static final Catalog EMPTY = new Catalog(0, List.of(), List.of());
@@ -32,10 +32,10 @@ public record Catalog(long deployments, List<Release> releases, List<String> rep
      *
      * @param id the hash of its jars
      * @param upload the deployment that stored its manifest
-     * @param jars in the order of the class path; none where the businesses were on the node's own
+     * @param jars its jars in class path order; empty if the businesses were on the node's own class path
      * @param lineage the names and backfills of all deployments up to its last one
-     * @param deployedAt when it last became the newest
-     * @param unusedSince when a search first found no run that needs it; null while one does
+     * @param deployedAt the time at which it last became the newest
+     * @param unusedSince the time at which a scan first found no run that needs it; null while a run does
      */
     public record Release(
             String id,
@@ -44,7 +44,7 @@ public record Catalog(long deployments, List<Release> releases, List<String> rep
             Lineage lineage,
             Instant deployedAt,
             @Nullable Instant unusedSince) {
-        /** The same as the newest, from an instant on. */
+        /** Returns a copy that became the newest release at this instant. */
         public Release deployed(Lineage learnt, Instant at) {
             return new Release(id, upload, jars, learnt, at, null);
         }
@@ -53,10 +53,11 @@ public record Catalog(long deployments, List<Release> releases, List<String> rep
     /**
      * A jar, which releases share.
      *
-     * @param name the name of its file, for people
+     * @param name its file name, for display
      * @param hash its SHA-256
      * @param bytes its size
-     * @param upload the deployment that stored it: a jar that is being deleted and one that is stored again are two
+     * @param upload the deployment that stored it, which distinguishes a jar that is being deleted from one that is
+     *     stored again
      */
     public record Jar(String name, String hash, long bytes, long upload) {}
 
@@ -77,7 +78,7 @@ public record Catalog(long deployments, List<Release> releases, List<String> rep
         return releases.stream().flatMap(release -> release.jars().stream()).toList();
     }
 
-    /** After another deployment. */
+    /** Returns the catalog after another deployment. */
     public Catalog with(Release newest, List<String> lines) {
         var all = new ArrayList<>(releases);
         all.removeIf(release -> release.id().equals(newest.id()));
@@ -86,8 +87,9 @@ public record Catalog(long deployments, List<Release> releases, List<String> rep
     }
 
     /**
-     * After a search for the releases that runs need. One goes when two searches, a grace apart, have not found it: a run may change its
-     * state during a search, and its last mails may still need their templates.
+     * Returns the catalog after a scan for the releases that runs need. A release is dropped when two scans, a grace
+     * period apart, have found it unused: a run may change state during a scan, and its last mails may still need their
+     * templates.
      */
     public Catalog swept(Set<String> needed, Instant now, Duration grace) {
         var kept = new ArrayList<Release>();
@@ -108,7 +110,7 @@ public record Catalog(long deployments, List<Release> releases, List<String> rep
         return new Catalog(deployments, kept, report);
     }
 
-    /** The place of a release among these. */
+    /** Returns the position of a release among the others. */
     public Deployment deploymentOf(String id, Function<String, Manifest> manifests) {
         var kept = new LinkedHashMap<String, Map<String, RuleModel>>();
         var awaited = new TreeSet<String>();

@@ -20,7 +20,7 @@ import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.Resumption;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what a release would do to the runs and rows of a store, and changes nothing. */
+/** Reports what a release would do to the runs and rows of a store, without changing anything. */
 public final class ChangeCheck {
     private final Model model;
     private final Inventory store;
@@ -31,9 +31,9 @@ public final class ChangeCheck {
     /**
      * Checks a release.
      *
-     * @param mostRuns how many runs of each rule are replayed
-     * @param replay why a run cannot move to a model's code; see {@link kontor.kernel.run.DryRun}
-     * @param progress is told of each row and run
+     * @param mostRuns the maximum number of runs to replay for each rule
+     * @param replay returns the reason why a run cannot move to a model's code; see {@link kontor.kernel.run.DryRun}
+     * @param progress is notified of each row and run
      */
     public ChangeCheck(
             String release,
@@ -158,7 +158,7 @@ public final class ChangeCheck {
         }
     }
 
-    /** The components that a record needs, and that its earlier form did not have. */
+    /** Returns the components that a record requires and its earlier form did not have. */
     static List<String> newlyRequired(Shape.Struct record, Map<String, String> earlier) {
         var had = earlier.keySet().stream()
                 .map(name -> Translation.path(record, name))

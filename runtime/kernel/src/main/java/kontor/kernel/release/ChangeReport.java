@@ -8,12 +8,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The consequences of a deployment. As JSON, the output of {@code kontor check --json}.
+ * The consequences of a deployment. Its JSON is the output of {@code kontor check --json}.
  *
  * @param release the release that was checked
  * @param runs the open runs, by rule
  * @param data the stored values that the release would not read
- * @param schedules the schedules that come, go or tick at other times
+ * @param schedules the schedules that are added, removed or changed
  * @param waits the waits that can never match
  * @param notes the other changes
  */
@@ -24,7 +24,7 @@ public record ChangeReport(
         List<Schedule> schedules,
         List<Wait> waits,
         List<String> notes) {
-    /** The open runs of a rule: how many go on with the release, with their own, or with neither, and why. */
+    /** The open runs of a rule: how many continue with the new release, with their own, or with neither, and why. */
     public record Runs(
             String rule,
             long moves,
@@ -32,9 +32,12 @@ public record ChangeReport(
             long blocked,
             @Nullable String reason) {}
 
-    /** Rows with a problem in a field, or in the whole noun where that is null; {@code refused} where a node would not start. */
+    /**
+     * Rows with a problem in a field, or in the whole noun if {@code field} is null. {@code refused} means that a node
+     * would not start.
+     */
     public record Data(String noun, @Nullable String field, String problem, long rows, boolean refused) {
-        /** As {@code Patient.fax}. */
+        /** Returns the location, such as {@code Patient.fax}. */
         public String place() {
             return field == null ? noun : noun + "." + field;
         }
@@ -44,21 +47,23 @@ public record ChangeReport(
         }
     }
 
-    /** The times of a schedule; null where there is none. */
+    /** The times of a schedule before and after the deployment; null if there is no schedule. */
     public record Schedule(
             String rule, @Nullable String before, @Nullable String after) {}
 
-    /** A wait of so many runs; of none where it stands in the new code. */
+    /** A wait that can never match, and the number of runs in it, which is 0 for a wait in the new code. */
     public record Wait(String rule, String type, String problem, long runs) {}
 
-    /** Whether no run is blocked, no wait is in vain, and no value is lost but those that are meant to go. */
+    /**
+     * Returns whether no run is blocked, no wait is futile, and no values are lost except those in {@code dropping}.
+     */
     public boolean isSafe(Collection<String> dropping) {
         return waits.isEmpty()
                 && runs.stream().allMatch(rule -> rule.blocked() == 0)
                 && data.stream().allMatch(one -> !one.refused() && dropping.contains(one.place()));
     }
 
-    /** The report for people. */
+    /** Returns the report as readable lines. */
     public List<String> lines() {
         var lines = new ArrayList<String>();
         runs.forEach(one -> lines.add(line(

@@ -21,12 +21,15 @@ import kontor.kernel.release.ChangeReport.Data;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the rows of the nouns that a release changes, and counts those that it would not read as they are. */
+/** Reads the rows of the nouns that a release changes, and counts those that the release could not read unchanged. */
 public final class DataCheck {
-    /** So many different problems of one noun are told: a text that became an enum has one for each value. */
+    /** The limit on distinct problems reported for one noun. A string that became an enum has one for each value. */
     private static final int MOST_PROBLEMS = 50;
 
-    /** So many rows of each noun are read where the store does not know its last release, and so any noun may have changed. */
+    /**
+     * The number of rows read for each noun if the store does not know its last release, so that any noun may have
+     * changed.
+     */
     private static final int SAMPLE = 100_000;
 
     private final Model model;
@@ -38,7 +41,7 @@ public final class DataCheck {
     private final Set<String> unfilled = new TreeSet<>();
     private final Lineage lineage;
 
-    /** Checks a model that knows the store's lineage. Refused with KON-1115 where it uses two names of one thing. */
+    /** Checks a model that knows the store's lineage. Refused with KON-1115 if it uses two names of one thing. */
     public DataCheck(Model model, Inventory store, Consumer<String> progress) {
         this.model = model;
         this.store = store;
@@ -57,7 +60,10 @@ public final class DataCheck {
         return problems;
     }
 
-    /** The nouns whose rows must be rebuilt for a new primitive, or for a default whose field comes back after it was gone. */
+    /**
+     * Returns the nouns whose rows must be rebuilt, because of a new primitive or of a removed field that returns with
+     * a default.
+     */
     public Set<String> unfilled() {
         return unfilled;
     }
@@ -141,7 +147,7 @@ public final class DataCheck {
         counts.forEach((misfit, rows) -> tell(noun, misfit, rows, columns));
     }
 
-    /** Whether this release brings a misfit. One that the release before had, too, is no reason to refuse. */
+    /** Whether this release introduces a misfit. One that the previous release also had is no reason to refuse. */
     private boolean isNew(NounModel noun, Misfit misfit, @Nullable Map<String, String> types) {
         if (types == null) {
             return true;
@@ -153,7 +159,7 @@ public final class DataCheck {
             return type != null && (path.size() == 1 || type.contains(path.getLast() + "="));
         }
         if (misfit.kind() != Misfits.Kind.UNREADABLE && path.size() == 1) {
-            // Where it was required already, the history has a value, and the column is only not filled yet.
+            // If the field was already required, the history has a value and the column just has not been filled yet.
             return type == null || Manifest.isOptional(type);
         }
         return !Manifest.type(Objects.requireNonNull(noun.field(path.getFirst())))
@@ -162,8 +168,8 @@ public final class DataCheck {
 
     private void tell(NounModel noun, Misfit misfit, long rows, Set<String> columns) {
         var field = noun.field(misfit.path());
-        // Rows from before releases were kept may have been like this for long: only a new column is surely this
-        // release's doing.
+        // Rows that predate retained releases may have had this misfit for a long time: only a new column is certainly
+        // due to this release.
         var isOurs = before != null || (field != null && field.names().stream().noneMatch(columns::contains));
         var data = new Data(
                 noun.name(),
@@ -181,7 +187,7 @@ public final class DataCheck {
         }
     }
 
-    /** A column keeps its first name; people know the last one. */
+    /** A column keeps its first name, but people know the latest one. */
     private String lastName(NounModel noun, String path) {
         return noun.field(path) == null
                 ? lineage.part(noun.name()).part(path).names().getLast()

@@ -9,19 +9,22 @@ import kontor.kernel.port.Store;
 import kontor.kernel.run.OpenRun;
 import org.jspecify.annotations.Nullable;
 
-/** The contents of a store, as a check reads them: directly, or from a node over HTTP. Calls block; streams read as they go. */
+/**
+ * The contents of a store as a check reads them, either directly or from a node over HTTP. Calls block, and streams are
+ * lazy.
+ */
 public interface Inventory {
-    /** Whether nodes are at work on the store. Else the runs that it has as running were cut off. */
+    /** Whether nodes are running on the store. If none is, the runs that it lists as running were interrupted. */
     boolean isLive();
 
     Catalog catalog();
 
     Manifest manifest(String release);
 
-    /** How many runs have not ended, by rule. */
+    /** Returns the number of open runs by rule. */
     Map<String, Long> openRuns();
 
-    /** The runs of a rule that have not ended. */
+    /** Returns a page of a rule's open runs. */
     Store.Page<OpenRun> runs(String rule, @Nullable String cursor);
 
     default Stream<OpenRun> runs(String rule) {
@@ -31,14 +34,14 @@ public interface Inventory {
     /** The names of the nouns that have tables. */
     List<String> nouns();
 
-    /** The rows of one of these, with all fields that are stored. */
+    /** Returns a page of a noun's rows, with all stored fields. */
     Store.Page<JsonNode> rows(String noun, @Nullable String cursor);
 
     default Stream<JsonNode> rows(String noun) {
         return paged(cursor -> rows(noun, cursor));
     }
 
-    /** The items of all pages; the first page is asked for without a cursor. */
+    /** Streams the items of all pages. The first page is requested without a cursor. */
     static <T> Stream<T> paged(Pages<T> pages) {
         return Stream.iterate(
                         Optional.of(pages.read(null)),

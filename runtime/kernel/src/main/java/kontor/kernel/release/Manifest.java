@@ -15,10 +15,10 @@ import kontor.kernel.run.WriteRule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The description of a release, so that nobody has to load it for a comparison. Built-in nouns and rules belong to the node, and
- * are left out.
+ * The description of a release, which allows a comparison without loading it. Built-in nouns and rules belong to the
+ * node and are omitted.
  *
- * @param nouns for each noun the types of its fields, as texts that differ where the types do
+ * @param nouns the types of each noun's fields, as strings that differ whenever the types do
  * @param verbs the same for payloads
  * @param rules its rules by name
  * @param awaited the types of messages that its code waits for
@@ -31,10 +31,10 @@ public record Manifest(
     /**
      * A rule without its code.
      *
-     * @param answers the verb that it carries out; null where it only listens
-     * @param schedule its times; null where it has none
-     * @param options how it runs
-     * @param fingerprint of its code
+     * @param answers the verb that it carries out; null if it only listens
+     * @param schedule its cron expression and zone; null if it has none
+     * @param options its retries, timeout and turns
+     * @param fingerprint the fingerprint of its code
      * @param words the nouns and verbs that its code names
      */
     public record Rule(
@@ -119,7 +119,7 @@ public record Manifest(
         };
     }
 
-    /** The entry that stands under one of these names; null where there is none. */
+    /** Returns the entry under the latest of these names that has one, or null if there is none. */
     static <T> @Nullable T under(List<String> names, Map<String, T> entries) {
         return names.reversed().stream()
                 .map(entries::get)

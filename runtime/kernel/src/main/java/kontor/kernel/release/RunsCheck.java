@@ -16,7 +16,7 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.WaitSteps;
 import org.jspecify.annotations.Nullable;
 
-/** Replays the open runs of one rule with a release, and counts how they would go on. */
+/** Counts how the open runs of one rule would continue under a release. */
 final class RunsCheck {
     private static final int MOST_REASONS = 3;
 
@@ -36,7 +36,7 @@ final class RunsCheck {
         this.rule = rule;
     }
 
-    /** Counts a run, with the reason for which it cannot move. */
+    /** Counts a run, given the reason why it cannot move, if any. */
     void count(OpenRun open, Optional<String> obstacle) {
         open.steps()
                 .forEach(step -> WaitSteps.inVain(model, step)
@@ -55,7 +55,10 @@ final class RunsCheck {
         }
     }
 
-    /** Why a run's own code could not go on; null where it can. All that the rule names counts, also in steps that are over. */
+    /**
+     * Returns why a run's own code could not continue, or null if it can. Every word that the rule names counts, even
+     * in completed steps.
+     */
     private @Nullable String lack(RunRecord run) {
         var kept = model.keptRuleOf(run);
         if (kept == null) {

@@ -1,4 +1,7 @@
-/** Releases as data, and what a new one means for the runs and rows of a store. Begin with {@link kontor.kernel.release.ChangeCheck}. */
+/**
+ * Releases as data, and the effect of a new release on the runs and rows of a store. Begin with
+ * {@link kontor.kernel.release.ChangeCheck}.
+ */
 @NullMarked
 package kontor.kernel.release;
 

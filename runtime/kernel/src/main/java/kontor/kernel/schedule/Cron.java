@@ -12,15 +12,15 @@ import java.util.stream.Stream;
 import kontor.sdk.KontorException;
 
 /**
- * A cron expression in a time zone. Five fields (minute, hour, day of month, month, day of week) or six with seconds
- * first.
+ * A cron expression in a time zone, with five fields (minute, hour, day of month, month, day of week) or six with
+ * seconds first.
  *
- * <p>When clocks change, hours that are named by {@code *} or a range pass as they really do: the schedule ticks whenever
- * the clock shows one of its times. Hours that are named one by one are times of day, and each ticks once a day: at the
- * gap's end where clocks skip it, the first time where they show it twice.
+ * <p>When the clocks change, hours given by {@code *} or a range follow real time: the schedule ticks whenever the
+ * clock shows one of its times. Hours that are listed individually are times of day, and each ticks once a day: at the
+ * end of the gap if the clocks skip it, and at its first occurrence if they repeat it.
  */
 public final class Cron {
-    /** Of two schedules that both tick more often than this, only the latest ticks are compared. */
+    /** If two schedules both tick more often than this, only their latest ticks are compared. */
     private static final int MANY = 1_000;
 
     private final String expression;
@@ -33,7 +33,7 @@ public final class Cron {
         this.times = times;
     }
 
-    /** Reads an expression; refused (KON-1102) when it is none. */
+    /** Parses an expression. Refused (KON-1102) if it is invalid. */
     public static Cron of(String expression, ZoneId zone) {
         try {
             return new Cron(expression, zone, WallTimes.of(expression));
@@ -46,7 +46,7 @@ public final class Cron {
         }
     }
 
-    /** Reads what {@link #text} wrote; empty when this version cannot. */
+    /** Parses the output of {@link #text}. Returns empty if this version cannot. */
     public static Optional<Cron> read(String text) {
         int zone = text.lastIndexOf(' ');
         try {
@@ -58,7 +58,7 @@ public final class Cron {
         }
     }
 
-    /** The expression and the zone in one text. */
+    /** Returns the expression and the zone as one string. */
     public String text() {
         return expression + " " + zone.getId();
     }
@@ -71,7 +71,7 @@ public final class Cron {
         return zone;
     }
 
-    /** The first tick after an instant; empty when there is none for ever. */
+    /** Returns the first tick after an instant, or empty if there will never be one. */
     public Optional<Instant> next(Instant after) {
         return Stream.of(nextOfSpans(after), nextOfDay(after))
                 .flatMap(Optional::stream)
@@ -118,7 +118,7 @@ public final class Cron {
                 : wall.toInstant(offsets.getFirst());
     }
 
-    /** The first ticks after an instant, at most {@code most}. */
+    /** Returns the first ticks after an instant, at most {@code most}. */
     public List<Instant> following(Instant after, int most) {
         return Stream.iterate(next(after), Optional::isPresent, tick -> tick.flatMap(this::next))
                 .flatMap(Optional::stream)
@@ -126,9 +126,9 @@ public final class Cron {
                 .toList();
     }
 
-    /** The latest ticks in (after, until], oldest first, at most {@code most}. */
+    /** Returns the latest ticks in (after, until], oldest first, at most {@code most}. */
     public List<Instant> between(Instant after, Instant until, int most) {
-        // Growing windows back from the end: years of every-second ticks are not walked from their beginning.
+        // Searches growing windows back from the end, to avoid walking through years of ticks that are a second apart.
         for (long seconds = 64; ; seconds *= 4) {
             var from = until.minusSeconds(seconds);
             var start = from.isBefore(after) ? after : from;
@@ -152,12 +152,12 @@ public final class Cron {
         return List.copyOf(ticks);
     }
 
-    /** The last tick in (after, until]; empty when there is none. */
+    /** Returns the last tick in (after, until], or empty if there is none. */
     public Optional<Instant> last(Instant after, Instant until) {
         return between(after, until, 1).stream().findFirst();
     }
 
-    /** The last tick in (after, until] that both schedules have; empty when there is none. */
+    /** Returns the last tick in (after, until] that both schedules have, or empty if there is none. */
     public Optional<Instant> last(Instant after, Instant until, Cron other) {
         var mine = between(after, until, MANY);
         var ticks = mine.size() < MANY ? mine : other.between(after, until, MANY);

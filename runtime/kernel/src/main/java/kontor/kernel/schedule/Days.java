@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * them, unless one of the two fields begins with {@code *}: then both must match.
  */
 final class Days {
-    /** After so many years the calendar repeats itself, days of the week included. */
+    /** The number of years after which the calendar repeats, including the days of the week. */
     private static final int CYCLE = 400;
 
     private static final int WEEK = 7;
@@ -81,7 +81,7 @@ final class Days {
         return days;
     }
 
-    // It stays within the month: for Saturday the 1st it is Monday the 3rd.
+    // The result stays within the month: Saturday the 1st gives Monday the 3rd.
     private static int nearestWeekday(LocalDate date) {
         int day = date.getDayOfMonth();
         return switch (date.getDayOfWeek()) {
@@ -122,7 +122,7 @@ final class Days {
         return (bits >> value & 1) == 1;
     }
 
-    /** The first of these days from this one on; empty when there is none for ever. */
+    /** Returns the first matching day on or after this one, or empty if there will never be one. */
     Optional<LocalDate> from(LocalDate first) {
         var end = first.plusYears(CYCLE);
         var date = first;

@@ -23,7 +23,7 @@ enum Field {
      * The values of one element of a list, as bits.
      *
      * @param bits the values
-     * @param range whether they are every value from one to another
+     * @param range whether they form a contiguous range
      */
     record Values(long bits, boolean range) {}
 
@@ -44,7 +44,7 @@ enum Field {
         return bits;
     }
 
-    /** The values of one element. A range may go past the end: {@code sat-mon}, {@code 22-2}. */
+    /** The values of one element. A range may wrap around: {@code sat-mon}, {@code 22-2}. */
     Values values(String element) {
         int slash = element.indexOf('/');
         var range = slash < 0 ? element : element.substring(0, slash);
@@ -89,7 +89,7 @@ enum Field {
         return least + " to " + most + (names.isEmpty() ? "" : " or " + names.getFirst() + " to " + names.getLast());
     }
 
-    /** A number of up to four digits, -1 for anything else. */
+    /** Parses a number of up to four digits; returns -1 for anything else. */
     static int number(String text) {
         return text.matches("[0-9]{1,4}") ? Integer.parseInt(text) : -1;
     }

@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A schedule was paused or resumed.
  *
- * @param paused whether it was paused; else resumed
- * @param by who did so, null when nobody is known
- * @param at when
+ * @param paused true if it was paused, false if it was resumed
+ * @param by the caller; null if unknown
+ * @param at the time of the change
  */
 public record ScheduleChange(boolean paused, @Nullable String by, Instant at) {
-    /** How many are kept. */
+    /** The number of changes that are retained. */
     private static final int KEPT = 10;
 
-    /** Puts a change in front of the earlier ones, as far as they are kept. */
+    /** Prepends a change to the earlier ones, dropping the oldest beyond the limit. */
     public static List<ScheduleChange> before(ScheduleChange newest, List<ScheduleChange> earlier) {
         return Stream.concat(Stream.of(newest), earlier.stream()).limit(KEPT).toList();
     }

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param seconds the seconds, as bits
  * @param minutes the minutes, as bits
- * @param spans hours that are named by {@code *} or a range, as bits: the schedule goes on from hour to hour
- * @param single hours that are named one by one or by a step, as bits: times of day
+ * @param spans the hours given by {@code *} or a range, as bits; they follow real time
+ * @param single the hours listed individually or by a step, as bits; they are times of day
  * @param days the days
  */
 record WallTimes(long seconds, long minutes, long spans, long single, Days days) {
@@ -29,9 +29,9 @@ record WallTimes(long seconds, long minutes, long spans, long single, Days days)
             "@midnight", "0 0 * * *",
             "@hourly", "0 * * * *");
 
-    /** Reads an expression; an {@link IllegalArgumentException} says what is wrong with it. */
+    /** Parses an expression. Throws an {@link IllegalArgumentException} that explains any error. */
     static WallTimes of(String expression) {
-        // Pasted text has other spaces, too.
+        // Pasted text may contain other kinds of spaces.
         var text = expression.replaceAll("[\\s\\p{Z}]+", " ").strip();
         if (text.startsWith("@")) {
             text = NICKNAMES.get(text.toLowerCase(Locale.ROOT));
@@ -59,7 +59,7 @@ record WallTimes(long seconds, long minutes, long spans, long single, Days days)
                 Days.of(fields[minute + 2], fields[minute + 3], fields[minute + 4]));
     }
 
-    /** The first time from this one on that is in one of these hours; empty when there is none for ever. */
+    /** Returns the first matching time at or after this one within these hours, or empty if there will never be one. */
     Optional<LocalDateTime> from(LocalDateTime first, long hours) {
         if (hours == 0) {
             return Optional.empty();
@@ -92,7 +92,7 @@ record WallTimes(long seconds, long minutes, long spans, long single, Days days)
         return null;
     }
 
-    // The first bit from this one on, 64 when there is none.
+    // The first set bit at or after this index, or 64 if there is none.
     private static int next(long bits, int from) {
         return Long.numberOfTrailingZeros(bits & -1L << from);
     }

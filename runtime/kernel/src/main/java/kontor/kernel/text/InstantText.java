@@ -3,7 +3,10 @@ package kontor.kernel.text;
 import java.time.Instant;
 import java.time.LocalDate;
 
-/** {@link Instant#toString}, without its formatter: hashes of events and traces contain the text of a time. */
+/**
+ * A faster {@link Instant#toString} that avoids its formatter. The hashes of events and traces include the text of a
+ * time.
+ */
 public final class InstantText {
     private static final int DAY = 86_400;
 

@@ -4,11 +4,11 @@ import java.math.BigDecimal;
 import java.util.regex.Pattern;
 
 /**
- * Numbers as text, exact: what JSON takes, and {@code +5}, {@code 05} and {@code .5}. A comma is refused, because it separates
- * thousands in one country and decimals in the next.
+ * Parses numbers exactly: JSON's syntax, and also {@code +5}, {@code 05} and {@code .5}. A comma is refused, because it
+ * separates thousands in one country and decimals in the next.
  */
 public final class NumberText {
-    /** The most digits before or after the decimal point. */
+    /** The maximum number of digits before or after the decimal point. */
     public static final int MOST_DIGITS = 400;
 
     private static final Pattern NUMBER =
@@ -17,9 +17,9 @@ public final class NumberText {
     private NumberText() {}
 
     /**
-     * Reads a number with all its digits.
+     * Parses a number with all its digits.
      *
-     * @throws NumberFormatException when it is none; the message says what is expected
+     * @throws NumberFormatException if the text is not a number; the message says what is expected
      */
     public static BigDecimal decimal(String text) {
         var number = text.strip();
@@ -33,9 +33,9 @@ public final class NumberText {
     }
 
     /**
-     * Reads a whole number; {@code 10.0} is one.
+     * Parses an integer; {@code 10.0} counts as one.
      *
-     * @throws NumberFormatException when it is none, or beyond 64 bits; the message says what is expected
+     * @throws NumberFormatException if the text is not an integer of 64 bits; the message says what is expected
      */
     public static long whole(String text) {
         try {

@@ -19,14 +19,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Times as text. A moment is RFC 3339, or a day, which begins at midnight UTC. Forms that can only mean one time are read as
- * well: a space for the {@code T}, small letters, {@code +0100}, 24:00, leap seconds. A time of day without a zone is refused.
+ * Parses and formats times. An instant is written in RFC 3339, or as a date, which means midnight UTC. Unambiguous
+ * variants are accepted too: a space for the {@code T}, lower case, {@code +0100}, 24:00 and leap seconds. A time of
+ * day without a zone is refused.
  */
 public final class TimeText {
     private static final int LAST_HOUR = 24;
     private static final int LEAP_SECOND = 60;
 
-    // A plus sign that a query did not encode has become a space.
+    // An unencoded plus sign in a query string arrives as a space.
     private static final Pattern DATE_AND_TIME = Pattern.compile("(?<date>[+-]?\\d{4,10}-\\d\\d-\\d\\d)"
             + "(?:(?:[Tt]| )(?<time>[0-9:.,]+)"
             + "(?:(?<utc> ?(?:[Zz]|UTC|GMT))| ?(?<offset>[+-]\\d\\d(?::?\\d\\d){0,2})| (?<plus>\\d\\d(?::?\\d\\d){0,2}))?"
@@ -34,7 +35,7 @@ public final class TimeText {
     private static final Pattern TIME =
             Pattern.compile("(?<hour>\\d\\d):(?<minute>\\d\\d)(?::(?<second>\\d\\d)(?:[.,](?<fraction>\\d{1,9}))?)?");
 
-    // Always with milliseconds, so that texts have the order of the times; finer ones keep their digits.
+    // Always has milliseconds, so that the texts sort chronologically. More precise times keep their digits.
     private static final DateTimeFormatter FORM = new DateTimeFormatterBuilder()
             .append(DateTimeFormatter.ISO_LOCAL_DATE)
             .appendLiteral('T')
@@ -46,24 +47,25 @@ public final class TimeText {
 
     private TimeText() {}
 
-    /** A moment in the form that all answers have: {@code 2026-11-01T00:00:00.000Z}. */
+    /** Formats an instant as all responses do: {@code 2026-11-01T00:00:00.000Z}. */
     public static String of(Instant time) {
         return FORM.format(time);
     }
 
     /**
-     * Reads a moment.
+     * Parses an instant.
      *
-     * @throws DateTimeException when it is none; the message says what is expected
+     * @throws DateTimeException if the text is not an instant; the message says what is expected
      */
     public static Instant instant(String text) {
         return (Instant) parse(text, Instant.class);
     }
 
     /**
-     * Reads a time of one of the types that a record may have.
+     * Parses a time of one of the types that a record may have.
      *
-     * @throws DateTimeException when it is none; the message says what is expected, as {@code expected a date as 2026-11-01}
+     * @throws DateTimeException if the text is invalid; the message says what is expected, such as
+     *     {@code expected a date as 2026-11-01}
      */
     public static Object parse(String text, Class<?> type) {
         try {
@@ -79,7 +81,7 @@ public final class TimeText {
         }
     }
 
-    /** What a text of a type looks like: {@code a date as 2026-11-01}. */
+    /** Describes the expected text of a type: {@code a date as 2026-11-01}. */
     public static String expected(Class<?> type) {
         return switch (type.getSimpleName()) {
             case "LocalDate" -> "a date as 2026-11-01";
@@ -91,7 +93,7 @@ public final class TimeText {
         };
     }
 
-    /** What only a person can tell. */
+    /** A time that only its author can disambiguate. */
     private static final class Unclear extends DateTimeException {
         private static final long serialVersionUID = 1L;
 
@@ -100,7 +102,7 @@ public final class TimeText {
         }
     }
 
-    // What Kontor writes itself, and most others.
+    // The forms that Kontor and most other programs write.
     private static Object standard(String text, Class<?> type) {
         if (type == Instant.class) {
             return OffsetDateTime.parse(text).toInstant();
@@ -179,7 +181,7 @@ public final class TimeText {
         return local.atZone(zone);
     }
 
-    // RFC 3339, 5.7: they come at the end of a minute before midnight UTC. Java's clock does not have them.
+    // RFC 3339, 5.7: a leap second ends the last minute before midnight UTC. Java's clock has no leap seconds.
     private static void refuseNoLeapSecond(LocalDateTime utc) {
         if (utc.getHour() != 23 || utc.getMinute() != 59) {
             throw new DateTimeException("no leap second");
@@ -209,7 +211,7 @@ public final class TimeText {
     /**
      * A time of day.
      *
-     * @param time the time; the second before a leap second
+     * @param time the time; for a leap second, the second before it
      * @param nextDay whether it was written as 24:00
      * @param leaps whether it was written as a leap second
      */

@@ -1,4 +1,7 @@
-/** Values as people and programs write them: one reading for HTTP, command line, console and configuration. */
+/**
+ * Parses numbers and times as people and programs write them, identically for HTTP, the command line, the console and
+ * the configuration. Begin with {@link kontor.kernel.text.TimeText}.
+ */
 @NullMarked
 package kontor.kernel.text;
 

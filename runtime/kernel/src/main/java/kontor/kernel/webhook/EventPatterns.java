@@ -16,12 +16,12 @@ public final class EventPatterns {
 
     private EventPatterns() {}
 
-    /** The types that some of the patterns stand for, in the model's names. */
+    /** Returns the types that match any of the patterns, in the model's names. */
     public static Set<String> types(Model model, Collection<String> patterns) {
         var types = new TreeSet<String>();
         for (var pattern : patterns) {
             if (pattern.equals("*")) {
-                // Built-in events hold mails and hashes of keys: they must be named.
+                // Built-in events contain mails and hashes of keys, so they must be named explicitly.
                 common(model).stream().filter(verb -> !isBuiltIn(verb)).forEach(verb -> types.add(verb.name()));
             } else if (pattern.endsWith(".*")) {
                 var prefix = prefix(model, pattern.substring(0, pattern.length() - 2));
@@ -51,7 +51,7 @@ public final class EventPatterns {
         return (noun == null ? name : noun.name()) + ".";
     }
 
-    // Without triggers: they come and go with the rules that listen to them.
+    // Excludes triggers, which exist only while a rule listens to them.
     private static List<VerbModel> common(Model model) {
         return model.verbs().stream()
                 .filter(verb -> isOffered(verb)

@@ -10,9 +10,9 @@ import kontor.kernel.webhook.Outgoing.Targets;
 import kontor.sdk.spi.Run;
 
 /**
- * The rule that queues an event for its subscriptions. It hears only types that have one
- * ({@link kontor.kernel.model.Model#forward}). Its run is stored with the event, so no event is lost; it keeps its turn, so the
- * events of a subject are queued in order.
+ * The rule that queues an event for its subscriptions. It listens only to types that have a subscription
+ * ({@link kontor.kernel.model.Model#forward}). Its run is stored with the event, so no event is lost. The run keeps its
+ * turn, so the events of a subject are queued in order.
  */
 public final class ForwardRule {
     /** The rule's name. */
@@ -20,7 +20,6 @@ public final class ForwardRule {
 
     private ForwardRule() {}
 
-    /** The rule. */
     public static RuleModel model() {
         return new RuleModel(
                 NAME,

@@ -10,16 +10,19 @@ public interface IncomingWebhook {
     /** The type of the message that a verified request becomes. */
     String RECEIVED = "Webhook.received";
 
-    /** The type of the message that remembers under which id a signed content came first. */
+    /** The type of the message that records the id under which a signed content first arrived. */
     String SEEN = "kontor.webhookSeen";
 
-    /** The beginning of the sources of these messages. Nobody else may use it, or they could take a provider's ids. */
+    /**
+     * The prefix of the sources of these messages. It is reserved, because other senders could otherwise take a
+     * provider's ids.
+     */
     String SOURCE = "urn:kontor:webhook:";
 
     /** The headers of a request. */
     @FunctionalInterface
     interface Headers {
-        /** A header by its name in any case; null where it is absent. */
+        /** Returns a header, ignoring the case of its name, or null if it is absent. */
         @Nullable
         String get(String name);
     }
@@ -30,8 +33,8 @@ public interface IncomingWebhook {
      * @param id the provider's id of the event
      * @param type the provider's name of the event
      * @param body the parsed body
-     * @param contentHash a hash of the signed content, where the signature does not cover the id; else null
-     * @param challenge the text to answer where the provider only checks the address; else null
+     * @param contentHash a hash of the signed content if the signature does not cover the id; otherwise null
+     * @param challenge the text to respond with if the provider is only verifying the URL; otherwise null
      */
     record Verified(
             String id,
@@ -40,7 +43,7 @@ public interface IncomingWebhook {
             @Nullable String contentHash,
             @Nullable String challenge) {}
 
-    /** Refused with KON-1601 (no valid signature) or KON-1602 (outside the time window). */
+    /** Verifies a request. Refused with KON-1601 (no valid signature) or KON-1602 (outside the time window). */
     Verified verify(Headers headers, byte[] body, Instant now);
 
     /** The headers, in lower case, that must not be stored. */

@@ -6,7 +6,7 @@ import java.util.List;
 import kontor.kernel.message.Message;
 import org.jspecify.annotations.Nullable;
 
-/** The operations of the connector that the rules of subscriptions call, with their requests and answers. */
+/** The operations of the connector that the rules of subscriptions call, with their requests and results. */
 public final class Outgoing {
     /** The connector's name. */
     public static final String CONNECTOR = "webhooks";
@@ -29,7 +29,7 @@ public final class Outgoing {
     /** A subscription's id to nothing: returns when all nodes know which events have subscriptions. */
     public static final String ANNOUNCE = "announce";
 
-    /** A text to nothing: a warning in the log. */
+    /** A string to nothing: logs a warning. */
     public static final String WARN = "warn";
 
     private Outgoing() {}
@@ -47,7 +47,7 @@ public final class Outgoing {
     /** The subscriptions of an event. */
     public record Targets(List<Target> targets) {}
 
-    /** An event for a subscription's address. */
+    /** An event to post to a subscription's URL. */
     public record Post(String subscription, String url, String source, String event) {}
 
     /** The result of an attempt. */
@@ -59,25 +59,28 @@ public final class Outgoing {
     }
 
     /**
-     * The outcome of a post. A failure is an answer too, so that the rule can count and show it.
+     * The outcome of a post. A failure is a result too, so that the rule can count and show it.
      *
      * @param result its result
-     * @param status the partner's status; null where there was no answer
-     * @param error why it failed
-     * @param retryAfter how long the partner asked to wait
+     * @param status the partner's HTTP status; null if there was no response
+     * @param error the reason why it failed
+     * @param retryAfter the time that the partner asked to wait
      */
     public record Attempt(
             Result result,
             @Nullable Integer status,
             @Nullable String error,
             @Nullable Duration retryAfter) {
-        /** An attempt without an answer. */
+        /** Returns an attempt that got no response. */
         public static Attempt failed(String error) {
             return new Attempt(Result.FAILED, null, error, null);
         }
     }
 
-    /** The events of some types since a time, between two positions; these are null on the first page. */
+    /**
+     * A request for the events of some types since a time, between two positions. The positions are null on the first
+     * page.
+     */
     public record Scan(
             List<String> events,
             Instant since,
@@ -87,6 +90,6 @@ public final class Outgoing {
     /** Events in the order of the log, the position that was reached, and the position at which the replay ends. */
     public record Page(List<EventRef> events, long after, long end) {}
 
-    /** A subscription, and how long its present secret signs next to the new one. */
+    /** A subscription, and the time for which its current secret signs along with the new one. */
     public record NewSecret(String subscription, Duration overlap) {}
 }

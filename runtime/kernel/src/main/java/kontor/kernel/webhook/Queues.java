@@ -24,18 +24,21 @@ import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queues of a subscription. Waiting deliveries are rows, not runs: a partner that is down for days costs no memory, and one
- * attempt an hour for each queue.
+ * The queues of a subscription. Waiting deliveries are rows, not runs: a partner that is down for days costs no memory,
+ * and one attempt an hour for each queue.
  *
- * <p>A queue that is not empty has one {@code deliver} message under way, unless its subscription is paused. The counter
- * {@code waiting} decides who sends it: the run that raises it to 1, or the run that lowers it and leaves more. Each message leads
- * to one attempt and the next message. An extra one, as from a resume, changes the number of attempts, which ends the other chain.
+ * <p>A queue that is not empty has one {@code deliver} message in flight, unless its subscription is paused. The
+ * counter {@code waiting} decides which run sends it: the run that raises the counter to 1, or the run that lowers it
+ * and leaves it above 0. Each message leads to one attempt and to the next message. An extra message, such as one from
+ * a resume, changes the number of attempts, which ends the other chain.
  */
 final class Queues {
-    /** How long a delivery is attempted before its subscription is paused. */
+    /** The time for which a delivery is retried before its subscription is paused. */
     static final Duration PATIENCE = Duration.ofDays(5);
 
-    /** How long a queue waits for an event that cannot be read yet, before it counts as deleted. */
+    /**
+     * The time for which a queue waits for an event that cannot be read yet, before the event is considered deleted.
+     */
     private static final Duration ABSENCE = Duration.ofMinutes(10);
 
     private static final Duration SHORTEST = Duration.ofSeconds(1);
@@ -78,7 +81,7 @@ final class Queues {
         }
     }
 
-    /** Gives a delivery up, in its queue's turn. */
+    /** Skips a delivery, in its queue's turn. */
     static void skip(WebhookDelivery delivery) {
         int dot = delivery.id().lastIndexOf('.');
         var number = Long.parseLong(delivery.id().substring(dot + 1));
@@ -115,8 +118,7 @@ final class Queues {
         }
     }
 
-    // The counter is raised before the row is written. The row never comes where somebody has cancelled the run in
-    // between.
+    // The counter is raised before the row is written. The row never appears if the run was cancelled in between.
     private static void awaitRow(WebhookQueue queue, Instant since) {
         if (now().isBefore(since.plus(PATIENCE))) {
             send($.WebhookQueue.deliver, new Deliver(queue.id(), first(queue), 0, since, false), in(pause(since)));
@@ -199,8 +201,7 @@ final class Queues {
         Run.current().call(Outgoing.CONNECTOR, Outgoing.WARN, warning, Void.class);
     }
 
-    // As long again as it has been attempted, and a little longer by chance, so that the queues do not all return
-    // together.
+    // The pause equals the time spent retrying so far, plus jitter so that the queues do not all retry together.
     private static Duration pause(Instant since) {
         var pause = shorter(longer(Duration.between(since, now()), SHORTEST), LONGEST);
         return pause.plusMillis(Run.current().random().nextLong(pause.toMillis() / 4 + 1));

@@ -26,10 +26,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The bodies of the built-in rules of subscriptions. */
 public final class SubscriptionRules {
-    /** The beginning of the names of these rules. */
+    /** The prefix of the names of these rules. */
     public static final String PREFIX = "BuiltIn.Webhooks.";
 
-    /** Only trouble of the store fails these rules, and a run that gave up would leave its queue standing: about a week. */
+    /**
+     * Retries for about a week. Only store failures make these rules fail, and a run that stopped retrying would stall
+     * its queue.
+     */
     public static final Retry RETRY = new Retry(10_000, Duration.ofSeconds(1), Duration.ofMinutes(1));
 
     private static final int USUAL_QUEUES = 16;
@@ -37,7 +40,7 @@ public final class SubscriptionRules {
 
     private SubscriptionRules() {}
 
-    /** Carries out a call of {@code /subscriptions}, and returns the subscription as it is then. */
+    /** Carries out a request to {@code /subscriptions}, and returns the subscription's new state. */
     public static WebhookSubscription manage(Request request) {
         return switch (request.operation()) {
             case CREATE -> create(request);
@@ -73,7 +76,7 @@ public final class SubscriptionRules {
         }
     }
 
-    // The secret comes first: no event finds the subscription without one.
+    // The secret is created first, so that no event finds the subscription without one.
     private static WebhookSubscription create(Request request) {
         var wanted = new WebhookSubscription(
                 request.id(),
@@ -151,7 +154,7 @@ public final class SubscriptionRules {
         return subscription;
     }
 
-    // The queues skip what is left in them.
+    // The queues skip their remaining deliveries.
     private static WebhookSubscription delete(String id) {
         var subscription = db.get($.WebhookSubscription, id);
         db.delete($.WebhookSubscription, id);

@@ -4,29 +4,29 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import kontor.sdk.words.Condition.Operator;
 
-/** A condition on rows in a form that stores and the kernel understand: checked against the noun's fields. */
+/** A condition on rows, validated against the noun's fields, in the form that the stores and the kernel evaluate. */
 public sealed interface Filter {
     /** Every row. */
     Filter EVERY = new All(List.of());
 
     /**
-     * A comparison of one field. Its meaning is MongoDB's: a missing value is null; {@code NE} and {@code NIN} match
-     * null; order comparisons never do; text operators are case-sensitive and literal; {@code CONTAINS} is substring on
-     * text and membership on lists.
+     * A comparison of one field, with MongoDB's semantics: a missing value is null; {@code NE} and {@code NIN} match
+     * null; order comparisons never do; text operators are case-sensitive and literal; {@code CONTAINS} tests for a
+     * substring in text and for membership in a list.
      *
-     * @param field the field's name, dotted to reach into a record; {@code id}, {@code version}, {@code createdAt} and
-     *     {@code updatedAt} too
-     * @param operator how
-     * @param value with what, in the field's normal form; an array for {@code IN} and {@code NIN}
+     * @param field the field's name, with dots to reach into a record; also {@code id}, {@code version},
+     *     {@code createdAt} or {@code updatedAt}
+     * @param operator the comparison
+     * @param value the operand, in the field's normal form; an array for {@code IN} and {@code NIN}
      */
     record Compare(String field, Operator operator, JsonNode value) implements Filter {}
 
-    /** All hold; of none, true. */
+    /** Holds if all the filters hold, or if there are none. */
     record All(List<Filter> filters) implements Filter {}
 
-    /** At least one holds; never of none. */
+    /** Holds if at least one of the filters holds, so never if there are none. */
     record Any(List<Filter> filters) implements Filter {}
 
-    /** It does not hold. */
+    /** Holds if the filter does not. */
     record Not(Filter filter) implements Filter {}
 }

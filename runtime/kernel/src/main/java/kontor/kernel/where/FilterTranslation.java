@@ -9,7 +9,9 @@ import kontor.kernel.model.Shape;
 import kontor.kernel.model.Translation;
 import kontor.sdk.words.Condition.Operator;
 
-/** Turns a filter of another release into one for today's noun. Both are in the form of {@link Filters#json}. */
+/**
+ * Translates a filter of another release into one for the current noun. Both are in the form of {@link Filters#json}.
+ */
 public final class FilterTranslation {
     private final NounModel from;
     private final NounModel to;
@@ -19,12 +21,12 @@ public final class FilterTranslation {
         this.to = to;
     }
 
-    /** A field that is gone has its default in every row, or null; a constant that is gone is in no row. */
+    /** Translates a filter. A removed field has its default, or null, in every row; a removed constant is in no row. */
     public static JsonNode of(NounModel from, NounModel to, JsonNode where) {
         return Filters.json(new FilterTranslation(from, to).filter(where));
     }
 
-    /** The same for a filter that was made for {@code from}. */
+    /** Translates a filter that was built for {@code from}. */
     @SuppressWarnings("ReferenceEquality") // One object for each noun of a model.
     public static Filter of(NounModel from, NounModel to, Filter filter) {
         return from == to ? filter : new FilterTranslation(from, to).filter(Filters.json(filter));

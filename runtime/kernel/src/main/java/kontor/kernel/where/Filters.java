@@ -18,7 +18,7 @@ import kontor.sdk.words.Sort;
 import kontor.sdk.words.Where;
 import org.jspecify.annotations.Nullable;
 
-/** Makes filters, from the language and from JSON, and checks them against the noun's fields. */
+/** Builds filters from the language and from JSON, and validates them against the noun's fields. */
 public final class Filters {
     private static final int MAX_DEPTH = 16;
     private final NounModel noun;
@@ -46,8 +46,8 @@ public final class Filters {
     }
 
     /**
-     * The filter of JSON in the seed's form: {@code {"status":"trial","trialEnds":{"$gte":"…"}}}. Refused (KON-1430)
-     * with a pointer when a field, an operator or a value does not fit.
+     * Parses a filter such as {@code {"status":"trial","trialEnds":{"$gte":"…"}}}. Refused (KON-1430), with a pointer,
+     * if a field, an operator or a value does not fit.
      */
     public static Filter parse(JsonNode where, NounModel noun) {
         return new Filters(noun).object(where, "", 0);
@@ -167,7 +167,7 @@ public final class Filters {
                 + Nearest.hint(field, known, "the fields are " + String.join(", ", known));
     }
 
-    /** The shape of a field, dotted to reach into records; null when there is none. */
+    /** Returns the shape of a field, with dots to reach into records, or null if there is no such field. */
     public static @Nullable Shape shape(NounModel noun, String path) {
         var parts = path.split("\\.", -1);
         var first = noun.field(parts[0]);
@@ -250,7 +250,9 @@ public final class Filters {
         return fitting(new Shape.Text(), value, pointer);
     }
 
-    /** The sorts of {@code -views,name}. Refused (KON-1431) when a field is unknown or has no order. */
+    /**
+     * Parses a sort order such as {@code -views,name}. Refused (KON-1431) if a field is unknown or cannot be ordered.
+     */
     public static List<Sort<?>> sorts(@Nullable String text, NounModel noun) {
         if (text == null || text.isBlank()) {
             return List.of();

@@ -14,7 +14,7 @@ import kontor.kernel.text.TimeText;
 import kontor.sdk.words.Condition.Operator;
 import org.jspecify.annotations.Nullable;
 
-/** Evaluates filters: what stores push down must mean exactly this. */
+/** Evaluates filters. This is the reference: a store that pushes a filter down must give exactly the same results. */
 public final class Matching {
     private Matching() {}
 
@@ -40,7 +40,7 @@ public final class Matching {
         };
     }
 
-    /** A field of an object, dotted to reach into records; JSON null where there is nothing. */
+    /** Returns a field of an object, with dots to reach into records, or JSON null if it is absent. */
     public static JsonNode at(@Nullable JsonNode object, String path) {
         var node = object;
         for (var part : path.split("\\.", -1)) {
@@ -87,7 +87,7 @@ public final class Matching {
         return field.isTextual() && value.isTextual() && field.textValue().contains(value.textValue());
     }
 
-    /** Whether two values are the same: numbers by value, times by instant, everything else to the letter. */
+    /** Whether two values are equal: numbers by value, times by instant, everything else literally. */
     public static boolean equal(@Nullable Shape shape, JsonNode a, JsonNode b) {
         if (a.isNull() || b.isNull()) {
             return a.isNull() && b.isNull();
@@ -95,7 +95,7 @@ public final class Matching {
         return ordered(shape, a, b) ? order(shape, a, b) == 0 : a.equals(b);
     }
 
-    /** A value as text, so that values that are {@link #equal} have the same; null where there is none. */
+    /** Returns a canonical string that is the same for {@link #equal} values, or null for JSON null. */
     public static @Nullable String text(@Nullable Shape shape, JsonNode value) {
         if (value.isNull()) {
             return null;
@@ -120,7 +120,7 @@ public final class Matching {
         return (a.isNumber() && b.isNumber()) || (a.isTextual() && b.isTextual());
     }
 
-    /** The order of two numbers, or of two texts: times by instant, other text by code point. */
+    /** Compares two numbers or two strings: times by instant, other strings by code point. */
     public static int order(@Nullable Shape shape, JsonNode a, JsonNode b) {
         if (a.isNumber()) {
             return a.decimalValue().compareTo(b.decimalValue());

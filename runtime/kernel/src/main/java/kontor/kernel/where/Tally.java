@@ -14,9 +14,11 @@ import kontor.kernel.port.Store.Figure;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** Makes figures of rows, group by group: what stores count and add up must come to exactly this. */
+/**
+ * Aggregates rows by group. This is the reference: the counts and sums of a store must give exactly the same results.
+ */
 public final class Tally {
-    /** Past this many groups a tally is refused: they are all in memory. */
+    /** The maximum number of groups, which are all held in memory. */
     public static final int MOST_GROUPS = 100_000;
 
     private static final Comparator<Figure> ORDER = Comparator.comparing(
@@ -32,7 +34,7 @@ public final class Tally {
         BigDecimal value;
     }
 
-    /** An empty tally. Refused (KON-3430, KON-3431) when the noun has no such fields. */
+    /** Creates an empty tally. Refused (KON-3430, KON-3431) if the noun has no suitable fields of these names. */
     public Tally(NounModel noun, Aggregation what) {
         this.noun = noun;
         this.what = what;
@@ -76,17 +78,17 @@ public final class Tally {
         };
     }
 
-    /** The value of the grouping field as the name of a group. */
+    /** Returns the name of the group for a value of the grouping field. */
     public @Nullable String group(JsonNode value) {
         return what.by() == null ? null : Matching.text(shape(what.by()), value);
     }
 
-    /** The number that counts; null where there is none. */
+    /** Returns the value as a number, or null if it is not one. */
     public static @Nullable BigDecimal number(JsonNode value) {
         return value.isNumber() ? value.decimalValue() : null;
     }
 
-    /** Adds a row: its group, and the value of its field where one is asked for. */
+    /** Adds a row: its group, and the value of the aggregated field if there is one. */
     public void add(@Nullable String group, @Nullable JsonNode value) {
         if (what.function() == Function.COUNT) {
             put(group, BigDecimal.ONE);
@@ -95,7 +97,7 @@ public final class Tally {
         }
     }
 
-    /** Adds what a group comes to in some of the rows; null where it has no values there. */
+    /** Adds a group's partial result over some of the rows, which is null if those rows have no values. */
     public void put(@Nullable String group, @Nullable BigDecimal value) {
         var part = groups.get(group);
         if (part == null) {
@@ -125,12 +127,13 @@ public final class Tally {
         };
     }
 
-    // Of equal ones the longer, so that the order of rows does not show.
+    // Of two equal values the one with more decimal places wins, so that the result does not depend on the order of
+    // rows.
     private static BigDecimal first(BigDecimal a, BigDecimal b, int order) {
         return order < 0 || (order == 0 && a.scale() >= b.scale()) ? a : b;
     }
 
-    /** The figures, greatest first, at most so many; exactly one where nothing is grouped. */
+    /** Returns at most {@code limit} results, largest first; exactly one if there is no grouping. */
     public List<Figure> figures(int limit) {
         if (what.by() == null && groups.isEmpty()) {
             put(null, null);

@@ -20,7 +20,7 @@ import kontor.kernel.port.Store.Waiting;
 public final class WaitQueries {
     private static final int PAGE = 256;
 
-    /** The log is nearly in the order of its stamps: a page begins this much before the end of the one before. */
+    /** The log is only roughly ordered by stamp, so each page overlaps the previous one by this much. */
     private static final Duration OVERLAP = Duration.ofSeconds(30);
 
     private final Model model;
@@ -31,7 +31,7 @@ public final class WaitQueries {
         this.store = store;
     }
 
-    /** The waits for a type, in today's names. */
+    /** Returns the waits for a type, in the current names. */
     public CompletionStage<List<Waiting>> waiting(String type) {
         return underAllNames(type, store::waiting)
                 .thenApply(waits -> waits.stream().map(this::translate).toList());
@@ -41,7 +41,7 @@ public final class WaitQueries {
     public CompletionStage<Optional<Message>> arrived(Waiting given) {
         var wait = translate(given);
         var verb = model.verb(wait.type());
-        // The store compares to the letter.
+        // The store compares literally, so fields that need translation are left to the check below.
         var literal = Wanted.fields(wait);
         literal.keySet().removeIf(name -> {
             var field = verb == null ? null : verb.shape().field(name.split("\\.", 2)[0]);

@@ -23,15 +23,16 @@ import kontor.sdk.words.Trigger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The message that a run waits for: field values it must have, and messages that the run has seen already. These are
- * named, for messages do not become visible in the order in which they were accepted: a wait that only looked past the
- * last one seen would miss one that was slower.
+ * The message that a run waits for: the field values that it must have, and the messages that the run has already seen.
+ *
+ * <p>Seen messages are listed by id, because messages do not become visible in the order in which they were accepted. A
+ * wait that only looked past the last message seen would miss a slower one.
  */
 public final class Wanted {
     // No field has such a name.
     private static final String SEEN = "$seen";
 
-    /** Stands before a field's name, in place of an equality: the field must cross an edge. */
+    /** The prefix of a field name whose entry is not an equality: the field must cross an edge. */
     private static final String EDGE = "$edge ";
 
     private Wanted() {}
@@ -43,7 +44,7 @@ public final class Wanted {
                 Json.text(Json.object().put("edge", trigger.edge().name()).set("value", Json.of(trigger.value()))));
     }
 
-    /** The entries of a wait that another release wrote, in the names of a payload. */
+    /** Translates the entries of a wait that another release wrote into the names of a payload. */
     public static Map<String, String> translate(Shape.Struct payload, Map<String, String> wanted) {
         var translated = new TreeMap<String, String>();
         wanted.forEach((key, text) -> {
@@ -63,7 +64,7 @@ public final class Wanted {
         return translated;
     }
 
-    /** Why no message of a verb can be told by these fields; null where one can. */
+    /** Returns why no message of a verb can match on these fields, or null if one can. */
     public static @Nullable String whyNever(VerbModel verb, Collection<String> fields) {
         var payload = verb.shape();
         for (var field : fields) {
@@ -79,7 +80,7 @@ public final class Wanted {
         return null;
     }
 
-    /** Field values with the ids of messages that were seen, in the form in which a wait is stored. */
+    /** Combines field values and the ids of seen messages into the form in which a wait is stored. */
     public static Map<String, String> of(Map<String, String> fields, Collection<String> seen) {
         var wanted = new TreeMap<>(fields);
         if (!seen.isEmpty()) {
@@ -104,12 +105,12 @@ public final class Wanted {
         return seen;
     }
 
-    /** Whether a message of the type that is waited for is the one. */
+    /** Returns whether a message of the awaited type ends the wait. */
     public static boolean matches(Waiting wait, Message message) {
         return !message.accepted().isBefore(wait.since()) && fits(wait, message);
     }
 
-    /** The same without regard to when the message came. */
+    /** Like {@link #matches}, ignoring when the message arrived. */
     public static boolean fits(Waiting wait, Message message) {
         return fields(wait).entrySet().stream().allMatch(field -> {
                     JsonNode value = Json.parse(field.getValue());
@@ -129,12 +130,12 @@ public final class Wanted {
                 Matching.at(data, entry.getKey().substring(EDGE.length())));
     }
 
-    /** How many messages a store must be asked for, so that one is among them that was not seen. */
+    /** Returns the number of messages to request from a store so that at least one has not been seen. */
     public static int limit(Waiting wait) {
         return seen(wait).size() + 1;
     }
 
-    /** The first message that was not seen, of those that a store found. */
+    /** Returns the first unseen message among those that a store found. */
     public static Optional<Message> first(Waiting wait, List<Message> found) {
         var seen = seen(wait);
         return found.stream().filter(message -> !seen.contains(message.id())).findFirst();

@@ -1,4 +1,7 @@
-/** Conditions on fields: from the language and from JSON, and their evaluation. */
+/**
+ * Conditions on fields, built from the language or from JSON, and their evaluation. Begin with
+ * {@link kontor.kernel.where.Filter}.
+ */
 @NullMarked
 package kontor.kernel.where;
 

@@ -6,13 +6,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request of {@code api.fetch}.
+ * A request for {@code api.fetch}.
  *
- * @param url where to, {@code http} or {@code https}
+ * @param url an {@code http} or {@code https} URL
  * @param method the HTTP method
- * @param headers request headers; credentials belong into the node's configuration, not here, for requests are recorded
- * @param body what is sent as JSON; a text is sent as it is
- * @param timeout how long the whole exchange may take, at most 10 minutes; where it is null the node's setting, 30 seconds
+ * @param headers the request headers. Requests are recorded, so credentials belong in the node's configuration, not
+ *     here
+ * @param body the body: a string is sent as it is, anything else as JSON
+ * @param timeout the time limit for the whole exchange, at most 10 minutes; null for the node's setting, by default 30
+ *     seconds
  */
 public record FetchRequest(
         String url,
@@ -20,24 +22,24 @@ public record FetchRequest(
         Map<String, String> headers,
         @Nullable Object body,
         @Nullable Duration timeout) {
-    /** {@code GET} this. */
+    /** Returns a {@code GET} request. */
     public static FetchRequest get(String url) {
         return new FetchRequest(url, "GET", Map.of(), null, null);
     }
 
-    /** {@code POST} this. */
+    /** Returns a {@code POST} request. */
     public static FetchRequest post(String url, Object body) {
         return new FetchRequest(url, "POST", Map.of(), body, null);
     }
 
-    /** The same with one more header. */
+    /** Returns a copy with one more header. */
     public FetchRequest header(String name, String value) {
         var more = new LinkedHashMap<>(headers);
         more.put(name, value);
         return new FetchRequest(url, method, more, body, timeout);
     }
 
-    /** The same with less time, or more. */
+    /** Returns a copy with another timeout. */
     public FetchRequest within(Duration limit) {
         return new FetchRequest(url, method, headers, body, limit);
     }

@@ -7,27 +7,30 @@ import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An answer to {@code api.fetch}.
+ * The response to {@code api.fetch}.
  *
  * @param status the HTTP status
- * @param headers response headers, with small letters
- * @param body JSON where the answer was JSON, a text otherwise, null where it was empty
+ * @param headers the response headers, with lower-case names
+ * @param body the parsed JSON if the response was JSON, null if it was empty, and a string otherwise
  */
 public record Fetched(
         int status, Map<String, String> headers, @Nullable Object body) {
-    /** The body as a record; refused (KON-2422) when it does not fit. Members that the record does not have are dropped. */
+    /**
+     * Reads the body as a record, ignoring members that the record does not have. Refused (KON-2422) if the body does
+     * not fit.
+     */
     public <T> T as(Class<T> type) {
         return Run.current().read(body, type);
     }
 
-    /** The body as a list of records; refused (KON-2422) when it does not fit. */
+    /** Reads the body as a list of records. Refused (KON-2422) if it does not fit. */
     public <T> List<T> list(Class<T> element) {
         return Run.current().readAll(body, element);
     }
 
     /**
-     * The elements of the body, each to be read for itself, so that one that does not fit does not spoil the others; refused
-     * (KON-2422) when the body is no list.
+     * Splits the body into its elements, so that each can be read separately and one bad element does not spoil the
+     * others. Refused (KON-2422) if the body is not a list.
      */
     public List<Fetched> items() {
         if (!(body instanceof List<?> list)) {
@@ -37,7 +40,7 @@ public record Fetched(
         return list.stream().map(one -> new Fetched(status, headers, one)).toList();
     }
 
-    /** The body as text. */
+    /** Returns the body as a string, which is empty if there is no body. */
     public String text() {
         return body == null ? "" : String.valueOf(body);
     }

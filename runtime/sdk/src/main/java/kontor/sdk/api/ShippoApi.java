@@ -7,18 +7,20 @@ import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shippo: shipments, labels, tracking numbers. What Shippo or the carrier refuses comes as KON-4320, a shipment that nobody
- * carries as KON-4312, a parcel without weight or dimensions as KON-4313. Without a key a node in development has a sandbox;
- * one in production refuses (KON-4310).
+ * The client for Shippo: shipments, labels and tracking numbers.
+ *
+ * <p>A call is refused with KON-4320 if Shippo or the carrier rejects it, with KON-4312 if no carrier takes the
+ * shipment, and with KON-4313 if a parcel lacks its weight or dimensions. Without an API key, a node in development
+ * uses a sandbox, and a node in production refuses the call (KON-4310).
  */
 public final class ShippoApi {
     private static final String NAME = "shippo";
 
     /**
-     * A postal address; the names are Shippo's.
+     * A postal address, with Shippo's field names.
      *
-     * @param country in two letters
-     * @param phone needed on both sides where a shipment crosses a customs border
+     * @param country the two-letter code
+     * @param phone required for both parties if the shipment crosses a customs border
      */
     public record Address(
             String name,
@@ -29,17 +31,17 @@ public final class ShippoApi {
             String country,
             @Nullable String phone,
             @Nullable String email) {
-        /** An address for shipments that cross no customs border. */
+        /** Creates an address for shipments that cross no customs border. */
         public Address(String name, String street1, String city, @Nullable String state, String zip, String country) {
             this(name, street1, city, state, zip, country, null, null);
         }
 
-        /** The same with a phone number. */
+        /** Returns a copy with a phone number. */
         public Address withPhone(String number) {
             return new Address(name, street1, city, state, zip, country, number, email);
         }
 
-        /** The same with a mail address. */
+        /** Returns a copy with a mail address. */
         public Address withEmail(String address) {
             return new Address(name, street1, city, state, zip, country, phone, address);
         }
@@ -49,20 +51,20 @@ public final class ShippoApi {
      * A parcel.
      *
      * @param weight in kilograms
-     * @param dimensions length x width x height in centimetres, as {@code 10x10x5}
+     * @param dimensions length x width x height in centimetres, such as {@code 10x10x5}
      */
     public record Parcel(BigDecimal weight, String dimensions) {}
 
     /**
-     * What customs want to know of a shipment.
+     * The customs declaration of a shipment.
      *
-     * @param signer who answers for it
-     * @param items what is in it
-     * @param contents what kind of goods: {@code MERCHANDISE}, {@code RETURN_MERCHANDISE}, {@code GIFT}, {@code SAMPLE},
-     *     {@code DOCUMENTS}, {@code HUMANITARIAN_DONATION}, or a text of your own
-     * @param incoterm who pays the duties: {@code DDP} the sender, {@code DAP} or {@code DDU} the receiver; null for the
-     *     carrier's usual
-     * @param exportNumber the AES ITN that exports from the United States need above 2,500 dollars
+     * @param signer the person responsible for the declaration
+     * @param items the goods in the shipment
+     * @param contents the kind of goods: {@code MERCHANDISE}, {@code RETURN_MERCHANDISE}, {@code GIFT}, {@code SAMPLE},
+     *     {@code DOCUMENTS}, {@code HUMANITARIAN_DONATION}, or your own description
+     * @param incoterm the party that pays the duties: {@code DDP} for the sender, {@code DAP} or {@code DDU} for the
+     *     recipient; null for the carrier's default
+     * @param exportNumber the AES ITN, which exports from the United States require above 2,500 dollars
      */
     public record Customs(
             String signer,
@@ -70,22 +72,22 @@ public final class ShippoApi {
             String contents,
             @Nullable String incoterm,
             @Nullable String exportNumber) {
-        /** Goods that were sold. */
+        /** Creates a declaration for goods that were sold. */
         public Customs(String signer, List<CustomsItem> items) {
             this(signer, items, "MERCHANDISE", null, null);
         }
     }
 
     /**
-     * Goods of one kind.
+     * One line of a customs declaration: goods of one kind.
      *
-     * @param description as a customs officer understands it
-     * @param quantity how many
-     * @param weight of all of them, in kilograms
-     * @param value of all of them
-     * @param currency of the value
-     * @param origin the country in which they were made, in two letters
-     * @param tariffNumber the code of the Harmonized System, which most carriers want
+     * @param description a description that a customs officer understands
+     * @param quantity the number of units
+     * @param weight the total weight, in kilograms
+     * @param value the total value
+     * @param currency the currency of the value
+     * @param origin the two-letter code of the country of manufacture
+     * @param tariffNumber the Harmonized System code, which most carriers require
      */
     public record CustomsItem(
             String description,
@@ -97,16 +99,16 @@ public final class ShippoApi {
             @Nullable String tariffNumber) {}
 
     /**
-     * What is asked of a shipment.
+     * A request for a shipment.
      *
-     * @param customs where it crosses a customs border
+     * @param customs the declaration, if the shipment crosses a customs border
      */
     public record NewShipment(
             Address to,
             Address from,
             List<Parcel> parcels,
             @Nullable Customs customs) {
-        /** A shipment that crosses no customs border. */
+        /** Creates a request for a shipment that crosses no customs border. */
         public NewShipment(Address to, Address from, List<Parcel> parcels) {
             this(to, from, parcels, null);
         }
@@ -116,18 +118,18 @@ public final class ShippoApi {
      * The label of one parcel.
      *
      * @param trackingNumber the carrier's number
-     * @param url where the label is
+     * @param url the URL of the label
      */
     public record Label(String trackingNumber, @Nullable String url) {}
 
     /**
-     * A shipment with its labels bought.
+     * A shipment whose labels have been bought.
      *
      * @param id Shippo's id of the shipment
-     * @param trackingNumber the carrier's number, of the first parcel where there are several
+     * @param trackingNumber the carrier's number for the first parcel
      * @param carrier the carrier's name
-     * @param labelUrl where the first label is
-     * @param estimatedDelivery the day on which it should arrive, where the carrier says
+     * @param labelUrl the URL of the first label
+     * @param estimatedDelivery the expected day of arrival, if the carrier gives one
      * @param labels one for each parcel
      */
     public record Shipment(
@@ -137,12 +139,12 @@ public final class ShippoApi {
             @Nullable String labelUrl,
             @Nullable LocalDate estimatedDelivery,
             List<Label> labels) {
-        /** A shipment; one without a list of labels has one. */
+        /** Derives a single label from the tracking number and URL if the list of labels is missing or empty. */
         public Shipment {
             labels = allOr(labels, trackingNumber, labelUrl);
         }
 
-        /** A shipment of one parcel. */
+        /** Creates a shipment of one parcel. */
         public Shipment(
                 String id,
                 String trackingNumber,
@@ -158,14 +160,14 @@ public final class ShippoApi {
     }
 
     /**
-     * What is asked of a return label. It is the outbound carrier's, for no other one takes the parcel.
+     * A request for a return label. The label is for the outbound carrier, because no other carrier accepts the parcel.
      *
-     * @param trackingNumber of the shipment that went out
-     * @param from who sends it back: where the shipment went to
-     * @param to where it goes: where the shipment came from
-     * @param parcels what comes back
-     * @param carrier who carried the shipment; null to look it up among the newest labels
-     * @param customs where it crosses a customs border
+     * @param trackingNumber the tracking number of the outbound shipment
+     * @param from the sender of the return, who received the outbound shipment
+     * @param to the destination of the return, which is the origin of the outbound shipment
+     * @param parcels the parcels that are returned
+     * @param carrier the outbound carrier; null to look it up among the newest labels
+     * @param customs the declaration, if the return crosses a customs border
      */
     public record NewReturn(
             String trackingNumber,
@@ -174,43 +176,43 @@ public final class ShippoApi {
             List<Parcel> parcels,
             @Nullable String carrier,
             @Nullable Customs customs) {
-        /** A return within a country, of a shipment that went out lately. */
+        /** Creates a request for the domestic return of a recent shipment. */
         public NewReturn(String trackingNumber, Address from, Address to, List<Parcel> parcels) {
             this(trackingNumber, from, to, parcels, null, null);
         }
     }
 
     /**
-     * A label for what comes back.
+     * The labels of a return.
      *
      * @param id Shippo's id of the shipment
-     * @param trackingNumber the carrier's number, of the first parcel where there are several
-     * @param labelUrl where the first label is
+     * @param trackingNumber the carrier's number for the first parcel
+     * @param labelUrl the URL of the first label
      * @param labels one for each parcel
      */
     public record ReturnLabel(String id, String trackingNumber, String labelUrl, List<Label> labels) {
-        /** A return label; one without a list of labels is the only one. */
+        /** Derives a single label from the tracking number and URL if the list of labels is missing or empty. */
         public ReturnLabel {
             labels = allOr(labels, trackingNumber, labelUrl);
         }
 
-        /** A label for one parcel. */
+        /** Creates the return label of one parcel. */
         public ReturnLabel(String id, String trackingNumber, String labelUrl) {
             this(id, trackingNumber, labelUrl, List.of());
         }
     }
 
-    /** Makes a shipment and buys its cheapest labels, one for each parcel. */
+    /** Creates a shipment and buys its cheapest labels, one for each parcel. */
     public Shipment createShipment(NewShipment wanted) {
         return Run.current().call(NAME, "createShipment", wanted, Shipment.class);
     }
 
-    /** Makes a shipment within a customs border, and buys its cheapest labels. */
+    /** Creates a shipment that crosses no customs border, and buys its cheapest labels. */
     public Shipment createShipment(Address to, Address from, List<Parcel> parcels) {
         return createShipment(new NewShipment(to, from, parcels));
     }
 
-    /** Makes a label with which the receiver of a shipment sends it back. */
+    /** Creates a label with which the recipient of a shipment can return it. */
     public ReturnLabel createReturnLabel(NewReturn wanted) {
         return Run.current().call(NAME, "createReturnLabel", wanted, ReturnLabel.class);
     }

@@ -1,4 +1,7 @@
-/** Typed clients of the outside world, reached as {@code api.stripe}, {@code api.shippo}, {@code api.slack} and {@code api.fetch}. */
+/**
+ * Typed clients for external services, which rules reach as {@code api.stripe}, {@code api.shippo}, {@code api.slack}
+ * and {@code api.fetch}. Begin with {@link kontor.sdk.Api}.
+ */
 @NullMarked
 package kontor.sdk.api;
 

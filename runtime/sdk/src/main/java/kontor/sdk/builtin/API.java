@@ -14,18 +14,18 @@ import org.jspecify.annotations.Nullable;
 @Noun
 public interface API {
     /**
-     * A call of the API. Posted as an event with an account it counts as authenticated by whoever posted it; through
-     * {@code /api} the account comes from the token.
+     * A call to the API. For a call through {@code /api}, the account comes from the token. A call that is posted as an
+     * event with an account counts as authenticated by the client that posted it.
      *
-     * @param account whose call it is
+     * @param account the caller's account
      * @param endpoint the path that was called
-     * @param token the bearer token; replaced by a hash before anything is stored
+     * @param token the bearer token, which is replaced by a hash before anything is stored
      * @param method the HTTP method
      * @param path the path under {@code /api}
      * @param query the query parameters
      * @param headers the request headers, without credentials
      * @param body the request body
-     * @param raw its exact bytes; null without a body, and where they do not fit the message next to it
+     * @param raw the exact bytes of the body; null if there is no body, or if the message has no room for both forms
      */
     @Verb(value = "called", reply = Response.class)
     record Called(
@@ -38,7 +38,7 @@ public interface API {
             @Nullable Map<String, String> headers,
             @Nullable Object body,
             @Nullable RawBody raw) {
-        /** A call without the exact bytes of its body. */
+        /** Creates a call without the exact bytes of its body. */
         public Called(
                 @Nullable String account,
                 @Nullable String endpoint,
@@ -51,34 +51,34 @@ public interface API {
             this(account, endpoint, token, method, path, query, headers, body, null);
         }
 
-        /** The exact bytes of the body; none where {@link #raw} is null. */
+        /** Returns the exact bytes of the body, or an empty array if {@link #raw} is null. */
         public byte[] bytes() {
             return raw == null ? new byte[0] : raw.bytes();
         }
     }
 
     /**
-     * The answer to a call.
+     * The response to a call.
      *
      * @param status the HTTP status
-     * @param headers response headers
+     * @param headers the response headers
      * @param body the response body
      */
     record Response(
             int status,
             @Nullable Map<String, String> headers,
             @Nullable Object body) {
-        /** 200 with a body. */
+        /** Returns a 200 response with a body. */
         public static Response ok(@Nullable Object body) {
             return new Response(200, null, body);
         }
 
-        /** Another status with an error in words. */
+        /** Returns a response with a status and an error message. */
         public static Response error(int status, String error) {
             return new Response(status, null, Map.of("error", error));
         }
 
-        /** 401: there is no valid key or token. */
+        /** Returns a 401 response, for a call without a valid key or token. */
         public static Response unauthorized() {
             return new Response(
                     401,
@@ -86,12 +86,12 @@ public interface API {
                     Map.of("error", "a valid key is needed: Authorization: Bearer <key>"));
         }
 
-        /** 429 with {@code Retry-After} in seconds. */
+        /** Returns a 429 response with {@code Retry-After} in seconds. */
         public static Response tooManyRequests(Allowance allowance) {
             return new Response(429, headers(allowance), Map.of("error", "Rate limit exceeded"));
         }
 
-        /** The same response with headers that tell what may still be asked. */
+        /** Returns a copy with the rate-limit headers of an allowance. */
         public Response with(Allowance allowance) {
             var all = new LinkedHashMap<String, String>();
             if (headers != null) {
@@ -115,9 +115,9 @@ public interface API {
     }
 
     /**
-     * Makes a key for an account.
+     * Generates an API key for an account.
      *
-     * @param account whose key it is
+     * @param account the account that owns the key
      */
     @Verb(value = "generateKey", reply = KeyIssued.class)
     record GenerateKey(String account) {}
@@ -126,7 +126,7 @@ public interface API {
      * A new key.
      *
      * @param id the key's id
-     * @param key the key; only whoever waits for this answer sees it
+     * @param key the key, which only the caller that waits for this answer sees
      */
     record KeyIssued(String id, @Secret @Nullable String key) {}
 }

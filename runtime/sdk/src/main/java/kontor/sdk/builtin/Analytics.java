@@ -6,27 +6,27 @@ import kontor.sdk.Noun;
 import kontor.sdk.Verb;
 import org.jspecify.annotations.Nullable;
 
-/** What happened, for later questions: {@code send($.Analytics.track, Track.of("conversion", account.id()))}. */
+/** Records events for later analysis: {@code send($.Analytics.track, Track.of("conversion", account.id()))}. */
 @Noun
 public interface Analytics {
     /**
-     * Notes that something happened; it becomes an {@link Event}.
+     * Records that something happened, as an {@link Event}.
      *
-     * @param event what happened, as {@code conversion}
-     * @param account whose it is
-     * @param data anything else
+     * @param event the kind of event, such as {@code conversion}
+     * @param account the account concerned
+     * @param data further details
      */
     @Verb(value = "track", action = true)
     record Track(
             String event,
             @Nullable String account,
             @Nullable Map<String, Object> data) {
-        /** Something that happened to an account. */
+        /** Returns an event of an account. */
         public static Track of(String event, String account) {
             return new Track(event, account, null);
         }
 
-        /** The same with one more value. */
+        /** Returns a copy with one more value in its data. */
         public Track with(String name, Object value) {
             var more = new LinkedHashMap<String, Object>();
             if (data != null) {

@@ -6,20 +6,20 @@ import kontor.sdk.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An outbound message and what became of it. With no server configured for its channel it is {@code held}.
+ * An outbound message and its state. It is {@code held} if no server is configured for its channel.
  *
- * @param id the id, derived from the message that asked for it
+ * @param id the id, derived from the message that requested the delivery
  * @param channel {@code email} or {@code slack}
- * @param to the address, or the channel's name
- * @param template the template it was made from
- * @param subject the subject line, null for Slack
+ * @param to the mail address, or the name of the Slack channel
+ * @param template the template that it was rendered from
+ * @param subject the subject line; null for Slack
  * @param body the text
- * @param html the HTML part of a mail, where its template has one
- * @param state where it stands
- * @param attempts how often it was handed to the server
- * @param error what the server said last, where it failed
- * @param cause the id of the message that asked for it
- * @param unsubscribe where one click ends such mails, null where the mail names no such address
+ * @param html the HTML part of a mail, if its template has one
+ * @param state the state of the delivery
+ * @param attempts the number of attempts to hand it to the server
+ * @param error the server's last error, if an attempt failed
+ * @param cause the id of the message that requested the delivery
+ * @param unsubscribe the URL for one-click unsubscription; null if the mail has none
  */
 @Noun
 public record Delivery(
@@ -35,7 +35,7 @@ public record Delivery(
         @Nullable String error,
         @Nullable String cause,
         @Nullable String unsubscribe) {
-    /** A delivery without an address to unsubscribe at. */
+    /** Creates a delivery without an unsubscribe URL. */
     public Delivery(
             String id,
             String channel,
@@ -51,23 +51,23 @@ public record Delivery(
         this(id, channel, to, template, subject, body, html, state, attempts, error, cause, null);
     }
 
-    /** Where a delivery stands. */
+    /** The state of a delivery. */
     public enum State {
         /** No server is configured for its channel. */
         HELD,
-        /** On its way: handed over, or waiting for the next try. */
+        /** The delivery is being handed over, or is waiting for a retry. */
         QUEUED,
-        /** The server has taken it. */
+        /** The server has accepted it. */
         SENT,
-        /** The server has refused it for good, or has not taken it for five days. */
+        /** The server has rejected it permanently, or has not accepted it within five days. */
         FAILED
     }
 
     /**
-     * Sends at once what is held, waits for its next try, or has failed: {@code Delivery.release} with {@code {}} sends all
-     * of these, once a server is configured or back.
+     * Immediately sends a delivery that is held, is waiting for a retry, or has failed. Post {@code Delivery.release}
+     * with {@code {}} to send all of them, once a server is configured or available again.
      *
-     * @param id the delivery to send; all that have not been sent where it is null
+     * @param id the delivery to send; null for all that have not been sent
      */
     @Verb(action = true)
     public record Release(@Nullable String id) {}

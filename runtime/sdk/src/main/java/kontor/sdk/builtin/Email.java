@@ -7,18 +7,18 @@ import kontor.sdk.Noun;
 import kontor.sdk.Verb;
 import org.jspecify.annotations.Nullable;
 
-/** Mail to people: {@code send($.Email.send, Mail.to(customer.email(), "welcome", customer, account))}. */
+/** Sends mail: {@code send($.Email.send, Mail.to(customer.email(), "welcome", customer, account))}. */
 @Noun
 public interface Email {
     /**
-     * A mail to send. What becomes of it is told by the {@link Delivery} that it makes.
+     * A mail to send. Its progress is tracked in a {@link Delivery}.
      *
-     * @param to the recipient's address, null where it goes to an audience
-     * @param audience everybody who gets it, one mail each
-     * @param template the template that renders subject and body, where they are not given
+     * @param to the recipient's address; null for a mail to an audience
+     * @param audience the recipients, who get one mail each
+     * @param template the template that renders the subject and body, unless they are given
      * @param subject the subject line
      * @param body the text
-     * @param data what the template may use, by name
+     * @param data the values that the template can use, by name
      */
     @Verb(value = "send", action = true)
     record Mail(
@@ -30,32 +30,37 @@ public interface Email {
             @Nullable Map<String, Object> data) {
         private static final String LIST_UNSUBSCRIBE = "listUnsubscribe";
 
-        /** A mail from a template; each record is in its data under its name with a small first letter. */
+        /**
+         * Returns a mail from a template. The template sees each record under its class name with a lower-case first
+         * letter.
+         */
         public static Mail to(String address, String template, Object... records) {
             return new Mail(address, null, template, null, null, data(records));
         }
 
-        /** A mail from a template to everybody of an audience, one mail each; the row is in its data as {@code person}. */
+        /**
+         * Returns a mail from a template to each member of an audience. The template sees the member as {@code person}.
+         */
         public static Mail to(Audience<?> audience, String template, Object... records) {
             return new Mail(null, audience.query(), template, null, null, data(records));
         }
 
-        /** A mail as it is written here. */
+        /** Returns a mail with the given subject and body. */
         public static Mail text(String address, String subject, String body) {
             return new Mail(address, null, null, subject, body, null);
         }
 
-        /** A mail as it is written here, to everybody of an audience. */
+        /** Returns a mail with the given subject and body to each member of an audience. */
         public static Mail text(Audience<?> audience, String subject, String body) {
             return new Mail(null, audience.query(), null, subject, body, null);
         }
 
-        /** The same mail to one address instead. */
+        /** Returns a copy that goes to this one address instead. */
         public Mail to(String address) {
             return new Mail(address, null, template, subject, body, data);
         }
 
-        /** The same mail with one more value for the template. */
+        /** Returns a copy with one more value for the template. */
         public Mail with(String name, Object value) {
             var more = new LinkedHashMap<String, Object>();
             if (data != null) {
@@ -66,17 +71,19 @@ public interface Email {
         }
 
         /**
-         * The same mail with an address at which one click ends such mails, as large mail providers demand of newsletters: the
-         * reader's mail program shows a button and posts {@code List-Unsubscribe=One-Click} there (RFC 8058). In a mail to an
-         * audience {@code {id}} stands for the person's id. Templates see the address as {@code listUnsubscribe}.
+         * Returns a copy with a URL for one-click unsubscription, which large mail providers require of newsletters.
+         * The reader's mail client shows a button that posts {@code List-Unsubscribe=One-Click} to the URL (RFC 8058).
          *
-         * @param url begins with {@code https://}, and takes a POST from whoever knows it
+         * <p>In a mail to an audience, {@code {id}} in the URL is replaced by the person's id. Templates see the URL as
+         * {@code listUnsubscribe}.
+         *
+         * @param url an {@code https://} URL that accepts a POST from anyone who knows it
          */
         public Mail unsubscribe(String url) {
             return with(LIST_UNSUBSCRIBE, url);
         }
 
-        /** The address at which one click ends such mails, null where there is none. */
+        /** Returns the URL for one-click unsubscription, or null if there is none. */
         public @Nullable String unsubscribe() {
             var url = data == null ? null : data.get(LIST_UNSUBSCRIBE);
             return url == null ? null : url.toString();

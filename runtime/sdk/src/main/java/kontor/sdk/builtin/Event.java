@@ -7,13 +7,13 @@ import kontor.sdk.Noun;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that happened, noted by {@code Analytics.track}.
+ * An event that was recorded by {@code Analytics.track}.
  *
  * @param id the id
- * @param type what happened
- * @param account whose it is
- * @param timestamp when
- * @param data anything else
+ * @param type the kind of event
+ * @param account the account concerned
+ * @param timestamp the time of the event
+ * @param data further details
  */
 @Noun(fact = true)
 public record Event(

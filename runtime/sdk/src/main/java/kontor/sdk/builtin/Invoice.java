@@ -9,14 +9,14 @@ import kontor.sdk.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an account owes.
+ * An amount that an account owes.
  *
- * @param id the id: {@code <account>:<period>} where there is a period
- * @param account who owes
- * @param amount the sum of the items, two decimal digits
- * @param items what for
- * @param status where it stands
- * @param period what time it bills, as {@code 2026-11}
+ * @param id the id, which is {@code <account>:<period>} if there is a period
+ * @param account the account that is billed
+ * @param amount the sum of the items, with two decimal places
+ * @param items the lines of the invoice
+ * @param status the status of the invoice
+ * @param period the billing period, such as {@code 2026-11}
  */
 @Noun
 public record Invoice(
@@ -26,7 +26,7 @@ public record Invoice(
         List<Item> items,
         @Indexed Status status,
         @Nullable String period) {
-    /** Where an invoice stands. */
+    /** The status of an invoice. */
     public enum Status {
         OPEN,
         PAID,
@@ -34,23 +34,24 @@ public record Invoice(
     }
 
     /**
-     * One line.
+     * One line of an invoice.
      *
-     * @param description what for
-     * @param amount how much, two decimal digits
-     * @param units how many, where it is counted
+     * @param description the goods or service billed
+     * @param amount the amount, with two decimal places
+     * @param units the number of units, if they are counted
      */
     public record Item(
             String description, BigDecimal amount, @Nullable Long units) {}
 
     /**
-     * Makes an invoice in euros. Amounts may have more than two digits: the total is rounded half up, and the items so that they
-     * add up to it. An amount that is not the sum of the items is refused.
+     * Creates an invoice in euros. Amounts may have more than two decimal places: the total is rounded half up, and the
+     * items are rounded so that they add up to it. An amount that is not the sum of the items is refused.
      *
-     * @param account who owes
-     * @param amount the sum
-     * @param items what for
-     * @param period what time it bills, without a colon; a second invoice of the same account and period is the first one
+     * @param account the account that is billed
+     * @param amount the total
+     * @param items the lines of the invoice
+     * @param period the billing period, without a colon; a second request for the same account and period returns the
+     *     first invoice
      */
     @Verb(value = "create", reply = Invoice.class)
     public record Create(

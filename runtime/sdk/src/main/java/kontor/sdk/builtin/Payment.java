@@ -8,19 +8,20 @@ import kontor.sdk.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A payment of an invoice or an order, in euros. With no payment provider configured it stays {@code due}, and its error
- * says so; it is tried again when it is charged again. One that the provider has not decided yet, as a bank's debit, is
- * {@code due} with an intent: {@code $.Payment.pending} tells of it, and {@code succeeded} or {@code failed} follows within
- * days.
+ * The payment of an invoice or an order, in euros.
  *
- * @param id the id: the invoice's or the order's, so that one is charged once
- * @param account who pays
+ * <p>If no payment provider is configured, the payment stays {@code due} and its error says so; charging it again
+ * retries it. A payment that the provider has not decided yet, such as a direct debit, is {@code due} and has an
+ * intent. {@code $.Payment.pending} reports it, and {@code succeeded} or {@code failed} follows within days.
+ *
+ * @param id the id of the invoice or order, so that each is charged once
+ * @param account the payer
  * @param invoice the invoice that is paid
  * @param order the order that is paid
- * @param amount how much, two decimal digits
- * @param status where it stands
- * @param intent the provider's id of it
- * @param error what the provider said, where it was declined, or why it is still due
+ * @param amount the amount, with two decimal places
+ * @param status the status of the payment
+ * @param intent the provider's id of the payment
+ * @param error the provider's reason for declining it, or the reason why it is still due
  */
 @Noun(verbs = {"succeeded", "failed", "pending"})
 public record Payment(
@@ -32,7 +33,7 @@ public record Payment(
         @Indexed Status status,
         @Nullable String intent,
         @Nullable String error) {
-    /** Where a payment stands. */
+    /** The status of a payment. */
     public enum Status {
         DUE,
         SUCCEEDED,
@@ -48,11 +49,11 @@ public record Payment(
     public record Charge(@Subject String invoice) {}
 
     /**
-     * Takes the money for an order. What came of it is told by {@code $.Payment.succeeded} or {@code $.Payment.failed}.
+     * Collects the payment for an order. {@code $.Payment.succeeded} or {@code $.Payment.failed} reports the result.
      *
      * @param order the order's id
-     * @param customer who pays
-     * @param amount how much
+     * @param customer the payer
+     * @param amount the amount to charge
      */
     @Verb(value = "process", action = true)
     public record Process(@Subject String order, String customer, BigDecimal amount) {}

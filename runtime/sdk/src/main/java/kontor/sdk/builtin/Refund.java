@@ -8,16 +8,18 @@ import kontor.sdk.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Money given back, never more than was paid. With no payment provider configured it stays {@code due}, and its error says
- * so; it is tried again when it is asked for again. One that the provider has taken but not carried out yet is {@code due}
- * with a reference: {@code $.Refund.pending} tells of it, and it is {@code succeeded} or {@code refused} within days.
+ * A refund, which never exceeds the amount paid.
  *
- * @param id the id: of what it is for, as a return, so that it is given back once
- * @param order the order whose payment is given back
- * @param amount how much, two decimal digits
- * @param status where it stands
- * @param reference the provider's id of it
- * @param error why it was refused, or is still due
+ * <p>If no payment provider is configured, the refund stays {@code due} and its error says so; requesting it again
+ * retries it. A refund that the provider has accepted but not yet carried out is {@code due} and has a reference.
+ * {@code $.Refund.pending} reports it, and it becomes {@code succeeded} or {@code refused} within days.
+ *
+ * @param id the id of the thing refunded, such as a return, so that it is refunded once
+ * @param order the order whose payment is refunded
+ * @param amount the amount, with two decimal places
+ * @param status the status of the refund
+ * @param reference the provider's id of the refund
+ * @param error the reason why it was refused or is still due
  */
 @Noun(verbs = "pending")
 public record Refund(
@@ -27,7 +29,7 @@ public record Refund(
         @Indexed Status status,
         @Nullable String reference,
         @Nullable String error) {
-    /** Where a refund stands. */
+    /** The status of a refund. */
     public enum Status {
         DUE,
         SUCCEEDED,
@@ -35,11 +37,11 @@ public record Refund(
     }
 
     /**
-     * Gives back the payment of an order, in whole or in part.
+     * Refunds the payment of an order, in whole or in part.
      *
-     * @param id what it is for, as a return's id; the order's where it is null
-     * @param order the order
-     * @param amount how much
+     * @param id the id of the thing refunded, such as a return; null for the order's id
+     * @param order the order's id
+     * @param amount the amount to refund
      */
     @Verb(value = "process", action = true)
     public record Process(@Nullable String id, @Subject String order, BigDecimal amount) {}

@@ -10,20 +10,20 @@ import kontor.sdk.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A person's turn. A rule makes it with {@code user.decide(...)} and waits; the person answers with
- * {@code POST /db/Task/{id}/complete}.
+ * A decision that is assigned to a person. A rule creates it with {@code user.decide(...)} and waits; the person
+ * answers with {@code POST /db/Task/{id}/complete}.
  *
  * @param id the id
- * @param kind what sort of decision it is, as {@code moderation}
- * @param title what is to be decided, in words
- * @param about what it is about, as {@code Content/c-1}
- * @param assignee the mail address of whoever is asked
- * @param state where it stands
- * @param outcomes the answers there are; any where it is null
+ * @param kind the category of the decision, such as {@code moderation}
+ * @param title the matter to be decided, in plain words
+ * @param about the entity concerned, such as {@code Content/c-1}
+ * @param assignee the mail address of the person who is asked
+ * @param state the state of the task
+ * @param outcomes the possible answers; null if any answer is allowed
  * @param outcome the answer
- * @param reason why
- * @param data what a person needs to decide
- * @param due by when; it expires then
+ * @param reason the reason for the answer
+ * @param data the information that the person needs to decide
+ * @param due the deadline, at which the task expires
  */
 @Noun
 public record Task(
@@ -38,10 +38,10 @@ public record Task(
         @Nullable String reason,
         @Nullable Map<String, Object> data,
         @Indexed @Nullable Instant due) {
-    /** The outcome of a task that nobody answered in time. */
+    /** The outcome of a task that was not answered in time. */
     public static final String EXPIRED = "expired";
 
-    /** Where a task stands. */
+    /** The state of a task. */
     public enum State {
         OPEN,
         COMPLETED,
@@ -49,11 +49,11 @@ public record Task(
     }
 
     /**
-     * Answers a task; refused when it is not open any more, or the outcome is none of its own.
+     * Answers a task. Refused if the task is no longer open, or does not allow the outcome.
      *
-     * @param id the task
-     * @param outcome the answer, as {@code approved}
-     * @param reason why
+     * @param id the task's id
+     * @param outcome the answer, such as {@code approved}
+     * @param reason the reason for the answer
      */
     @Verb(value = "complete", reply = Task.class)
     public record Complete(
@@ -62,9 +62,9 @@ public record Task(
     /**
      * A task was answered, or has expired.
      *
-     * @param id the task
+     * @param id the task's id
      * @param outcome the answer
-     * @param reason why
+     * @param reason the reason for the answer
      */
     @Verb("completed")
     public record Completed(

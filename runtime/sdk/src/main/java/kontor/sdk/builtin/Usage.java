@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
  * One use of something that is counted or billed.
  *
  * @param id the id
- * @param account who used it
- * @param endpoint what was used
- * @param timestamp when
- * @param units how much
+ * @param account the account that used it
+ * @param endpoint the endpoint that was used
+ * @param timestamp the time of use
+ * @param units the number of units used
  */
 @Noun(fact = true)
 public record Usage(
@@ -23,11 +23,11 @@ public record Usage(
         @Indexed Instant timestamp,
         long units) {
     /**
-     * Notes one use.
+     * Records one use.
      *
-     * @param account who used it
-     * @param endpoint what was used
-     * @param timestamp when; the run's time where it is not given
+     * @param account the account that used the endpoint
+     * @param endpoint the endpoint that was used
+     * @param timestamp the time of use; null for the run's time
      */
     @Verb(value = "track", action = true)
     public record Track(

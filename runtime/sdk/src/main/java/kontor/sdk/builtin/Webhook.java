@@ -9,16 +9,16 @@ import kontor.sdk.Verb;
 import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
 
-/** Webhooks of providers: a verified {@code POST /webhooks/{name}} becomes {@code $.Webhook.received}. */
+/** Webhooks from providers: a verified {@code POST /webhooks/{name}} becomes {@code $.Webhook.received}. */
 @Noun
 public interface Webhook {
     /**
      * A webhook whose signature is valid. It cannot be posted as an event.
      *
-     * @param name its name in the configuration, as {@code stripe}
-     * @param id the provider's id of the event; a hash of the signed content where the provider sends none
-     * @param type the provider's name of the event, as {@code invoice.paid}; null where it sends none
-     * @param headers the request headers in lower case, without credentials
+     * @param name its name in the configuration, such as {@code stripe}
+     * @param id the provider's id of the event, or a hash of the signed content if the provider sends no id
+     * @param type the provider's name of the event, such as {@code invoice.paid}; null if it sends none
+     * @param headers the request headers, with lower-case names and without credentials
      * @param body the parsed JSON or the fields of a form; null for any other body
      * @param raw the exact bytes of the body
      */
@@ -30,37 +30,43 @@ public interface Webhook {
             Map<String, String> headers,
             @Nullable Object body,
             RawBody raw) {
-        /** A webhook for a rehearsal, without headers and bytes. */
+        /** Returns a webhook without headers or bytes, for a rehearsal. */
         public static Received of(String name, String id, @Nullable String type, @Nullable Object body) {
             return new Received(name, id, type, Map.of(), body, RawBody.of(new byte[0]));
         }
 
-        /** Whether the provider calls the event so. */
+        /** Returns whether this is the provider's name of the event. */
         public boolean is(String wanted) {
             return wanted.equals(type);
         }
 
-        /** The exact bytes of the body. */
+        /** Returns the exact bytes of the body. */
         public byte[] bytes() {
             return raw.bytes();
         }
 
-        /** A header by its name in any case; null where it is absent. */
+        /** Returns a header, ignoring the case of its name, or null if it is absent. */
         public @Nullable String header(String header) {
             return headers.get(header.toLowerCase(Locale.ROOT));
         }
 
-        /** The body as a record; refused (KON-2422) when it does not fit. Members that the record lacks are dropped. */
+        /**
+         * Reads the body as a record, ignoring members that the record does not have. Refused (KON-2422) if the body
+         * does not fit.
+         */
         public <T> T as(Class<T> record) {
             return as("", record);
         }
 
-        /** The same for the part of the body at a JSON pointer, as {@code /data/object}. */
+        /** Like {@link #as(Class)}, for the part of the body at a JSON pointer such as {@code /data/object}. */
         public <T> T as(String pointer, Class<T> record) {
             return Run.current().read(at(pointer), record);
         }
 
-        /** The part of the body at a JSON pointer: a map, list, text, number or boolean; null where there is none. */
+        /**
+         * Returns the part of the body at a JSON pointer: a map, list, string, number or boolean, or null if there is
+         * none.
+         */
         public @Nullable Object at(String pointer) {
             if (!pointer.isEmpty() && !pointer.startsWith("/")) {
                 throw new IllegalArgumentException(

@@ -6,18 +6,18 @@ import kontor.sdk.Noun;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One event on its way to one subscription. The event's data stays in the message log.
+ * The delivery of one event to one subscription. The event's data stays in the message log.
  *
- * @param id the queue's id and the number in it
+ * @param id the queue's id and the delivery's number in that queue
  * @param subscription the subscription
  * @param event the id of the event
  * @param source the source of the event
  * @param type the type of the event
- * @param state where it stands
- * @param attempts how often it was posted
- * @param status the HTTP status of the last answer
- * @param error why the last attempt failed
- * @param nextAttempt when it is retried
+ * @param state the state of the delivery
+ * @param attempts the number of times that it was posted
+ * @param status the HTTP status of the last response
+ * @param error the reason why the last attempt failed
+ * @param nextAttempt the time of the next retry
  */
 @Noun
 public record WebhookDelivery(
@@ -31,15 +31,15 @@ public record WebhookDelivery(
         @Nullable Integer status,
         @Nullable String error,
         @Nullable Instant nextAttempt) {
-    /** Where a delivery stands. */
+    /** The state of a delivery. */
     public enum State {
-        /** It waits for its turn. */
+        /** The delivery is waiting for its turn. */
         QUEUED,
         /** An attempt has failed; the rest of its queue waits behind it. */
         RETRYING,
-        /** The partner has answered with 2xx. */
+        /** The partner has responded with 2xx. */
         SENT,
-        /** An operator has given it up, or deleted its subscription. */
+        /** An operator has skipped it, or deleted its subscription. */
         SKIPPED,
         /** Its event was deleted from the message log before it could be sent. */
         EXPIRED

@@ -10,19 +10,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the subscription's id and the queue's number
  * @param subscription the subscription
- * @param added how many deliveries it has ever had
- * @param waiting how many of them, at its end, are not finished
+ * @param added the number of deliveries ever added to it
+ * @param waiting the number of unfinished deliveries, which are the last ones added
  */
 @Noun
 public record WebhookQueue(String id, String subscription, long added, long waiting) {
     /**
-     * Attempts the first waiting delivery. A message whose number or attempts do not fit any more is ignored.
+     * Attempts the first waiting delivery. A message whose number or attempts are out of date is ignored.
      *
      * @param id the queue
-     * @param number the delivery that is meant; null for whichever is first
-     * @param attempts the attempts that it has had; null for any number
-     * @param since since when it has been attempted; null before the first attempt
-     * @param skip whether it is given up instead
+     * @param number the number of the intended delivery; null for whichever is first
+     * @param attempts the number of attempts that it has had; null for any number
+     * @param since the time of its first attempt; null before that attempt
+     * @param skip whether to skip the delivery instead
      */
     @Verb(action = true)
     public record Deliver(

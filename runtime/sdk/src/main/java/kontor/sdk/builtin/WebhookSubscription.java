@@ -9,18 +9,18 @@ import kontor.sdk.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A partner's address that gets the business's events as signed webhooks. It is changed at {@code /subscriptions}; its secret is
- * kept apart.
+ * A partner's URL that receives the business's events as signed webhooks. It is managed at {@code /subscriptions}, and
+ * its secret is stored separately.
  *
  * @param id the id
- * @param url where the events are posted
- * @param events their types, as {@code Order.created}, {@code Order.*} or {@code *}
+ * @param url the URL to which events are posted
+ * @param events the event types, such as {@code Order.created}, {@code Order.*} or {@code *}
  * @param description a note for operators
- * @param queues over how many queues the subjects are spread; each has one request under way at most
+ * @param queues the number of queues over which subjects are spread; each has at most one request in flight
  * @param state whether events are sent or only queued
- * @param reason why it was paused, where the node has paused it
- * @param replays how many replays are still reading the message log
- * @param rotatedAt when its secret was last replaced
+ * @param reason the reason why it is paused, if the node paused it
+ * @param replays the number of replays that are still reading the message log
+ * @param rotatedAt the time at which its secret was last replaced
  */
 @Noun
 public record WebhookSubscription(
@@ -36,11 +36,11 @@ public record WebhookSubscription(
     /** Whether events are sent. */
     public enum State {
         ACTIVE,
-        /** Events are queued, and sent when it is resumed. */
+        /** Events are queued, and are sent when the subscription is resumed. */
         PAUSED
     }
 
-    /** What is done with a subscription. */
+    /** An operation on a subscription. */
     public enum Operation {
         CREATE,
         CHANGE,
@@ -53,15 +53,15 @@ public record WebhookSubscription(
     }
 
     /**
-     * A call of {@code /subscriptions}.
+     * A request to {@code /subscriptions}.
      *
      * @param id the subscription
-     * @param operation what is done
+     * @param operation the operation to carry out
      * @param url for {@code create} and {@code change}
      * @param events for {@code create} and {@code change}
      * @param description for {@code create} and {@code change}
      * @param queues for {@code create}
-     * @param overlap for {@code rotate}: how long the old secret signs, too
+     * @param overlap for {@code rotate}: the time for which the old secret also signs
      * @param since for {@code replay}
      * @param delivery for {@code skip}
      */
@@ -78,10 +78,10 @@ public record WebhookSubscription(
             @Nullable String delivery) {}
 
     /**
-     * The next page of a replay.
+     * Queues the next page of a replay.
      *
      * @param id the subscription
-     * @param since from when on events are sent again
+     * @param since the time from which events are sent again
      * @param after the position in the message log that has been reached; null on the first page
      * @param end the position at which the replay ends; null on the first page
      */

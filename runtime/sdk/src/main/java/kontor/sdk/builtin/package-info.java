@@ -1,4 +1,7 @@
-/** The words every business has without writing them: mail, deliveries, invoices, payments, API keys. */
+/**
+ * The words that every business has without declaring them: mail, deliveries, invoices, payments and API keys. Begin
+ * with {@link kontor.sdk.builtin.Email}.
+ */
 @NullMarked
 @Vocabulary
 package kontor.sdk.builtin;

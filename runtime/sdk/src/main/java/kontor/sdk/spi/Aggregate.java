@@ -1,6 +1,6 @@
 package kontor.sdk.spi;
 
-/** What is made of many values. */
+/** An aggregate function. */
 public enum Aggregate {
     SUM,
     MIN,

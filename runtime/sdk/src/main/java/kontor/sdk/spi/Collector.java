@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.function.Supplier;
 import kontor.sdk.Rule;
 
-/** Notes each rule that is made while a business is constructed, so that one not kept in a field is found. */
+/** Collects the rules that are created while a business is constructed, to detect any that no field holds. */
 public final class Collector {
     private static final ScopedValue<List<Rule>> MADE = ScopedValue.newInstance();
 
     private Collector() {}
 
-    /** What was constructed, and the rules that were made meanwhile, in order. */
+    /** A constructed value, and the rules that were created during its construction, in order. */
     public record Collected<T>(T value, List<Rule> made) {}
 
-    /** Constructs something and collects the rules that are made meanwhile. */
+    /** Constructs a value and collects the rules that are created in the process. */
     public static <T> Collected<T> collecting(Supplier<T> construct) {
         var made = new ArrayList<Rule>();
         var value = ScopedValue.where(MADE, made).call(construct::get);

@@ -33,12 +33,12 @@ import kontor.sdk.words.Verb;
 import kontor.sdk.words.Where;
 import org.jspecify.annotations.Nullable;
 
-/** The run in which a rule's body finds itself: every verb of the language ends here as a recorded step. */
+/** The run that executes a rule's body. Every verb of the language arrives here and becomes a recorded step. */
 public interface Run {
-    /** The run of the current thread, bound while a rule's body is at work. */
+    /** The run of the current thread, bound while a rule's body executes. */
     ScopedValue<Run> CURRENT = ScopedValue.newInstance();
 
-    /** The run of the current thread. */
+    /** Returns the run of the current thread. Refused (KON-1101) outside a rule's body. */
     static Run current() {
         if (!CURRENT.isBound()) {
             throw new KontorException(
@@ -49,34 +49,36 @@ public interface Run {
         return CURRENT.get();
     }
 
-    /** The run's id. */
+    /** Returns the run's id. */
     String id();
 
-    /** The id of the message that started the run. */
+    /** Returns the id of the message that started the run. */
     String message();
 
-    /** The run's own time; the same on every replay. */
+    /** Returns the run's own time, which is the same on every replay. */
     Instant now();
 
-    /** So much later by a zone's calendar; recorded, because the zone's rules may have changed when it is replayed. */
+    /**
+     * Adds a period in a zone's calendar. The result is recorded, because the zone's rules may change before a replay.
+     */
     Instant after(Instant start, Period length, ZoneId zone);
 
-    /** A new id; the same on every replay. */
+    /** Returns a new id, which is the same on every replay. */
     String newId();
 
-    /** A source of chance; the same on every replay. */
+    /** Returns a random generator that yields the same values on every replay. */
     RandomGenerator random();
 
     <P> Receipt send(Verb<P> verb, P payload, @Nullable Instant at);
 
     <P, R> R ask(Command<P, R> command, P payload);
 
-    /** Carries out the action: refused at once when no rule does so. */
+    /** Sends an action. Refused immediately if no rule carries it out. */
     <P> Receipt act(Action<P> action, P payload, @Nullable Instant at);
 
     void sleep(Instant until);
 
-    /** Sleeps for a duration that counts from this step. */
+    /** Sleeps for a duration, counted from this step. */
     default void sleep(Duration duration) {
         sleep(now().plus(duration));
     }
@@ -87,7 +89,9 @@ public interface Run {
     <P> Optional<P> next(
             Event<P> event, List<Condition<?>> conditions, @Nullable Test<P> test, @Nullable Duration timeout);
 
-    /** Waits for an event or an edge; empty after the timeout, or after a message that ends the wait early. */
+    /**
+     * Waits for an event or a trigger. Returns empty if the wait times out, or if a message of {@code unless} ends it.
+     */
     default <P> Optional<P> next(
             Awaitable<P> event,
             List<Condition<?>> conditions,
@@ -97,12 +101,12 @@ public interface Run {
         throw new UnsupportedOperationException(getClass().getName() + " waits for single events only");
     }
 
-    /** Returns whether it slept to the end. */
+    /** Sleeps until an instant, unless a message ends the sleep. Returns true if the run slept to the end. */
     default boolean sleep(Instant until, Unless unless) {
         throw new UnsupportedOperationException(getClass().getName() + " cannot end a sleep early");
     }
 
-    /** The same for a duration that counts from this step. */
+    /** Like {@link #sleep(Instant, Unless)}, for a duration counted from this step. */
     default boolean sleep(Duration duration, Unless unless) {
         return sleep(now().plus(duration), unless);
     }
@@ -134,15 +138,15 @@ public interface Run {
 
     <E> void each(Noun<E> noun, Where<E> where, Body<E> body);
 
-    /** Calls the outside world through a connector; at least once, with the same idempotency key each time. */
+    /** Calls an external service through a connector, at least once and with the same idempotency key each time. */
     <T> T call(String connector, String operation, Object request, Class<T> reply);
 
-    // --- models, and finding by meaning
+    // --- language models and semantic search
 
-    /** Asks a model for a value of the type (a record, or {@code String} for a text). */
+    /** Asks a model for a value of the type: a record, or {@code String} for plain text. */
     <T> T generate(String prompt, Class<T> type, @Nullable String model, int maxTokens);
 
-    /** The meaning of a text. */
+    /** Returns the embedding of a text. */
     Embedding embed(String text);
 
     <E> List<Found<E>> search(Noun<E> noun, Embedding embedding, Where<E> where, int limit);
@@ -159,20 +163,23 @@ public interface Run {
 
     Allowance within(Rate rate, String key);
 
-    /** Registers what makes up for the steps so far, should the run fail for good. */
+    /** Registers a compensation for the steps so far, in case the run fails permanently. */
     void undo(Task compensation);
 
     // --- values
 
-    /** A JSON value (maps, lists, texts, numbers) as a value of the type; members that a record does not have are dropped. */
+    /**
+     * Converts a JSON value (maps, lists, strings, numbers) to the type. Members that a record does not have are
+     * dropped.
+     */
     <T> T read(@Nullable Object json, Class<T> type);
 
-    /** A JSON list as values of the type. */
+    /** Converts a JSON list to values of the type. */
     <T> List<T> readAll(@Nullable Object json, Class<T> element);
 
-    /** A condition as it is written in {@code GET /db/{Noun}?where=}. */
+    /** Returns a condition in the syntax of {@code GET /db/{Noun}?where=}. */
     <E> Map<String, Object> filter(Noun<E> noun, Where<E> where);
 
-    /** Starts a child run for every entity of a noun known by name; the body is given the entity as JSON. */
+    /** Starts a child run for every matching entity of the named noun. The body receives the entity as JSON. */
     void each(String noun, Map<String, Object> where, Body<Map<String, Object>> body);
 }

@@ -1,4 +1,7 @@
-/** The seam between the language and whatever runs it; authors of businesses never import this. */
+/**
+ * The interface between the language and the runtime that executes it, which authors of businesses never import. Begin
+ * with {@link kontor.sdk.spi.Run}.
+ */
 @NullMarked
 package kontor.sdk.spi;
 

@@ -1,14 +1,16 @@
 package kontor.sdk.words;
 
 /**
- * An imperative without an answer: {@code send} returns once it is durable; exactly one rule carries it out, any number
- * may listen.
+ * An imperative without an answer: {@code send} returns once it is durable. Exactly one rule carries it out, and any
+ * number may listen.
  *
- * @param name the wire name, as {@code Database.provision}
- * @param payload the record of the payload
+ * @param name the wire name, such as {@code Database.provision}
+ * @param payload the payload's record class
  */
 public record Action<P>(String name, Class<P> payload) implements Verb<P> {
-    /** The moment this is accepted, for rules that listen to the action, which some other rule carries out. */
+    /**
+     * Returns the event of this action being accepted, for rules that only listen while another rule carries it out.
+     */
     public Event<P> accepted() {
         return new Event<>(name, payload);
     }

@@ -1,10 +1,10 @@
 package kontor.sdk.words;
 
-/** A message that a run can wait for: an event, or the edge of a field. */
+/** A message that a run can wait for: an event, or a trigger on a field. */
 public sealed interface Awaitable<P> permits Event, Trigger {
-    /** The wire name. */
+    /** Returns the wire name. */
     String name();
 
-    /** The record that the message carries. */
+    /** Returns the record class that the message carries. */
     Class<P> payload();
 }

@@ -3,22 +3,25 @@ package kontor.sdk.words;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A condition on an entity's or a payload's fields: data, so that a store can answer it from an index. */
+/**
+ * A condition on the fields of an entity or a payload. It is data rather than code, so that a store can evaluate it
+ * with an index.
+ */
 public sealed interface Condition<E> {
-    /** Stands for the component that names a message's subject, in a wait. */
+    /** The field name by which a wait refers to the component that holds a message's subject. */
     String SUBJECT = "$subject";
 
-    /** Both hold. */
+    /** Returns a condition that holds if both this one and the other hold. */
     default Condition<E> and(Condition<E> other) {
         return new All<>(List.of(this, other));
     }
 
-    /** At least one holds. */
+    /** Returns a condition that holds if this one or the other holds. */
     default Condition<E> or(Condition<E> other) {
         return new Any<>(List.of(this, other));
     }
 
-    /** This does not hold. */
+    /** Returns a condition that holds if this one does not. */
     default Condition<E> negated() {
         return new Not<>(this);
     }
@@ -26,23 +29,23 @@ public sealed interface Condition<E> {
     /**
      * A comparison of one field.
      *
-     * @param field the field's name, dotted to reach into a record
-     * @param operator how it is compared
-     * @param value with what: a value of the field's type, a list for {@code IN}, a boolean for {@code EXISTS}
+     * @param field the field's name, with dots to reach into a record
+     * @param operator the comparison
+     * @param value the operand: a value of the field's type, a list for {@code IN}, a boolean for {@code EXISTS}
      */
     record Compare<E>(
             String field, Operator operator, @Nullable Object value) implements Condition<E> {}
 
-    /** All hold; of none, true. */
+    /** Holds if all the conditions hold, or if there are none. */
     record All<E>(List<Condition<E>> conditions) implements Condition<E> {}
 
-    /** At least one holds. */
+    /** Holds if at least one of the conditions holds. */
     record Any<E>(List<Condition<E>> conditions) implements Condition<E> {}
 
-    /** It does not hold. */
+    /** Holds if the condition does not. */
     record Not<E>(Condition<E> condition) implements Condition<E> {}
 
-    /** How a field is compared, with its name on the wire; the meaning is MongoDB's. */
+    /** A comparison operator, with its wire name. The semantics are MongoDB's. */
     enum Operator {
         EQ("$eq"),
         NE("$ne"),

@@ -7,14 +7,14 @@ import kontor.sdk.words.Condition.Operator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A field of an entity. One field serves three sentences: a condition in {@code where}, a change in {@code update}, a
- * trigger in {@code on}.
+ * A field of an entity. It builds conditions for {@code where}, changes for {@code update}, and triggers for
+ * {@code on}.
  */
 public class Field<E, T> {
     private final Noun<E> noun;
     private final String name;
 
-    /** The field of this name, as it is on the wire. */
+    /** Creates the field with this wire name. */
     public Field(Noun<E> noun, String name) {
         this.noun = noun;
         this.name = name;
@@ -30,33 +30,33 @@ public class Field<E, T> {
 
     // --- where
 
-    /** Equal to the value. */
+    /** Matches if the field equals the value. */
     public final Condition<E> is(@Nullable T value) {
         return condition(Operator.EQ, value);
     }
 
-    /** Not equal to the value; a field without value is not equal to any. */
+    /** Matches if the field does not equal the value. A field without a value differs from every value. */
     public final Condition<E> not(@Nullable T value) {
         return condition(Operator.NE, value);
     }
 
-    /** Equal to one of the values; none matches nothing. */
+    /** Matches if the field equals one of the values. Without values it matches nothing. */
     @SafeVarargs
     public final Condition<E> in(T... values) {
         return condition(Operator.IN, Arrays.asList(values));
     }
 
-    /** Equal to one of the values; none matches nothing. */
+    /** Matches if the field equals one of the values. Without values it matches nothing. */
     public final Condition<E> in(Collection<? extends T> values) {
         return condition(Operator.IN, List.copyOf(values));
     }
 
-    /** Has a value. */
+    /** Matches if the field has a value. */
     public final Condition<E> exists() {
         return condition(Operator.EXISTS, true);
     }
 
-    /** Has no value. */
+    /** Matches if the field has no value. */
     public final Condition<E> missing() {
         return condition(Operator.EXISTS, false);
     }
@@ -68,14 +68,14 @@ public class Field<E, T> {
         return change(Change.Kind.SET, value);
     }
 
-    /** Leaves the field without a value. */
+    /** Removes the field's value. */
     public final Change<E> clear() {
         return change(Change.Kind.CLEAR, null);
     }
 
     // --- on
 
-    /** Fires when the field goes from another value to this one. */
+    /** Fires when the field changes from another value to this one. */
     public final Trigger<E> becomes(T value) {
         return new Trigger<>(noun, name, Trigger.Edge.BECOMES, value);
     }

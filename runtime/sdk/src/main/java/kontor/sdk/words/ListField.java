@@ -3,13 +3,13 @@ package kontor.sdk.words;
 import java.util.List;
 import kontor.sdk.words.Condition.Operator;
 
-/** A field that is a list. */
+/** A field that holds a list. */
 public final class ListField<E, T> extends Field<E, List<T>> {
     public ListField(Noun<E> noun, String name) {
         super(noun, name);
     }
 
-    /** Has this element. */
+    /** Matches if the list contains the element. */
     public Condition<E> contains(T element) {
         return condition(Operator.CONTAINS, element);
     }

@@ -3,27 +3,27 @@ package kontor.sdk.words;
 import java.time.Instant;
 
 /**
- * The word of an entity: its name, its record, the events that its writes cause, and the fields every entity has. A
- * vocabulary's generated words extend it with the record's own fields and verbs.
+ * The word for an entity: its name, its record class, the events that its writes cause, and the fields that every
+ * entity has. The generated words of a vocabulary extend it with the record's own fields and verbs.
  */
 public class Noun<E> {
     private final String name;
     private final Class<E> type;
 
-    /** The entity came into being; the payload is the entity. Caused by the write itself. */
+    /** The entity was created; the payload is the entity. The write itself causes this event. */
     public final Event<E> created;
     /** The entity changed; the payload is the entity after the change. */
     public final Event<E> updated;
-    /** The entity was deleted; the payload is the entity as it was last. */
+    /** The entity was deleted; the payload is its last state. */
     public final Event<E> deleted;
-    /** How many writes made the entity what it is: 1 when created. */
+    /** The number of writes to the entity, starting with 1 for its creation. */
     public final NumberField<E, Long> version;
-    /** When it was created. */
+    /** The time at which the entity was created. */
     public final OrderedField<E, Instant> createdAt;
-    /** When it was last written. */
+    /** The time of the entity's last write. */
     public final OrderedField<E, Instant> updatedAt;
 
-    /** A noun with its wire name and record. */
+    /** Creates a noun with its wire name and record class. */
     public Noun(String name, Class<E> type) {
         this.name = name;
         this.type = type;
@@ -35,12 +35,12 @@ public class Noun<E> {
         this.updatedAt = new OrderedField<>(this, "updatedAt");
     }
 
-    /** The wire name. */
+    /** Returns the wire name. */
     public final String name() {
         return name;
     }
 
-    /** The entity's record. */
+    /** Returns the entity's record class. */
     public final Class<E> type() {
         return type;
     }

@@ -2,43 +2,43 @@ package kontor.sdk.words;
 
 import kontor.sdk.words.Condition.Operator;
 
-/** A field whose values have an order: times, dates, durations, numbers, text. */
+/** A field whose values are ordered: times, dates, durations, numbers and text. */
 public class OrderedField<E, T> extends Field<E, T> {
     public OrderedField(Noun<E> noun, String name) {
         super(noun, name);
     }
 
-    /** From {@code low} to {@code high}, both included. */
+    /** Matches values from {@code low} to {@code high}, both inclusive. */
     public final Condition<E> between(T low, T high) {
         return atLeast(low).and(atMost(high));
     }
 
-    /** This value or more. */
+    /** Matches if the field is greater than or equal to the value. */
     public final Condition<E> atLeast(T value) {
         return condition(Operator.GTE, value);
     }
 
-    /** This value or less. */
+    /** Matches if the field is less than or equal to the value. */
     public final Condition<E> atMost(T value) {
         return condition(Operator.LTE, value);
     }
 
-    /** More than this value. */
+    /** Matches if the field is greater than the value. */
     public final Condition<E> above(T value) {
         return condition(Operator.GT, value);
     }
 
-    /** Less than this value. */
+    /** Matches if the field is less than the value. */
     public final Condition<E> below(T value) {
         return condition(Operator.LT, value);
     }
 
-    /** Smallest first. */
+    /** Sorts by this field, smallest first. */
     public final Sort<E> ascending() {
         return new Sort<>(name(), false);
     }
 
-    /** Largest first: the seed's {@code sort: '-views'}. */
+    /** Sorts by this field, largest first. */
     public final Sort<E> descending() {
         return new Sort<>(name(), true);
     }

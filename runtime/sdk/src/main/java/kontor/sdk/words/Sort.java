@@ -1,9 +1,9 @@
 package kontor.sdk.words;
 
 /**
- * An order of rows by one field; rows without a value come first, ties are ordered by id.
+ * A sort order by one field. Rows without a value come first, and ties are ordered by id.
  *
  * @param field the field's name
- * @param descending largest first
+ * @param descending whether the largest value comes first
  */
 public record Sort<E>(String field, boolean descending) {}

@@ -2,18 +2,18 @@ package kontor.sdk.words;
 
 import kontor.sdk.words.Condition.Operator;
 
-/** A text field. Text is compared by its letters: case-sensitive and literal. */
+/** A text field. Comparisons are case-sensitive and literal. */
 public final class TextField<E> extends OrderedField<E, String> {
     public TextField(Noun<E> noun, String name) {
         super(noun, name);
     }
 
-    /** Begins with this text. */
+    /** Matches if the field starts with the text. */
     public Condition<E> startsWith(String text) {
         return condition(Operator.STARTS_WITH, text);
     }
 
-    /** Has this text somewhere in it. */
+    /** Matches if the field contains the text. */
     public Condition<E> contains(String text) {
         return condition(Operator.CONTAINS, text);
     }

@@ -4,17 +4,17 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The edge of a field: fires on a write that crosses it, not on one that stays on the same side. Its message carries
- * the entity after the write.
+ * A trigger on a field. It fires when a write crosses an edge, and not when the value stays on the same side. Its
+ * message carries the entity after the write.
  *
  * @param noun the entity's noun
  * @param field the field's name
- * @param edge which crossing
- * @param value the threshold or value, null where the edge has none
+ * @param edge the kind of crossing
+ * @param value the threshold or target value; null if the edge has none
  */
 public record Trigger<E>(
         Noun<E> noun, String field, Edge edge, @Nullable Object value) implements Source<E>, Awaitable<E> {
-    /** The crossings. */
+    /** The kinds of crossing. */
     public enum Edge {
         /** From below the value to the value or above. */
         REACHES,
@@ -29,7 +29,7 @@ public record Trigger<E>(
         /** Any change. */
         CHANGES;
 
-        /** The author's word: {@code fallsBelow}. */
+        /** Returns the name of the method that creates such a trigger, such as {@code fallsBelow}. */
         public String word() {
             return switch (this) {
                 case REACHES -> "reaches";

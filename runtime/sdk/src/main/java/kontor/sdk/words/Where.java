@@ -3,8 +3,8 @@ package kontor.sdk.words;
 import java.util.List;
 
 /**
- * The rows that a query is about.
+ * The rows that a query selects.
  *
- * @param conditions all of which hold; none means every row
+ * @param conditions the conditions that must all hold; an empty list selects every row
  */
 public record Where<E>(List<Condition<E>> conditions) {}
