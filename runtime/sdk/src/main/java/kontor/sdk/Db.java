@@ -42,9 +42,9 @@ public final class Db {
         try {
             create(noun, entity);
             return true;
-        } catch (KontorException there) {
-            if (!TAKEN.contains(there.code())) {
-                throw there;
+        } catch (KontorException refusal) {
+            if (!TAKEN.contains(refusal.code())) {
+                throw refusal;
             }
             return false;
         }

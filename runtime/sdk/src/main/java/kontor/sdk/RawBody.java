@@ -19,7 +19,7 @@ import java.util.zip.GZIPOutputStream;
  */
 public record RawBody(Encoding encoding, String content) {
     /** Exceeds any request that a node accepts, and keeps forged content from exhausting the memory. */
-    private static final int MOST_BYTES = 4 * 1024 * 1024;
+    private static final int MAX_BYTES = 4 * 1024 * 1024;
 
     /** The ways in which the content can represent the bytes. */
     public enum Encoding {
@@ -68,7 +68,7 @@ public record RawBody(Encoding encoding, String content) {
 
     private static byte[] unpacked(byte[] packed) {
         try (var in = new GZIPInputStream(new ByteArrayInputStream(packed))) {
-            return in.readNBytes(MOST_BYTES);
+            return in.readNBytes(MAX_BYTES);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

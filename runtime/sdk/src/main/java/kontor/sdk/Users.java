@@ -35,6 +35,6 @@ public final class Users {
      * sends the reminder if the question has one. If the deadline passes, the outcome is {@code expired}.
      */
     public Decision decide(Question question) {
-        return HumanTurn.of(question);
+        return HumanTask.of(question);
     }
 }

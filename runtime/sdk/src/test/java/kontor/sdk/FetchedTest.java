@@ -21,7 +21,7 @@ class FetchedTest {
     }
 
     @Test
-    void whatIsNoListHasNoElements() {
+    void aBodyThatIsNotAListIsRefused() {
         assertThatThrownBy(() -> answer(Map.of("items", 1)).items())
                 .isInstanceOf(KontorException.class)
                 .hasMessage("expected a list, got something else");

@@ -74,7 +74,7 @@ class VerbRefusalsTest {
     }
 
     @Test
-    void aVerbWhoseNameIsAWordOfJava() {
+    void aVerbNamedLikeAJavaKeyword() {
         refused(
                 "@Noun public record Account(String id) { @Verb public record Return(String id) {} }",
                 "KON-1009 Account: `return` cannot be a verb's name; use letters, digits and `_`, and no word of"
@@ -162,7 +162,7 @@ class VerbRefusalsTest {
     }
 
     @Test
-    void aPayloadThatNobodySees() {
+    void aPrivatePayload() {
         refused(
                 "@Noun public record Account(String id) { @Verb private record Moved(String id) {} }",
                 "KON-1020 Account.Moved is private, but its word must see it; remove `private`");

@@ -87,7 +87,7 @@ class VocabularyMisuseTest {
     }
 
     @Test
-    void whatANounWithoutStateIsToldIsNotQueried() {
+    void aPayloadFieldCannotBeQueried() {
         compiles("on($.Customer.signup, c -> next($.Database.provision.accepted(), $.Database.account.is(c.id())))");
         refused(
                 "every($.Daily, () -> each($.Account, where($.Database.account.is(\"x\")), a -> {}))",

@@ -133,7 +133,7 @@ class VocabularyWordsTest {
     }
 
     @Test
-    void whatANounWithoutStateIsToldHasFieldsUnlessTheyWouldMeanTwoThings() {
+    void aNounWithoutStateHasPayloadFieldsUnlessTheyAreAmbiguous() {
         var result = new Javac(folder).compile(VOCABULARY, """
             package acme;
 
@@ -228,7 +228,7 @@ class VocabularyWordsTest {
     }
 
     @Test
-    void aWordSaysWhoWroteIt() {
+    void aWordIsMarkedAsGenerated() {
         var result = new Javac(folder).compile(VOCABULARY, PAYMENTS);
 
         assertThat(result.written("acme.PaymentsWords")).isEqualTo("""
@@ -266,7 +266,7 @@ class VocabularyWordsTest {
     }
 
     @Test
-    void aNounOnItsWayOutWarnsItsUsersOnly() {
+    void aDeprecatedNounWarnsOnlyItsUsers() {
         var result = new Javac(folder)
                 .compile(
                         VOCABULARY,

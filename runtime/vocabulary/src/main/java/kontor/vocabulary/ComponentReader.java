@@ -14,16 +14,16 @@ import javax.lang.model.util.Elements;
 /** Checks the components of nouns and payloads, and of the records that they contain. */
 final class ComponentReader {
     private final Elements elements;
-    private final Marks marks;
-    private final Refusals refusals;
+    private final Annotations annotations;
+    private final Diagnostics diagnostics;
     private final WireTypes wire;
     private final Set<String> checked = new HashSet<>();
 
-    ComponentReader(Elements elements, Marks marks, Refusals refusals) {
+    ComponentReader(Elements elements, Annotations annotations, Diagnostics diagnostics) {
         this.elements = elements;
-        this.marks = marks;
-        this.refusals = refusals;
-        this.wire = new WireTypes(marks);
+        this.annotations = annotations;
+        this.diagnostics = diagnostics;
+        this.wire = new WireTypes(annotations);
     }
 
     /** Checks a record once, along with the records of the same package that it contains. */
@@ -33,33 +33,33 @@ final class ComponentReader {
         }
         checkSubject(record);
         for (var component : record.getRecordComponents()) {
-            if (isSound(component)) {
-                valuesIn(component.asType(), record);
+            if (hasJsonForm(component)) {
+                checkNested(component.asType(), record);
             } else {
                 refuse(record, component);
             }
         }
     }
 
-    boolean isSound(RecordComponentElement component) {
-        return wire.trouble(component.asType()).isEmpty();
+    boolean hasJsonForm(RecordComponentElement component) {
+        return wire.findUnsupported(component.asType()).isEmpty();
     }
 
     private void refuse(TypeElement record, RecordComponentElement component) {
-        var trouble = wire.trouble(component.asType()).orElseThrow();
-        refusals.refuse(
+        var unsupported = wire.findUnsupported(component.asType()).orElseThrow();
+        diagnostics.refuse(
                 component,
                 "KON-1007",
                 "%s.%s: `%s` has no JSON form; write %s instead"
-                        .formatted(nameOf(record), component.getSimpleName(), trouble.type(), trouble.instead()));
+                        .formatted(nameOf(record), component.getSimpleName(), unsupported.type(), unsupported.instead()));
     }
 
     private void checkSubject(TypeElement record) {
         List<? extends RecordComponentElement> subjects = record.getRecordComponents().stream()
-                .filter(component -> marks.has(component, Sdk.SUBJECT))
+                .filter(component -> annotations.has(component, Sdk.SUBJECT))
                 .toList();
         if (subjects.size() > 1) {
-            refusals.refuse(
+            diagnostics.refuse(
                     subjects.get(1),
                     "KON-1015",
                     "%s: `%s` and `%s` are both its @Subject, but a message is about one thing; leave one"
@@ -70,7 +70,7 @@ final class ComponentReader {
         }
     }
 
-    private void valuesIn(TypeMirror type, TypeElement owner) {
+    private void checkNested(TypeMirror type, TypeElement owner) {
         if (type.getKind() != TypeKind.DECLARED) {
             return;
         }
@@ -80,7 +80,7 @@ final class ComponentReader {
                 && elements.getPackageOf(element).equals(elements.getPackageOf(owner))) {
             check(element);
         }
-        declared.getTypeArguments().forEach(argument -> valuesIn(argument, owner));
+        declared.getTypeArguments().forEach(argument -> checkNested(argument, owner));
     }
 
     /** Returns a record's name as an author writes it: {@code Invoice.Item}. */

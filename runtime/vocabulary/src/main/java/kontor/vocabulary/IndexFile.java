@@ -20,13 +20,13 @@ final class IndexFile {
 
     private final Filer filer;
     private final Elements elements;
-    private final Marks marks;
+    private final Annotations annotations;
     private final Set<String> names = new TreeSet<>();
 
-    IndexFile(Filer filer, Elements elements, Marks marks) {
+    IndexFile(Filer filer, Elements elements, Annotations annotations) {
         this.filer = filer;
         this.elements = elements;
-        this.marks = marks;
+        this.annotations = annotations;
     }
 
     void add(String index) {
@@ -38,8 +38,8 @@ final class IndexFile {
         if (names.isEmpty()) {
             return;
         }
-        for (var line : present()) {
-            if (stands(line)) {
+        for (var line : existingEntries()) {
+            if (isValid(line)) {
                 names.add(line);
             }
         }
@@ -53,7 +53,7 @@ final class IndexFile {
         }
     }
 
-    private List<String> present() {
+    private List<String> existingEntries() {
         var lines = new ArrayList<String>();
         try {
             var content =
@@ -70,12 +70,12 @@ final class IndexFile {
         return lines;
     }
 
-    private boolean stands(String index) {
+    private boolean isValid(String index) {
         TypeElement type = elements.getTypeElement(index);
         if (type == null) {
             return false;
         }
         var written = type.getSimpleName().contentEquals(Sdk.INDEX_NAME);
-        return !written || marks.has(elements.getPackageOf(type), Sdk.VOCABULARY);
+        return !written || annotations.has(elements.getPackageOf(type), Sdk.VOCABULARY);
     }
 }

@@ -12,38 +12,38 @@ import javax.lang.model.util.Types;
 
 /** Reads one noun. Invalid parts are refused and omitted, and the rest is still read. */
 final class NounReader {
-    private final Marks marks;
-    private final Docs docs;
-    private final Refusals refusals;
+    private final Annotations annotations;
+    private final Javadocs docs;
+    private final Diagnostics diagnostics;
     private final FieldWords words;
     private final ComponentReader components;
     private final VerbReader verbs;
     private final PayloadFields payloads;
 
-    NounReader(Elements elements, Types types, Marks marks, Refusals refusals) {
-        this.marks = marks;
-        this.refusals = refusals;
-        this.docs = new Docs(elements);
+    NounReader(Elements elements, Types types, Annotations annotations, Diagnostics diagnostics) {
+        this.annotations = annotations;
+        this.diagnostics = diagnostics;
+        this.docs = new Javadocs(elements);
         this.words = new FieldWords(elements, types);
-        this.components = new ComponentReader(elements, marks, refusals);
-        this.verbs = new VerbReader(elements, marks, docs, refusals, components);
+        this.components = new ComponentReader(elements, annotations, diagnostics);
+        this.verbs = new VerbReader(elements, annotations, docs, diagnostics, components);
         this.payloads = new PayloadFields(components, docs);
     }
 
-    NounModel read(TypeElement noun) {
-        var kind = noun.getKind() == ElementKind.INTERFACE ? NounModel.Kind.STATELESS : NounModel.Kind.ENTITY;
+    NounDeclaration read(TypeElement noun) {
+        var kind = noun.getKind() == ElementKind.INTERFACE ? NounDeclaration.Kind.STATELESS : NounDeclaration.Kind.ENTITY;
         checkShape(noun);
         checkWireName(noun);
         components.check(noun);
-        var said = verbs.read(noun, kind);
-        var fields = kind == NounModel.Kind.ENTITY ? fields(noun) : payloads.read(noun, said);
-        return new NounModel(noun, marks.wireName(noun), kind, fields, said, docs.firstSentence(noun));
+        var declared = verbs.read(noun, kind);
+        var fields = kind == NounDeclaration.Kind.ENTITY ? fields(noun) : payloads.read(noun, declared);
+        return new NounDeclaration(noun, annotations.wireName(noun), kind, fields, declared, docs.firstSentence(noun));
     }
 
     private void checkShape(TypeElement noun) {
         var name = noun.getSimpleName();
         if (noun.getKind() != ElementKind.RECORD && noun.getKind() != ElementKind.INTERFACE) {
-            refusals.refuse(
+            diagnostics.refuse(
                     noun,
                     "KON-1003",
                     "%s is declared as %s; a @Noun is a record (an entity) or an interface (verbs without state)"
@@ -56,7 +56,7 @@ final class NounReader {
             return;
         }
         if (!noun.getTypeParameters().isEmpty()) {
-            refusals.refuse(
+            diagnostics.refuse(
                     noun,
                     "KON-1004",
                     "%s is generic, but a noun has one JSON form; write the type that is meant instead of `%s`"
@@ -70,7 +70,7 @@ final class NounReader {
     private void checkId(TypeElement noun) {
         var all = noun.getRecordComponents();
         if (all.isEmpty()) {
-            refusals.refuse(
+            diagnostics.refuse(
                     noun,
                     "KON-1005",
                     "%s has no component; an entity begins with its id: record %s(String id, ...)"
@@ -82,7 +82,7 @@ final class NounReader {
                 .map(type -> type.toString().equals("java.lang.String"))
                 .orElse(false);
         if (!isText || !first.getSimpleName().contentEquals("id")) {
-            refusals.refuse(
+            diagnostics.refuse(
                     first,
                     "KON-1005",
                     "%s begins with `%s %s`; an entity begins with its id: record %s(String id, ...)"
@@ -95,9 +95,9 @@ final class NounReader {
     }
 
     private void checkWireName(TypeElement noun) {
-        var name = marks.wireName(noun);
-        if (!Names.isWireName(name)) {
-            refusals.refuse(
+        var name = annotations.wireName(noun);
+        if (!WordNames.isWireName(name)) {
+            diagnostics.refuse(
                     noun,
                     "KON-1016",
                     "%s: `%s` cannot be its name on the wire; use letters, digits, `_` and `-`, as @Noun(name = \"...\")"
@@ -105,21 +105,21 @@ final class NounReader {
         }
     }
 
-    private List<FieldModel> fields(TypeElement noun) {
+    private List<FieldDeclaration> fields(TypeElement noun) {
         var entity = ClassName.get(noun);
-        var fields = new ArrayList<FieldModel>();
+        var fields = new ArrayList<FieldDeclaration>();
         for (RecordComponentElement component : noun.getRecordComponents()) {
             var name = component.getSimpleName().toString();
             if (Sdk.RESERVED.contains(name)) {
-                refusals.refuse(
+                diagnostics.refuse(
                         component,
                         "KON-1006",
                         "%s.%s: every entity has `%s` already; remove the component or rename it"
                                 .formatted(noun.getSimpleName(), name, name));
                 continue;
             }
-            var word = components.isSound(component) ? words.of(entity, component.asType()) : words.anything(entity);
-            fields.add(new FieldModel(name, word, docs.param(noun, name)));
+            var word = components.hasJsonForm(component) ? words.of(entity, component.asType()) : words.anything(entity);
+            fields.add(new FieldDeclaration(name, word, docs.param(noun, name)));
         }
         return fields;
     }

@@ -20,35 +20,35 @@ import javax.lang.model.element.TypeElement;
  */
 final class PayloadFields {
     private final ComponentReader components;
-    private final Docs docs;
+    private final Javadocs docs;
 
-    PayloadFields(ComponentReader components, Docs docs) {
+    PayloadFields(ComponentReader components, Javadocs docs) {
         this.components = components;
         this.docs = docs;
     }
 
-    List<FieldModel> read(TypeElement noun, List<VerbModel> verbs) {
-        var payloads = verbs.stream().map(VerbModel::payload).collect(Collectors.toSet());
-        var fields = new LinkedHashMap<String, FieldModel>();
-        Set<String> left = verbs.stream().map(VerbModel::name).collect(Collectors.toCollection(HashSet::new));
+    List<FieldDeclaration> read(TypeElement noun, List<VerbDeclaration> verbs) {
+        var payloads = verbs.stream().map(VerbDeclaration::payload).collect(Collectors.toSet());
+        var fields = new LinkedHashMap<String, FieldDeclaration>();
+        Set<String> ambiguous = verbs.stream().map(VerbDeclaration::name).collect(Collectors.toCollection(HashSet::new));
         for (var payload : records(noun)) {
             if (!payloads.contains(ClassName.get(payload))) {
                 continue;
             }
             for (var component : payload.getRecordComponents()) {
-                if (components.isSound(component)) {
-                    take(field(noun, payload, component), fields, left);
+                if (components.hasJsonForm(component)) {
+                    add(field(noun, payload, component), fields, ambiguous);
                 }
             }
         }
-        left.forEach(fields::remove);
+        ambiguous.forEach(fields::remove);
         return List.copyOf(fields.values());
     }
 
-    private static void take(FieldModel field, LinkedHashMap<String, FieldModel> fields, Set<String> left) {
+    private static void add(FieldDeclaration field, LinkedHashMap<String, FieldDeclaration> fields, Set<String> ambiguous) {
         var other = fields.putIfAbsent(field.name(), field);
         if (other != null && !other.word().equals(field.word())) {
-            left.add(field.name());
+            ambiguous.add(field.name());
         }
     }
 
@@ -64,10 +64,10 @@ final class PayloadFields {
         return records;
     }
 
-    private FieldModel field(TypeElement noun, TypeElement payload, RecordComponentElement component) {
+    private FieldDeclaration field(TypeElement noun, TypeElement payload, RecordComponentElement component) {
         var name = component.getSimpleName().toString();
         var value = TypeName.get(component.asType()).box().withoutAnnotations();
         var word = ParameterizedTypeName.get(Sdk.PAYLOAD_FIELD, ClassName.get(noun), value);
-        return new FieldModel(name, word, docs.param(payload, name));
+        return new FieldDeclaration(name, word, docs.param(payload, name));
     }
 }

@@ -20,16 +20,16 @@ import javax.lang.model.util.Elements;
 /** Reads the verbs of a noun. */
 final class VerbReader {
     private final Elements elements;
-    private final Marks marks;
-    private final Docs docs;
-    private final Refusals refusals;
+    private final Annotations annotations;
+    private final Javadocs docs;
+    private final Diagnostics diagnostics;
     private final ComponentReader components;
 
-    VerbReader(Elements elements, Marks marks, Docs docs, Refusals refusals, ComponentReader components) {
+    VerbReader(Elements elements, Annotations annotations, Javadocs docs, Diagnostics diagnostics, ComponentReader components) {
         this.elements = elements;
-        this.marks = marks;
+        this.annotations = annotations;
         this.docs = docs;
-        this.refusals = refusals;
+        this.diagnostics = diagnostics;
         this.components = components;
     }
 
@@ -37,12 +37,12 @@ final class VerbReader {
      * Returns the verbs of a noun: first those of {@code @Noun(verbs)}, then those of its payload records, sorted by
      * record name.
      */
-    List<VerbModel> read(TypeElement noun, NounModel.Kind kind) {
-        var verbs = new ArrayList<VerbModel>();
+    List<VerbDeclaration> read(TypeElement noun, NounDeclaration.Kind kind) {
+        var verbs = new ArrayList<VerbDeclaration>();
         var taken = new HashSet<String>();
-        marks.of(noun, Sdk.NOUN).ifPresent(mirror -> named(noun, kind, mirror, taken, verbs));
+        annotations.of(noun, Sdk.NOUN).ifPresent(mirror -> named(noun, kind, mirror, taken, verbs));
         noun.getEnclosedElements().stream()
-                .filter(nested -> nested.getKind() == ElementKind.RECORD && marks.has(nested, Sdk.VERB))
+                .filter(nested -> nested.getKind() == ElementKind.RECORD && annotations.has(nested, Sdk.VERB))
                 .map(TypeElement.class::cast)
                 // The order of nested classes differs between sources and compiled classes.
                 .sorted(Comparator.comparing(nested -> nested.getSimpleName().toString()))
@@ -51,10 +51,10 @@ final class VerbReader {
     }
 
     private void named(
-            TypeElement noun, NounModel.Kind kind, AnnotationMirror mirror, Set<String> taken, List<VerbModel> verbs) {
-        var names = marks.texts(mirror, "verbs");
-        if (kind == NounModel.Kind.STATELESS && !names.isEmpty()) {
-            refusals.refuse(
+            TypeElement noun, NounDeclaration.Kind kind, AnnotationMirror mirror, Set<String> taken, List<VerbDeclaration> verbs) {
+        var names = annotations.texts(mirror, "verbs");
+        if (kind == NounDeclaration.Kind.STATELESS && !names.isEmpty()) {
+            diagnostics.refuse(
                     noun,
                     "KON-1018",
                     "%s: verbs = \"%s\" on an interface has no payload; nest a record instead: @Verb(\"%s\") record %s(...) {}"
@@ -62,31 +62,31 @@ final class VerbReader {
                                     noun.getSimpleName(),
                                     names.getFirst(),
                                     names.getFirst(),
-                                    capital(names.getFirst())));
+                                    capitalized(names.getFirst())));
             return;
         }
         for (var name : names) {
             if (isFree(noun, kind, noun, name, taken)) {
-                verbs.add(new VerbModel.Event(name, ClassName.get(noun), ""));
+                verbs.add(new VerbDeclaration.Event(name, ClassName.get(noun), ""));
             }
         }
     }
 
     private void payload(
-            TypeElement noun, NounModel.Kind kind, TypeElement payload, Set<String> taken, List<VerbModel> verbs) {
+            TypeElement noun, NounDeclaration.Kind kind, TypeElement payload, Set<String> taken, List<VerbDeclaration> verbs) {
         components.check(payload);
         if (!isUsable(payload)) {
             return;
         }
-        var mirror = marks.of(payload, Sdk.VERB).orElseThrow();
-        var names = marks.texts(mirror, "value");
+        var mirror = annotations.of(payload, Sdk.VERB).orElseThrow();
+        var names = annotations.texts(mirror, "value");
         if (names.isEmpty()) {
-            names = List.of(Names.verbOf(payload.getSimpleName().toString()));
+            names = List.of(WordNames.verbOf(payload.getSimpleName().toString()));
         }
-        var sort = sort(payload, mirror);
+        var factory = factory(payload, mirror);
         for (var name : names) {
             if (isFree(noun, kind, payload, name, taken)) {
-                verbs.add(sort.verb(name, ClassName.get(payload), docs.firstSentence(payload)));
+                verbs.add(factory.verb(name, ClassName.get(payload), docs.firstSentence(payload)));
             }
         }
     }
@@ -94,11 +94,11 @@ final class VerbReader {
     private boolean isUsable(TypeElement payload) {
         var name = ComponentReader.nameOf(payload);
         if (payload.getModifiers().contains(Modifier.PRIVATE)) {
-            refusals.refuse(payload, "KON-1020", name + " is private, but its word must see it; remove `private`");
+            diagnostics.refuse(payload, "KON-1020", name + " is private, but its word must see it; remove `private`");
             return false;
         }
         if (!payload.getTypeParameters().isEmpty()) {
-            refusals.refuse(
+            diagnostics.refuse(
                     payload,
                     "KON-1004",
                     "%s is generic, but a payload has one JSON form; write the type that is meant instead of `%s`"
@@ -108,18 +108,18 @@ final class VerbReader {
         return true;
     }
 
-    private boolean isFree(TypeElement noun, NounModel.Kind kind, Element at, String name, Set<String> taken) {
+    private boolean isFree(TypeElement noun, NounDeclaration.Kind kind, Element at, String name, Set<String> taken) {
         var word = "%s.%s".formatted(noun.getSimpleName(), name);
-        if (!Names.isVerbName(name)) {
-            refusals.refuse(
+        if (!WordNames.isVerbName(name)) {
+            diagnostics.refuse(
                     at,
                     "KON-1009",
                     "%s: `%s` cannot be a verb's name; use letters, digits and `_`, and no word of Java's"
                             .formatted(noun.getSimpleName(), name));
             return false;
         }
-        if (kind == NounModel.Kind.ENTITY && Sdk.RESERVED.contains(name)) {
-            refusals.refuse(
+        if (kind == NounDeclaration.Kind.ENTITY && Sdk.RESERVED.contains(name)) {
+            diagnostics.refuse(
                     at,
                     "KON-1010",
                     "%s: every entity has `%s` already, and nobody sends it by hand; name the verb otherwise"
@@ -129,14 +129,14 @@ final class VerbReader {
         if (noun.getRecordComponents().stream()
                 .map(RecordComponentElement::getSimpleName)
                 .anyMatch(name::contentEquals)) {
-            refusals.refuse(
+            diagnostics.refuse(
                     at,
                     "KON-1011",
                     "%s is a component and a verb, but $.%s can only be one; rename one".formatted(word, word));
             return false;
         }
         if (!taken.add(name)) {
-            refusals.refuse(at, "KON-1011", "%s: two verbs have this name; rename one".formatted(word));
+            diagnostics.refuse(at, "KON-1011", "%s: two verbs have this name; rename one".formatted(word));
             return false;
         }
         return true;
@@ -144,14 +144,14 @@ final class VerbReader {
 
     /** Creates verbs of one kind from their names. */
     @FunctionalInterface
-    private interface Sort {
-        VerbModel verb(String name, ClassName payload, String doc);
+    private interface VerbFactory {
+        VerbDeclaration verb(String name, ClassName payload, String doc);
     }
 
-    private Sort sort(TypeElement payload, AnnotationMirror mirror) {
-        var reply = marks.type(mirror, "reply");
-        var by = marks.type(mirror, "by");
-        var action = marks.flag(mirror, "action");
+    private VerbFactory factory(TypeElement payload, AnnotationMirror mirror) {
+        var reply = annotations.type(mirror, "reply");
+        var by = annotations.type(mirror, "by");
+        var action = annotations.flag(mirror, "action");
         if ((action ? 1 : 0) + (reply.isPresent() ? 1 : 0) + (by.isPresent() ? 1 : 0) > 1) {
             refuseMixture(payload, action, reply, by);
         }
@@ -161,7 +161,7 @@ final class VerbReader {
         if (reply.isPresent()) {
             return command(payload, reply.get());
         }
-        return action ? VerbModel.Action::new : VerbModel.Event::new;
+        return action ? VerbDeclaration.Action::new : VerbDeclaration.Event::new;
     }
 
     private void refuseMixture(
@@ -172,7 +172,7 @@ final class VerbReader {
         }
         reply.ifPresent(type -> members.add("reply = " + WireTypes.show(type) + ".class"));
         by.ifPresent(type -> members.add("by = " + WireTypes.show(type) + ".class"));
-        refusals.refuse(
+        diagnostics.refuse(
                 payload,
                 "KON-1012",
                 ("%s: %s exclude each other; a command has a reply, an action has none, a relation (by) is an event:"
@@ -180,40 +180,40 @@ final class VerbReader {
                         .formatted(ComponentReader.nameOf(payload), String.join(" and ", members)));
     }
 
-    private Sort command(TypeElement payload, TypeMirror reply) {
+    private VerbFactory command(TypeElement payload, TypeMirror reply) {
         var declared =
                 WireTypes.element(reply).filter(TypeElement.class::isInstance).map(TypeElement.class::cast);
         if (declared.isEmpty() || !declared.get().getTypeParameters().isEmpty() || isVoid(declared.get())) {
-            refusals.refuse(
+            diagnostics.refuse(
                     payload,
                     "KON-1013",
                     "%s: `%s` cannot be a reply; reply with a record (or, without an answer, write action = true)"
                             .formatted(ComponentReader.nameOf(payload), WireTypes.show(reply)));
-            return VerbModel.Action::new;
+            return VerbDeclaration.Action::new;
         }
-        if (declared.get().getKind() == ElementKind.RECORD && isNear(declared.get(), payload)) {
+        if (declared.get().getKind() == ElementKind.RECORD && inSamePackage(declared.get(), payload)) {
             components.check(declared.get());
         }
-        return (name, type, doc) -> new VerbModel.Command(name, type, TypeName.get(reply), doc);
+        return (name, type, doc) -> new VerbDeclaration.Command(name, type, TypeName.get(reply), doc);
     }
 
-    private Sort relation(TypeElement payload, TypeMirror by) {
+    private VerbFactory relation(TypeElement payload, TypeMirror by) {
         var other = WireTypes.element(by).orElse(null);
         if (!(other instanceof TypeElement noun)
                 || noun.getKind() != ElementKind.RECORD
-                || !marks.has(noun, Sdk.NOUN)
-                || !marks.has(elements.getPackageOf(noun), Sdk.VOCABULARY)) {
-            refusals.refuse(
+                || !annotations.has(noun, Sdk.NOUN)
+                || !annotations.has(elements.getPackageOf(noun), Sdk.VOCABULARY)) {
+            diagnostics.refuse(
                     payload,
                     "KON-1014",
                     "%s: by = %s.class is no entity; name a record with @Noun in a package with @Vocabulary"
                             .formatted(ComponentReader.nameOf(payload), WireTypes.show(by)));
-            return VerbModel.Event::new;
+            return VerbDeclaration.Event::new;
         }
-        return (name, type, doc) -> new VerbModel.Relation(name, type, ClassName.get(noun), marks.wireName(noun), doc);
+        return (name, type, doc) -> new VerbDeclaration.Relation(name, type, ClassName.get(noun), annotations.wireName(noun), doc);
     }
 
-    private boolean isNear(TypeElement one, TypeElement other) {
+    private boolean inSamePackage(TypeElement one, TypeElement other) {
         return elements.getPackageOf(one).equals(elements.getPackageOf(other));
     }
 
@@ -221,7 +221,7 @@ final class VerbReader {
         return type.getQualifiedName().contentEquals("java.lang.Void");
     }
 
-    private static String capital(String name) {
+    private static String capitalized(String name) {
         return name.isEmpty() ? name : Character.toUpperCase(name.charAt(0)) + name.substring(1);
     }
 }

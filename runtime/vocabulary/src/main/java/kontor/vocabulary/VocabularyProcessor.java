@@ -20,8 +20,8 @@ import javax.lang.model.element.TypeElement;
  */
 public final class VocabularyProcessor extends AbstractProcessor {
     private final Set<String> written = new TreeSet<>();
-    private Marks marks;
-    private Refusals refusals;
+    private Annotations annotations;
+    private Diagnostics diagnostics;
     private VocabularyReader reader;
     private IndexFile index;
 
@@ -32,10 +32,10 @@ public final class VocabularyProcessor extends AbstractProcessor {
     public synchronized void init(ProcessingEnvironment environment) {
         super.init(environment);
         var elements = environment.getElementUtils();
-        marks = new Marks(elements);
-        refusals = new Refusals(environment.getMessager());
-        reader = new VocabularyReader(elements, environment.getTypeUtils(), marks, refusals);
-        index = new IndexFile(environment.getFiler(), elements, marks);
+        annotations = new Annotations(elements);
+        diagnostics = new Diagnostics(environment.getMessager());
+        reader = new VocabularyReader(elements, environment.getTypeUtils(), annotations, diagnostics);
+        index = new IndexFile(environment.getFiler(), elements, annotations);
     }
 
     @Override
@@ -49,9 +49,9 @@ public final class VocabularyProcessor extends AbstractProcessor {
     }
 
     @Override
-    public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
+    public boolean process(Set<? extends TypeElement> present, RoundEnvironment round) {
         var packages = new TreeMap<String, PackageElement>();
-        for (var annotation : annotations) {
+        for (var annotation : present) {
             for (var element : round.getElementsAnnotatedWith(annotation)) {
                 collect(annotation, element, packages);
             }
@@ -65,12 +65,12 @@ public final class VocabularyProcessor extends AbstractProcessor {
     }
 
     private void collect(TypeElement annotation, Element element, Map<String, PackageElement> packages) {
-        var sound = switch (annotation.getQualifiedName().toString()) {
+        var valid = switch (annotation.getQualifiedName().toString()) {
             case Sdk.NOUN -> isNoun(element);
             case Sdk.VERB -> isVerb(element);
             default -> true;
         };
-        if (!sound) {
+        if (!valid) {
             return;
         }
         var vocabulary = processingEnv.getElementUtils().getPackageOf(element);
@@ -84,7 +84,7 @@ public final class VocabularyProcessor extends AbstractProcessor {
 
     private boolean isNoun(Element noun) {
         if (noun.getEnclosingElement() instanceof TypeElement outer) {
-            refusals.refuse(
+            diagnostics.refuse(
                     noun,
                     "KON-1002",
                     "%s is a @Noun inside %s; move it to a file of its own"
@@ -92,8 +92,8 @@ public final class VocabularyProcessor extends AbstractProcessor {
             return false;
         }
         var home = processingEnv.getElementUtils().getPackageOf(noun);
-        if (!marks.has(home, Sdk.VOCABULARY)) {
-            refusals.refuse(
+        if (!annotations.has(home, Sdk.VOCABULARY)) {
+            diagnostics.refuse(
                     noun,
                     "KON-1031",
                     "%s is a @Noun outside a vocabulary; add @Vocabulary to package-info.java of %s"
@@ -107,21 +107,21 @@ public final class VocabularyProcessor extends AbstractProcessor {
 
     private boolean isVerb(Element verb) {
         var noun = verb.getEnclosingElement();
-        if (verb.getKind() != ElementKind.RECORD || noun == null || !marks.has(noun, Sdk.NOUN)) {
-            refusals.refuse(
+        if (verb.getKind() != ElementKind.RECORD || noun == null || !annotations.has(noun, Sdk.NOUN)) {
+            diagnostics.refuse(
                     verb,
                     "KON-1008",
                     "%s is a @Verb, but not a record nested in a @Noun; move it into its noun, as a record"
                             .formatted(ComponentReader.nameOf((TypeElement) verb)));
             return false;
         }
-        return marks.has(processingEnv.getElementUtils().getPackageOf(verb), Sdk.VOCABULARY);
+        return annotations.has(processingEnv.getElementUtils().getPackageOf(verb), Sdk.VOCABULARY);
     }
 
     private void refuseLate(Element element, String vocabulary) {
         // For a verb, the error has already been reported on its noun.
         if (element.getEnclosingElement() instanceof PackageElement) {
-            refusals.refuse(
+            diagnostics.refuse(
                     element,
                     "KON-1021",
                     "%s was generated after the words of %s were written; write it by hand"
@@ -131,7 +131,7 @@ public final class VocabularyProcessor extends AbstractProcessor {
 
     private void write(String name, PackageElement vocabulary) {
         written.add(name);
-        var writer = new VocabularyWriter(processingEnv.getFiler(), refusals, vocabulary);
+        var writer = new VocabularyWriter(processingEnv.getFiler(), diagnostics, vocabulary);
         index.add(writer.write(reader.read(vocabulary)));
     }
 }

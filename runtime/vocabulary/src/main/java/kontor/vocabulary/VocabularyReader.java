@@ -17,24 +17,24 @@ import javax.lang.model.util.Types;
 final class VocabularyReader {
     private final Elements elements;
     private final Types types;
-    private final Marks marks;
-    private final Refusals refusals;
+    private final Annotations annotations;
+    private final Diagnostics diagnostics;
 
-    VocabularyReader(Elements elements, Types types, Marks marks, Refusals refusals) {
+    VocabularyReader(Elements elements, Types types, Annotations annotations, Diagnostics diagnostics) {
         this.elements = elements;
         this.types = types;
-        this.marks = marks;
-        this.refusals = refusals;
+        this.annotations = annotations;
+        this.diagnostics = diagnostics;
     }
 
     /**
      * Returns the nouns sorted by name, because the order of a package's classes differs between sources and compiled
      * classes.
      */
-    List<NounModel> read(PackageElement vocabulary) {
-        var reader = new NounReader(elements, types, marks, refusals);
+    List<NounDeclaration> read(PackageElement vocabulary) {
+        var reader = new NounReader(elements, types, annotations, diagnostics);
         var taken = builtin(vocabulary);
-        var nouns = new ArrayList<NounModel>();
+        var nouns = new ArrayList<NounDeclaration>();
         for (var noun : nounsOf(vocabulary)) {
             if (hidesWord(noun)) {
                 continue;
@@ -48,7 +48,7 @@ final class VocabularyReader {
 
     private List<TypeElement> nounsOf(PackageElement vocabulary) {
         return vocabulary.getEnclosedElements().stream()
-                .filter(type -> marks.has(type, Sdk.NOUN))
+                .filter(type -> annotations.has(type, Sdk.NOUN))
                 .map(TypeElement.class::cast)
                 .sorted(Comparator.comparing(type -> type.getSimpleName().toString()))
                 .toList();
@@ -59,17 +59,17 @@ final class VocabularyReader {
         var taken = new HashMap<String, String>();
         var builtin = elements.getPackageElement(Sdk.BUILTIN);
         if (builtin != null && !vocabulary.getQualifiedName().contentEquals(Sdk.BUILTIN)) {
-            nounsOf(builtin).forEach(noun -> taken.put(marks.wireName(noun), Sdk.BUILTIN + "." + noun.getSimpleName()));
+            nounsOf(builtin).forEach(noun -> taken.put(annotations.wireName(noun), Sdk.BUILTIN + "." + noun.getSimpleName()));
             // Businesses used these names before they were built in, and may keep them.
             taken.keySet().removeIf(name -> name.startsWith("Webhook"));
         }
         return taken;
     }
 
-    private void checkTaken(NounModel noun, Map<String, String> taken) {
+    private void checkTaken(NounDeclaration noun, Map<String, String> taken) {
         var other = taken.putIfAbsent(noun.wire(), noun.name());
         if (other != null) {
-            refusals.refuse(
+            diagnostics.refuse(
                     noun.element(),
                     "KON-1017",
                     "%s: `%s` is %s on the wire already; give it another name, as @Noun(name = \"...\")"
@@ -81,7 +81,7 @@ final class VocabularyReader {
         var words = elements.getTypeElement(Sdk.WORDS.canonicalName());
         var hides = words != null && words.getEnclosedElements().stream().anyMatch(member -> isWord(member, noun));
         if (hides) {
-            refusals.refuse(
+            diagnostics.refuse(
                     noun,
                     "KON-1019",
                     "%s hides the word $.%s that every vocabulary has; rename it"

@@ -21,20 +21,20 @@ import javax.lang.model.element.Modifier;
 /** Writes the classes of one vocabulary: the words of each noun, {@code $}, and the index for the node. */
 final class VocabularyWriter {
     private final Filer filer;
-    private final Refusals refusals;
+    private final Diagnostics diagnostics;
     private final Element vocabulary;
     private final String name;
 
-    VocabularyWriter(Filer filer, Refusals refusals, Element vocabulary) {
+    VocabularyWriter(Filer filer, Diagnostics diagnostics, Element vocabulary) {
         this.filer = filer;
-        this.refusals = refusals;
+        this.diagnostics = diagnostics;
         this.vocabulary = vocabulary;
         this.name = vocabulary.toString();
     }
 
     /** Writes all classes; returns the name of the index. */
-    String write(List<NounModel> nouns) {
-        var written = new ArrayList<NounModel>();
+    String write(List<NounDeclaration> nouns) {
+        var written = new ArrayList<NounDeclaration>();
         for (var noun : nouns) {
             if (write(WordsWriter.words(noun), noun.element())) {
                 written.add(noun);
@@ -45,7 +45,7 @@ final class VocabularyWriter {
         return ClassName.get(name, Sdk.INDEX_NAME).canonicalName();
     }
 
-    private TypeSpec dollar(List<NounModel> nouns) {
+    private TypeSpec dollar(List<NounDeclaration> nouns) {
         var parent = name.equals(Sdk.BUILTIN) ? Sdk.WORDS : ClassName.get(Sdk.BUILTIN, Sdk.DOLLAR);
         var dollar = WordsWriter.generated(ClassName.get(name, Sdk.DOLLAR), nouns)
                 .superclass(parent)
@@ -61,13 +61,13 @@ final class VocabularyWriter {
                 .build();
     }
 
-    private static FieldSpec word(NounModel noun) {
+    private static FieldSpec word(NounDeclaration noun) {
         var word = FieldSpec.builder(noun.words(), noun.name(), Modifier.PUBLIC, Modifier.STATIC, Modifier.FINAL)
                 .addJavadoc(
                         "The noun {@link $T}; on the wire {@code $L}.$L\n",
                         noun.type(),
                         noun.wire(),
-                        WordsWriter.more(noun.doc()))
+                        WordsWriter.docSuffix(noun.doc()))
                 .initializer("new $T()", noun.words());
         if (noun.isDeprecated()) {
             word.addAnnotation(Deprecated.class);
@@ -75,11 +75,11 @@ final class VocabularyWriter {
         return word.build();
     }
 
-    private TypeSpec index(List<NounModel> nouns) {
+    private TypeSpec index(List<NounDeclaration> nouns) {
         var entities = new ArrayList<CodeBlock>();
         var verbs = new ArrayList<CodeBlock>();
         for (var noun : nouns) {
-            if (noun.kind() == NounModel.Kind.ENTITY) {
+            if (noun.kind() == NounDeclaration.Kind.ENTITY) {
                 entities.add(word(noun.type()));
             }
             noun.verbs().forEach(verb -> verbs.add(verb(noun, verb)));
@@ -111,9 +111,9 @@ final class VocabularyWriter {
                 .build();
     }
 
-    private static CodeBlock verb(NounModel noun, VerbModel verb) {
+    private static CodeBlock verb(NounDeclaration noun, VerbDeclaration verb) {
         var word = CodeBlock.of("$L.$L", word(noun.type()), verb.name());
-        return verb instanceof VerbModel.Relation relation
+        return verb instanceof VerbDeclaration.Relation relation
                 ? CodeBlock.of("$L.by($L)", word, word(relation.other()))
                 : word;
     }
@@ -128,7 +128,7 @@ final class VocabularyWriter {
             JavaFile.builder(name, type).indent("    ").build().writeTo(filer);
             return true;
         } catch (FilerException taken) {
-            refusals.refuse(
+            diagnostics.refuse(
                     at,
                     "KON-1019",
                     "%s.%s is written by the vocabulary, but there is such a class already; rename yours"

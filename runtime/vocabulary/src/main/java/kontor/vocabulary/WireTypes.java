@@ -30,19 +30,19 @@ final class WireTypes {
             Map.entry("java.io.Reader", "String"));
 
     /** A type without a JSON form, and its suggested replacement. */
-    record Trouble(String type, String instead) {}
+    record Unsupported(String type, String instead) {}
 
-    private final Marks marks;
+    private final Annotations annotations;
 
-    WireTypes(Marks marks) {
-        this.marks = marks;
+    WireTypes(Annotations annotations) {
+        this.annotations = annotations;
     }
 
     /** Returns the problem with a component of this type, if any. The compiler reports unresolved types itself. */
-    Optional<Trouble> trouble(TypeMirror type) {
+    Optional<Unsupported> findUnsupported(TypeMirror type) {
         return switch (type) {
-            case ArrayType array -> Optional.of(new Trouble(show(array), listOf(array)));
-            case WildcardType wildcard -> bound(wildcard).flatMap(this::trouble);
+            case ArrayType array -> Optional.of(new Unsupported(show(array), listOf(array)));
+            case WildcardType wildcard -> bound(wildcard).flatMap(this::findUnsupported);
             case DeclaredType declared when declared.getKind() == TypeKind.DECLARED -> declared(declared);
             default -> Optional.empty();
         };
@@ -50,7 +50,7 @@ final class WireTypes {
 
     /** Returns a type's name as an author writes it. */
     static String show(TypeMirror type) {
-        return Names.brief(TypeName.get(type));
+        return WordNames.brief(TypeName.get(type));
     }
 
     /** Returns a wildcard's bound, or empty for {@code ?}. */
@@ -59,19 +59,19 @@ final class WireTypes {
         return Optional.ofNullable(upper == null ? wildcard.getSuperBound() : upper);
     }
 
-    private Optional<Trouble> declared(DeclaredType type) {
+    private Optional<Unsupported> declared(DeclaredType type) {
         var element = (TypeElement) type.asElement();
         var name = element.getQualifiedName().toString();
         var instead = instead(name, element, type);
         if (instead.isPresent()) {
-            return Optional.of(new Trouble(show(type), instead.get()));
+            return Optional.of(new Unsupported(show(type), instead.get()));
         }
         if (type.getTypeArguments().isEmpty() && !element.getTypeParameters().isEmpty()) {
             return Optional.of(
-                    new Trouble(show(type), code(show(element.asType())) + ", its type arguments filled in,"));
+                    new Unsupported(show(type), code(show(element.asType())) + ", its type arguments filled in,"));
         }
         return type.getTypeArguments().stream()
-                .flatMap(argument -> trouble(argument).stream())
+                .flatMap(argument -> findUnsupported(argument).stream())
                 .findFirst();
     }
 
@@ -97,7 +97,7 @@ final class WireTypes {
         return name.startsWith("java.util.function.")
                 || name.equals("java.util.concurrent.Future")
                 || name.equals("java.util.concurrent.CompletableFuture")
-                || marks.has(element, "java.lang.FunctionalInterface");
+                || annotations.has(element, "java.lang.FunctionalInterface");
     }
 
     private static String argument(DeclaredType type) {
@@ -113,7 +113,7 @@ final class WireTypes {
         var component = array.getComponentType();
         return component.getKind() == TypeKind.BYTE
                 ? "`String` with the bytes in Base64, or `List<Byte>`,"
-                : code("List<" + Names.brief(TypeName.get(component).box()) + ">");
+                : code("List<" + WordNames.brief(TypeName.get(component).box()) + ">");
     }
 
     /** Returns whether the type, or one of its arguments, is unresolved or a type variable. */

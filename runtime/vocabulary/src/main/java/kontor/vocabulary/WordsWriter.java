@@ -25,7 +25,7 @@ final class WordsWriter {
     private WordsWriter() {}
 
     /** Builds the class of a noun's words. */
-    static TypeSpec words(NounModel noun) {
+    static TypeSpec words(NounDeclaration noun) {
         var words = generated(noun.words(), List.of(noun))
                 .addModifiers(Modifier.FINAL)
                 .addOriginatingElement(noun.element())
@@ -33,74 +33,74 @@ final class WordsWriter {
                         "The words of {@link $T}; on the wire {@code $L}.$L\n",
                         noun.type(),
                         noun.wire(),
-                        more(noun.doc()));
+                        docSuffix(noun.doc()));
         var constructor = MethodSpec.constructorBuilder();
-        if (noun.kind() == NounModel.Kind.ENTITY) {
+        if (noun.kind() == NounDeclaration.Kind.ENTITY) {
             words.superclass(ParameterizedTypeName.get(Sdk.NOUN_WORD, noun.type()));
             constructor.addStatement("super($S, $T.class)", noun.wire(), noun.type());
         }
         noun.fields()
                 .forEach(field -> words.addField(
-                        noun.kind() == NounModel.Kind.ENTITY ? field(noun, field) : payloadField(field)));
+                        noun.kind() == NounDeclaration.Kind.ENTITY ? field(noun, field) : payloadField(field)));
         noun.verbs().forEach(verb -> words.addField(verb(noun, verb)));
         return words.addMethod(constructor.build()).build();
     }
 
     /** Starts a public class for these nouns, marked as generated. */
-    static TypeSpec.Builder generated(ClassName name, List<NounModel> nouns) {
+    static TypeSpec.Builder generated(ClassName name, List<NounDeclaration> nouns) {
         var type = TypeSpec.classBuilder(name).addModifiers(Modifier.PUBLIC).addAnnotation(GENERATED);
-        if (nouns.stream().anyMatch(NounModel::mentionsDeprecated)) {
+        if (nouns.stream().anyMatch(NounDeclaration::mentionsDeprecated)) {
             type.addAnnotation(SUPPRESSED);
         }
         return type;
     }
 
-    private static FieldSpec field(NounModel noun, FieldModel field) {
+    private static FieldSpec field(NounDeclaration noun, FieldDeclaration field) {
         return FieldSpec.builder(field.word(), field.name(), Modifier.PUBLIC, Modifier.FINAL)
                 .addJavadoc(
                         "The field {@code $L}; on the wire {@code $L.$L}.$L\n",
                         field.name(),
                         noun.wire(),
                         field.name(),
-                        more(field.doc()))
+                        docSuffix(field.doc()))
                 .initializer("new $T<>(this, $S)", rawType(field.word()), field.name())
                 .build();
     }
 
-    private static FieldSpec payloadField(FieldModel field) {
+    private static FieldSpec payloadField(FieldDeclaration field) {
         return FieldSpec.builder(field.word(), field.name(), Modifier.PUBLIC, Modifier.FINAL)
-                .addJavadoc("The field {@code $L} of messages, for {@code next}.$L\n", field.name(), more(field.doc()))
+                .addJavadoc("The field {@code $L} of messages, for {@code next}.$L\n", field.name(), docSuffix(field.doc()))
                 .initializer("new $T<>($S)", rawType(field.word()), field.name())
                 .build();
     }
 
-    private static FieldSpec verb(NounModel noun, VerbModel verb) {
+    private static FieldSpec verb(NounDeclaration noun, VerbDeclaration verb) {
         var wire = noun.wire() + "." + verb.name();
         var field = FieldSpec.builder(wordOf(verb), verb.name(), Modifier.PUBLIC, Modifier.FINAL);
         return switch (verb) {
-            case VerbModel.Event event ->
+            case VerbDeclaration.Event event ->
                 field.addJavadoc(
                                 "The event {@code $L}; on the wire {@code $L}.$L\n",
                                 event.name(),
                                 wire,
-                                more(event.doc()))
+                                docSuffix(event.doc()))
                         .initializer("new $T<>($S, $T.class)", Sdk.EVENT, wire, event.payload())
                         .build();
-            case VerbModel.Action action ->
+            case VerbDeclaration.Action action ->
                 field.addJavadoc(
                                 "The action {@code $L}; on the wire {@code $L}.$L\n",
                                 action.name(),
                                 wire,
-                                more(action.doc()))
+                                docSuffix(action.doc()))
                         .initializer("new $T<>($S, $T.class)", Sdk.ACTION, wire, action.payload())
                         .build();
-            case VerbModel.Command command ->
+            case VerbDeclaration.Command command ->
                 field.addJavadoc(
                                 "The command {@code $L}, answered with {@link $T}; on the wire {@code $L}.$L\n",
                                 command.name(),
                                 command.reply(),
                                 wire,
-                                more(command.doc()))
+                                docSuffix(command.doc()))
                         .initializer(
                                 "new $T<>($S, $T.class, $T.class)",
                                 Sdk.COMMAND,
@@ -108,14 +108,14 @@ final class WordsWriter {
                                 command.payload(),
                                 command.reply())
                         .build();
-            case VerbModel.Relation relation ->
+            case VerbDeclaration.Relation relation ->
                 field.addJavadoc(
                                 "The relation {@code $L.by($$.$L)}; on the wire {@code $L.by.$L}.$L\n",
                                 relation.name(),
                                 relation.other().simpleName(),
                                 wire,
                                 relation.otherWire(),
-                                more(relation.doc()))
+                                docSuffix(relation.doc()))
                         .initializer(
                                 "new $T<>($S, $T.class, $T.class)",
                                 Sdk.RELATION,
@@ -126,13 +126,13 @@ final class WordsWriter {
         };
     }
 
-    private static TypeName wordOf(VerbModel verb) {
+    private static TypeName wordOf(VerbDeclaration verb) {
         return switch (verb) {
-            case VerbModel.Event event -> ParameterizedTypeName.get(Sdk.EVENT, event.payload());
-            case VerbModel.Action action -> ParameterizedTypeName.get(Sdk.ACTION, action.payload());
-            case VerbModel.Command command ->
+            case VerbDeclaration.Event event -> ParameterizedTypeName.get(Sdk.EVENT, event.payload());
+            case VerbDeclaration.Action action -> ParameterizedTypeName.get(Sdk.ACTION, action.payload());
+            case VerbDeclaration.Command command ->
                 ParameterizedTypeName.get(Sdk.COMMAND, command.payload(), command.reply());
-            case VerbModel.Relation relation ->
+            case VerbDeclaration.Relation relation ->
                 ParameterizedTypeName.get(Sdk.RELATION, relation.payload(), relation.other());
         };
     }
@@ -142,7 +142,7 @@ final class WordsWriter {
     }
 
     /** Formats the author's Javadoc as a sentence to append to a line. */
-    static CodeBlock more(String doc) {
+    static CodeBlock docSuffix(String doc) {
         if (doc.isEmpty()) {
             return CodeBlock.of("");
         }

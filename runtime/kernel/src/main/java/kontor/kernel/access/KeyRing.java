@@ -25,7 +25,7 @@ public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessio
 
     public static final int MOST_KEYS = 1_000;
     public static final int MOST_SESSIONS = 2_000;
-    static final int MOST_SESSIONS_OF_ONE = 20;
+    static final int MAX_SESSIONS_PER_PERSON = 20;
 
     /** Excludes {@code @} and {@code :}, which occur in the names of people and tokens. */
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._-]{0,63}");
@@ -131,7 +131,7 @@ public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessio
         var live = new ArrayList<>(sessions);
         live.removeIf(one -> !one.expiresAt().isAfter(session.startedAt()));
         var own = live.stream().filter(one -> one.name().equals(session.name())).toList();
-        if (own.size() >= MOST_SESSIONS_OF_ONE) {
+        if (own.size() >= MAX_SESSIONS_PER_PERSON) {
             live.remove(own.getFirst());
         } else if (live.size() >= MOST_SESSIONS) {
             live.removeFirst();

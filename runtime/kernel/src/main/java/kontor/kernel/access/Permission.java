@@ -19,7 +19,7 @@ public record Permission(Operation operation, Scope scope, String name) {
     /** Reading metrics and the members of the cluster. */
     public static final Permission READ_NODE = new Permission(Operation.READ, Scope.NODE, "");
 
-    private static final int LONGEST = 200;
+    private static final int MAX_LENGTH = 200;
     private static final String BUSINESS = "business:";
     private static final Pattern NOUN = Pattern.compile("[\\p{L}\\p{N}_$-]+");
     private static final Pattern VERB = Pattern.compile(NOUN + "(\\." + NOUN + ")+");
@@ -71,15 +71,15 @@ public record Permission(Operation operation, Scope scope, String name) {
     }
 
     /** Returns whether a text begins with an operation, and so is meant as a permission rather than a role's name. */
-    static boolean isMeant(String text) {
+    static boolean looksLikePermission(String text) {
         return Operation.of(text.split(":", 2)[0]) != null;
     }
 
     /** Parses a permission. Refused with KON-1651 if it is invalid. */
     public static Permission parse(String text) {
-        if (text.length() > LONGEST || text.chars().anyMatch(Character::isISOControl)) {
+        if (text.length() > MAX_LENGTH || text.chars().anyMatch(Character::isISOControl)) {
             throw new KontorException(
-                    "KON-1651", "a permission has at most " + LONGEST + " characters, and no control characters");
+                    "KON-1651", "a permission has at most " + MAX_LENGTH + " characters, and no control characters");
         }
         var parts = text.split(":", 2);
         var operation = Operation.of(parts[0]);

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Resolves roles against one release. A permission follows a renamed noun or verb, under all of its names. */
 public final class Policy {
     /** Tokens can combine roles in any number of ways. */
-    private static final int MOST_CACHED = 10_000;
+    private static final int MAX_CACHED = 10_000;
 
     private final Roles roles;
     private final Model model;
@@ -40,7 +40,7 @@ public final class Policy {
         if (known != null) {
             return known;
         }
-        if (cache.size() >= MOST_CACHED) {
+        if (cache.size() >= MAX_CACHED) {
             cache.clear();
         }
         var rights = resolve(roles.permissions(names));

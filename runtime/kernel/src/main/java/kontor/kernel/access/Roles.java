@@ -39,7 +39,7 @@ public record Roles(List<Role> configured) {
                 throw new KontorException(
                         "KON-1651", "'" + name + "' is no name for a role; expected up to 64 letters, digits, - and _");
             }
-            if (Permission.isMeant(name)
+            if (Permission.looksLikePermission(name)
                     || BUILT_IN.stream().anyMatch(own -> own.name().equalsIgnoreCase(name))) {
                 throw new KontorException("KON-1651", "the role '" + name + "' is built in; choose another name");
             }
@@ -64,7 +64,7 @@ public record Roles(List<Role> configured) {
         if (named(role) != null) {
             return role;
         }
-        if (Permission.isMeant(role) || role.contains(":")) {
+        if (Permission.looksLikePermission(role) || role.contains(":")) {
             return Permission.parse(role).toString();
         }
         var names = all().stream().map(Role::name).toList();
@@ -92,7 +92,7 @@ public record Roles(List<Role> configured) {
             return named.permissions().stream();
         }
         try {
-            return Permission.isMeant(role) ? Stream.of(Permission.parse(role)) : Stream.empty();
+            return Permission.looksLikePermission(role) ? Stream.of(Permission.parse(role)) : Stream.empty();
         } catch (KontorException e) {
             return Stream.empty();
         }

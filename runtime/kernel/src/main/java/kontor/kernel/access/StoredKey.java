@@ -18,7 +18,7 @@ public record StoredKey(
         List<Secret> secrets,
         @Nullable Instant expiresAt,
         List<Change> changes) {
-    private static final int MOST_CHANGES = 10;
+    private static final int MAX_CHANGES = 10;
 
     /**
      * One secret of a key.
@@ -52,7 +52,7 @@ public record StoredKey(
     List<Change> changesWith(Change change) {
         var all = new ArrayList<>(changes);
         all.add(change);
-        if (all.size() > MOST_CHANGES) {
+        if (all.size() > MAX_CHANGES) {
             all.remove(1);
         }
         return List.copyOf(all);

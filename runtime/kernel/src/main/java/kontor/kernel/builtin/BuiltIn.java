@@ -138,7 +138,7 @@ public final class BuiltIn implements Business {
                 .retry(SubscriptionRules.RETRY)
                 .inOrder();
 
-        final Rule deliver = on($.WebhookQueue.deliver, asked -> SubscriptionRules.deliver(asked))
+        final Rule deliver = on($.WebhookQueue.deliver, request -> SubscriptionRules.deliver(request))
                 .retry(SubscriptionRules.RETRY)
                 .inOrder();
 
@@ -197,26 +197,26 @@ public final class BuiltIn implements Business {
 
     /** {@code $.Task}: a task is answered once, however many answers arrive. */
     static final class Tasks {
-        final Rule complete = on($.Task.complete, said -> {
-            var task = db.get($.Task, said.id());
+        final Rule complete = on($.Task.complete, answer -> {
+            var task = db.get($.Task, answer.id());
             if (task.state() != Task.State.OPEN) {
                 throw refuse("the task " + task.id() + " is "
                         + (task.state() == Task.State.EXPIRED
                                 ? "expired"
                                 : "completed already, with the outcome '" + task.outcome() + "'"));
             }
-            var expired = said.outcome().equals(Task.EXPIRED);
-            if (!expired && task.outcomes() != null && !task.outcomes().contains(said.outcome())) {
-                throw refuse("the outcome '" + said.outcome() + "' is none of the task's: "
+            var expired = answer.outcome().equals(Task.EXPIRED);
+            if (!expired && task.outcomes() != null && !task.outcomes().contains(answer.outcome())) {
+                throw refuse("the outcome '" + answer.outcome() + "' is none of the task's: "
                         + String.join(", ", task.outcomes()));
             }
             var done = db.update(
                     $.Task,
                     task.id(),
                     $.Task.state.to(expired ? Task.State.EXPIRED : Task.State.COMPLETED),
-                    $.Task.outcome.to(said.outcome()),
-                    said.reason() == null ? $.Task.reason.clear() : $.Task.reason.to(said.reason()));
-            send($.Task.completed, new Task.Completed(task.id(), said.outcome(), said.reason()));
+                    $.Task.outcome.to(answer.outcome()),
+                    answer.reason() == null ? $.Task.reason.clear() : $.Task.reason.to(answer.reason()));
+            send($.Task.completed, new Task.Completed(task.id(), answer.outcome(), answer.reason()));
             return done;
         });
     }

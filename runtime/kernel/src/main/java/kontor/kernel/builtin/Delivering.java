@@ -37,9 +37,9 @@ final class Delivering {
 
     /** Makes the first attempt for a new delivery. */
     static void first(Delivery delivery) {
-        var handed = handOver(delivery);
-        if (note(delivery, handed, stateAfter(handed, now())).state() == State.QUEUED) {
-            send($.Delivery.release, new Release(delivery.id()), in(pause(handed, now())));
+        var result = handOver(delivery);
+        if (note(delivery, result, stateAfter(result, now())).state() == State.QUEUED) {
+            send($.Delivery.release, new Release(delivery.id()), in(pause(result, now())));
         }
     }
 
@@ -52,12 +52,12 @@ final class Delivering {
             return;
         }
         while (isOpen(delivery)) {
-            var handed = handOver(delivery);
-            delivery = note(delivery, handed, stateAfter(handed, began));
+            var result = handOver(delivery);
+            delivery = note(delivery, result, stateAfter(result, began));
             if (delivery.state() != State.QUEUED) {
                 return;
             }
-            sleep(pause(handed, began));
+            sleep(pause(result, began));
             var now = db.get($.Delivery, id);
             if (now.attempts() != delivery.attempts()) {
                 return;
@@ -85,8 +85,8 @@ final class Delivering {
         return Run.current().call(delivery.channel(), "deliver", delivery, Handed.class);
     }
 
-    private static State stateAfter(Handed handed, Instant began) {
-        return switch (handed.outcome()) {
+    private static State stateAfter(Handed result, Instant began) {
+        return switch (result.outcome()) {
             case SENT -> State.SENT;
             case REFUSED -> State.FAILED;
             case HELD -> State.HELD;
@@ -94,16 +94,16 @@ final class Delivering {
         };
     }
 
-    private static Delivery note(Delivery delivery, Handed handed, State state) {
+    private static Delivery note(Delivery delivery, Handed result, State state) {
         Change<Delivery> error =
-                handed.detail() == null ? $.Delivery.error.clear() : $.Delivery.error.to(handed.detail());
+                result.detail() == null ? $.Delivery.error.clear() : $.Delivery.error.to(result.detail());
         var noted = db.update(
                 $.Delivery,
                 delivery.id(),
                 $.Delivery.state.to(state),
-                $.Delivery.attempts.plus(handed.outcome() == Handed.Outcome.HELD ? 0 : 1),
+                $.Delivery.attempts.plus(result.outcome() == Handed.Outcome.HELD ? 0 : 1),
                 error);
-        if (Boolean.TRUE.equals(handed.back())) {
+        if (Boolean.TRUE.equals(result.back())) {
             each(
                     $.Delivery,
                     where($.Delivery.state.is(State.QUEUED), $.Delivery.channel.is(delivery.channel())),
@@ -114,12 +114,12 @@ final class Delivering {
 
     // The pause equals the time spent retrying so far, plus jitter so that deliveries that failed together do not retry
     // together.
-    private static Duration pause(Handed handed, Instant began) {
+    private static Duration pause(Handed result, Instant began) {
         var pause = Duration.between(began, now());
         pause = pause.compareTo(SHORTEST) < 0 ? SHORTEST : pause;
         pause = pause.compareTo(LONGEST) > 0 ? LONGEST : pause;
-        if (handed.after() != null && handed.after() > pause.toSeconds()) {
-            pause = Duration.ofSeconds(handed.after());
+        if (result.after() != null && result.after() > pause.toSeconds()) {
+            pause = Duration.ofSeconds(result.after());
         }
         return pause.plusMillis(Run.current().random().nextLong(pause.toMillis() / 4 + 1));
     }

@@ -53,8 +53,8 @@ public record Handed(
 
     /** Returns how the result of a channel's operation counts in the metrics. */
     public static Called outcome(String operation, JsonNode answer) {
-        var handed = operation.equals("deliver") ? Json.as(answer, Handed.class) : null;
-        return switch (handed == null ? Outcome.SENT : handed.outcome) {
+        var result = operation.equals("deliver") ? Json.as(answer, Handed.class) : null;
+        return switch (result == null ? Outcome.SENT : result.outcome) {
             case SENT, HELD -> Called.DONE;
             case REFUSED -> Called.REFUSED;
             case LATER -> Called.FAILED;

@@ -49,7 +49,7 @@ public final class BusinessCode {
         this.wires = new Wires(
                 indexes.stream().<Class<?>>map(BusinessCode::vocabulary).toList());
         var code = new RuleCode(classes);
-        this.model = ModelBuilder.build(indexes, businesses, lambda -> note(code.read(lambda)))
+        this.model = ModelBuilder.build(indexes, businesses, lambda -> analyze(code.read(lambda)))
                 .in(new Deployment("", 0, Lineage.NONE, Map.of(), WaitScan.awaited(businesses, classes, wires)));
     }
 
@@ -62,7 +62,7 @@ public final class BusinessCode {
         }
     }
 
-    private String note(RuleCode.Reading rule) {
+    private String analyze(RuleCode.Reading rule) {
         var words = new TreeSet<String>();
         var waits = new ArrayList<WaitScan.Wait>();
         for (var method : rule.methods()) {

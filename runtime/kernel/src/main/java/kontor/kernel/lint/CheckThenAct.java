@@ -23,9 +23,9 @@ final class CheckThenAct {
     private static final Set<String> CALLS =
             Set.of("kontor/sdk/Api.fetch", "kontor/sdk/Ai.generate", "kontor/sdk/Ai.embed");
 
-    private final Reachable code;
-    private final Set<Reachable.Key> entered = new HashSet<>();
-    private final Set<Reachable.Key> idle = new HashSet<>();
+    private final ReachableCode code;
+    private final Set<ReachableCode.Key> entered = new HashSet<>();
+    private final Set<ReachableCode.Key> idle = new HashSet<>();
     private final List<Integer> lines = new ArrayList<>();
     private int line;
     private int verbs;
@@ -39,11 +39,11 @@ final class CheckThenAct {
      */
     record Finding(int read, int call, int write, boolean waits) {}
 
-    private CheckThenAct(Reachable code) {
+    private CheckThenAct(ReachableCode code) {
         this.code = code;
     }
 
-    static @Nullable Finding find(Reachable code) {
+    static @Nullable Finding find(ReachableCode code) {
         var scan = new CheckThenAct(code);
         code.methods().stream().limit(1).forEach(method -> scan.follow(method.key()));
         return scan.lines.size() < 3
@@ -51,7 +51,7 @@ final class CheckThenAct {
                 : new Finding(scan.lines.get(0), scan.lines.get(1), scan.lines.get(2), scan.waits);
     }
 
-    private void follow(Reachable.Key key) {
+    private void follow(ReachableCode.Key key) {
         int index = idle.contains(key) ? -1 : code.index(key);
         if (index < 0 || !entered.add(key)) {
             return;
@@ -70,9 +70,9 @@ final class CheckThenAct {
     private void take(CodeElement element) {
         switch (element) {
             case LineNumber number -> line = number.line();
-            case InvokeDynamicInstruction lambda -> Reachable.handles(lambda).forEach(this::call);
+            case InvokeDynamicInstruction lambda -> ReachableCode.handles(lambda).forEach(this::call);
             case InvokeInstruction call ->
-                call(new Reachable.Key(
+                call(new ReachableCode.Key(
                         call.owner().asInternalName(),
                         call.name().stringValue(),
                         call.type().stringValue()));
@@ -82,7 +82,7 @@ final class CheckThenAct {
         }
     }
 
-    private void call(Reachable.Key key) {
+    private void call(ReachableCode.Key key) {
         var name = key.owner() + "." + key.name();
         if (key.owner().equals(DB)) {
             // tryCreate checks and writes in one step.

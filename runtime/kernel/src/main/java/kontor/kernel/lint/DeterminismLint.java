@@ -17,15 +17,15 @@ import java.util.List;
  */
 public final class DeterminismLint {
     private final List<Finding> findings = new ArrayList<>();
-    private final Unordered unordered;
-    private final Reachable.Method method;
-    private final Cleanups cleanups;
+    private final UnorderedScan unordered;
+    private final ReachableCode.Method method;
+    private final CleanupScan cleanups;
     private int line;
 
-    private DeterminismLint(Reachable code, Reachable.Method method) {
+    private DeterminismLint(ReachableCode code, ReachableCode.Method method) {
         this.method = method;
-        this.cleanups = new Cleanups(code, method);
-        this.unordered = new Unordered(code);
+        this.cleanups = new CleanupScan(code, method);
+        this.unordered = new UnorderedScan(code);
     }
 
     /**
@@ -45,7 +45,7 @@ public final class DeterminismLint {
         }
     }
 
-    static List<Finding> check(Reachable code) {
+    static List<Finding> check(ReachableCode code) {
         var all = new ArrayList<Finding>();
         for (var method : code.methods()) {
             var lint = new DeterminismLint(code, method);
@@ -68,7 +68,7 @@ public final class DeterminismLint {
                             found(
                                     "changes the static field " + field.name().stringValue(),
                                     "keep it in an entity: every run and every node sees the same there");
-                        case MonitorInstruction _ -> found(Forbidden.LOCK.what(), Forbidden.LOCK.instead());
+                        case MonitorInstruction _ -> found(ForbiddenCall.LOCK.what(), ForbiddenCall.LOCK.instead());
                         default -> {
                             // Deterministic.
                         }
@@ -89,7 +89,7 @@ public final class DeterminismLint {
     private void call(InvokeInstruction call) {
         var owner = call.owner().asInternalName();
         var name = call.name().stringValue();
-        var forbidden = Forbidden.of(owner, name, call.type().stringValue());
+        var forbidden = ForbiddenCall.of(owner, name, call.type().stringValue());
         if (forbidden != null) {
             var what = owner.substring(owner.lastIndexOf('/') + 1);
             found(

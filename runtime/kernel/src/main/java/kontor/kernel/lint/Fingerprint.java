@@ -38,22 +38,22 @@ import kontor.kernel.message.Ids;
  * anonymous classes) are replaced by their order of appearance, because they change with the rest of the file.
  */
 final class Fingerprint {
-    private final Reachable code;
+    private final ReachableCode code;
     private final StringBuilder text = new StringBuilder();
     private final Map<String, Integer> anonymous = new HashMap<>();
     private Map<Label, Integer> labels = new HashMap<>();
 
-    private Fingerprint(Reachable code) {
+    private Fingerprint(ReachableCode code) {
         this.code = code;
     }
 
-    static String of(Reachable code) {
+    static String of(ReachableCode code) {
         var fingerprint = new Fingerprint(code);
         code.methods().forEach(fingerprint::method);
         return Ids.hash(fingerprint.text.toString());
     }
 
-    private void method(Reachable.Method method) {
+    private void method(ReachableCode.Method method) {
         labels = new HashMap<>();
         line("method", name(method.key()));
         method.model().code().ifPresent(body -> body.elementList().forEach(this::element));
@@ -71,12 +71,12 @@ final class Fingerprint {
     }
 
     private String type(String internalName) {
-        return Reachable.isAnonymous(internalName)
+        return ReachableCode.isAnonymous(internalName)
                 ? "anonymous" + anonymous.computeIfAbsent(internalName, _ -> anonymous.size())
                 : internalName;
     }
 
-    private String name(Reachable.Key key) {
+    private String name(ReachableCode.Key key) {
         int index = key.name().startsWith("lambda$") ? code.index(key) : -1;
         return index >= 0
                 ? "lambda" + index + key.descriptor()
@@ -111,7 +111,7 @@ final class Fingerprint {
             case InvokeInstruction call ->
                 line(
                         op,
-                        name(new Reachable.Key(
+                        name(new ReachableCode.Key(
                                 call.owner().asInternalName(),
                                 call.name().stringValue(),
                                 call.type().stringValue())));
@@ -147,7 +147,7 @@ final class Fingerprint {
 
     private void dynamic(InvokeDynamicInstruction dynamic) {
         var arguments = new ArrayList<String>();
-        var bodies = Reachable.handles(dynamic).iterator();
+        var bodies = ReachableCode.handles(dynamic).iterator();
         for (var argument : dynamic.bootstrapArgs()) {
             arguments.add(argument instanceof DirectMethodHandleDesc ? name(bodies.next()) : argument.toString());
         }

@@ -49,7 +49,7 @@ public final class Flow {
         this.wires = wires;
     }
 
-    static List<Does> of(Collection<Reachable.Method> methods, Wires wires) {
+    static List<Does> of(Collection<ReachableCode.Method> methods, Wires wires) {
         var flow = new Flow(wires);
         for (var method : methods) {
             flow.loaded.clear();

@@ -39,11 +39,11 @@ final class Operands {
 
     private final Deque<Object> stack = new ArrayDeque<>();
     private final Map<Integer, Object> variables = new HashMap<>();
-    private final Meanings meanings;
+    private final Interpreter interpreter;
     private int line;
 
     /** Supplies the abstract values of fields and calls. */
-    interface Meanings {
+    interface Interpreter {
         /** The value of a field. */
         Object field(FieldInstruction load);
 
@@ -51,11 +51,11 @@ final class Operands {
         Object call(InvokeInstruction call, List<Object> arguments, int line);
     }
 
-    private Operands(Meanings meanings) {
-        this.meanings = meanings;
+    private Operands(Interpreter interpreter) {
+        this.interpreter = interpreter;
     }
 
-    static void follow(CodeModel code, Meanings meanings) {
+    static void follow(CodeModel code, Interpreter interpreter) {
         var elements = code.elementList();
         var joins = new HashSet<Label>();
         code.findAttribute(Attributes.stackMapTable())
@@ -63,7 +63,7 @@ final class Operands {
         var stores = elements.stream()
                 .filter(StoreInstruction.class::isInstance)
                 .collect(Collectors.groupingBy(store -> ((StoreInstruction) store).slot(), Collectors.counting()));
-        var operands = new Operands(meanings);
+        var operands = new Operands(interpreter);
         for (var element : elements) {
             if (element instanceof LabelTarget target && joins.contains(target.label())) {
                 operands.stack.clear();
@@ -81,11 +81,11 @@ final class Operands {
             case LoadInstruction load -> stack.push(variables.getOrDefault(load.slot(), UNKNOWN));
             case StoreInstruction store -> variables.put(store.slot(), pop(1).getFirst());
             case ConstantInstruction _, NewObjectInstruction _ -> stack.push(UNKNOWN);
-            case FieldInstruction field when field.opcode() == Opcode.GETSTATIC -> stack.push(meanings.field(field));
-            case FieldInstruction field when field.opcode() == Opcode.GETFIELD -> replace(1, meanings.field(field));
+            case FieldInstruction field when field.opcode() == Opcode.GETSTATIC -> stack.push(interpreter.field(field));
+            case FieldInstruction field when field.opcode() == Opcode.GETFIELD -> replace(1, interpreter.field(field));
             case InvokeInstruction call -> {
                 var type = call.typeSymbol();
-                var result = meanings.call(
+                var result = interpreter.call(
                         call, pop(type.parameterCount() + (call.opcode() == Opcode.INVOKESTATIC ? 0 : 1)), line);
                 if (!type.returnType().descriptorString().equals("V")) {
                     stack.push(result);

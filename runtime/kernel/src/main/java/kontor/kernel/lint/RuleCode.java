@@ -27,15 +27,15 @@ public final class RuleCode {
     public Reading read(Object lambda) {
         var body = body(lambda);
         return new Reading(
-                lambda, body == null ? null : new Reachable(classes, body.owner(), body.name(), body.descriptor()));
+                lambda, body == null ? null : new ReachableCode(classes, body.owner(), body.name(), body.descriptor()));
     }
 
     /** The code of one lambda. */
     public static final class Reading {
         private final Object lambda;
-        private final @Nullable Reachable code;
+        private final @Nullable ReachableCode code;
 
-        private Reading(Object lambda, @Nullable Reachable code) {
+        private Reading(Object lambda, @Nullable ReachableCode code) {
             this.lambda = lambda;
             this.code = code;
         }
@@ -52,7 +52,7 @@ public final class RuleCode {
             return code == null ? null : CheckThenAct.find(code);
         }
 
-        List<Reachable.Method> methods() {
+        List<ReachableCode.Method> methods() {
             return code == null ? List.of() : code.methods();
         }
 
@@ -69,7 +69,7 @@ public final class RuleCode {
                 return List.of();
             }
             var does = Flow.of(code.methods(), wires);
-            if (Authenticated.first(code.methods().getFirst())) {
+            if (AuthenticationCheck.isFirstCall(code.methods().getFirst())) {
                 does.addFirst(Flow.ACCOUNT);
             }
             return does;

@@ -24,7 +24,7 @@ import kontor.sdk.words.PayloadField;
 import org.jspecify.annotations.Nullable;
 
 /** Scans class files for the messages that a business waits for, and the fields by which it waits. */
-final class WaitScan implements Operands.Meanings {
+final class WaitScan implements Operands.Interpreter {
     private static final String WORDS = "kontor/sdk/words/";
 
     private final Wires wires;

@@ -11,8 +11,8 @@ import java.util.HexFormat;
  */
 public final class Ids {
     private static final char[] ALPHABET = "0123456789abcdefghjkmnpqrstvwxyz".toCharArray();
-    private static final int OF_TIME = 9;
-    private static final int OF_HASH = 14;
+    private static final int TIME_DIGITS = 9;
+    private static final int HASH_DIGITS = 14;
     /**
      * Only ever cloned: each run has a new thread, and a provider look-up for each would cost more than the run's
      * hashes.
@@ -50,22 +50,22 @@ public final class Ids {
      * adjacent in the store. The rest is a hash of the message, the rule and, for a child of an {@code each}, the row.
      */
     public static String run(String source, String message, String rule, String row, Instant accepted) {
-        return "r" + time(accepted) + base32(digest("run", source, message, rule, row), OF_HASH);
+        return "r" + time(accepted) + base32(digest("run", source, message, rule, row), HASH_DIGITS);
     }
 
     /** Returns the id of something that a step creates. It begins with the time in the run's id, if that id has one. */
     public static String ofStep(String run, int step, String what) {
         var digest = digest("step", run, Integer.toString(step), what);
-        return run.length() == 1 + OF_TIME + OF_HASH
-                ? run.substring(1, 1 + OF_TIME) + base32(digest, OF_HASH)
+        return run.length() == 1 + TIME_DIGITS + HASH_DIGITS
+                ? run.substring(1, 1 + TIME_DIGITS) + base32(digest, HASH_DIGITS)
                 : base32(digest, 20);
     }
 
     // Milliseconds in 45 bits, which sort chronologically until the year 3084.
     private static String time(Instant instant) {
-        var text = new char[OF_TIME];
+        var text = new char[TIME_DIGITS];
         long millis = instant.toEpochMilli();
-        for (int i = OF_TIME - 1; i >= 0; i--) {
+        for (int i = TIME_DIGITS - 1; i >= 0; i--) {
             text[i] = ALPHABET[(int) (millis & 31)];
             millis >>= 5;
         }

@@ -16,7 +16,7 @@ public final class LogicalClock {
      * A stamp further ahead came from a broken clock. Following it would misdate messages, and delay their pruning, by
      * as much.
      */
-    private static final Duration MOST_AHEAD = Duration.ofDays(7);
+    private static final Duration MAX_AHEAD = Duration.ofDays(7);
 
     /** Messages are stored nearly in the order of their stamps: the highest is among the newest. */
     private static final int NEWEST = 100;
@@ -33,7 +33,7 @@ public final class LogicalClock {
     /** Returns the next stamp, given the wall clock's time. */
     public Instant stamp(Instant wall) {
         return highest.updateAndGet(
-                last -> last.isAfter(wall) && last.isBefore(wall.plus(MOST_AHEAD)) ? last.plusNanos(1) : wall);
+                last -> last.isAfter(wall) && last.isBefore(wall.plus(MAX_AHEAD)) ? last.plusNanos(1) : wall);
     }
 
     /** Observes a stamp of another node or an earlier process, so that later stamps do not precede it. */

@@ -21,11 +21,11 @@ public final class SameContent {
         return a.hash().equals(b.hash())
                 || a.type().equals(b.type())
                         && a.subject().equals(b.subject())
-                        && (b.hash().equals(Erasure.HASH) || Equivalence.test(meaning(a), meaning(b)));
+                        && (b.hash().equals(Erasure.HASH) || Equivalence.test(comparableData(a), comparableData(b)));
     }
 
     // The exact bytes of a call differ whenever the same body is written another way.
-    private static JsonNode meaning(Message message) {
+    private static JsonNode comparableData(Message message) {
         return message.type().equals("API.called")
                         && message.data() instanceof ObjectNode data
                         && data.hasNonNull("body")

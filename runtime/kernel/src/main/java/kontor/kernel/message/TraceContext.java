@@ -34,8 +34,8 @@ public record TraceContext(
      * Parses an incoming {@code traceparent}, optionally followed by its {@code tracestate}. Returns null if it is
      * missing or invalid, which W3C says to ignore. The additional parts of a later version are dropped.
      */
-    public static @Nullable TraceContext parse(@Nullable String said) {
-        var text = said == null ? "" : said.strip();
+    public static @Nullable TraceContext parse(@Nullable String header) {
+        var text = header == null ? "" : header.strip();
         var space = text.indexOf(' ');
         var traceparent = space < 0 ? text : text.substring(0, space);
         if (!isWellFormed(traceparent)) {

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 final class TraceState {
     private static final Pattern MEMBER = Pattern.compile(
             "[a-z0-9][a-z0-9_*/@-]{0,255}=[\\x20-\\x2b\\x2d-\\x3c\\x3e-\\x7e]{0,255}[\\x21-\\x2b\\x2d-\\x3c\\x3e-\\x7e]");
-    private static final int MOST_MEMBERS = 32;
+    private static final int MAX_MEMBERS = 32;
     // The minimum length that W3C asks to be propagated. It is stored with each message.
-    private static final int MOST = 512;
-    private static final int LARGE = 128;
+    private static final int MAX_LENGTH = 512;
+    private static final int LARGE_MEMBER = 128;
 
     private TraceState() {}
 
@@ -29,13 +29,13 @@ final class TraceState {
                 .filter(member -> !member.isEmpty())
                 .toList());
         if (members.isEmpty()
-                || members.size() > MOST_MEMBERS
+                || members.size() > MAX_MEMBERS
                 || !members.stream().allMatch(member -> MEMBER.matcher(member).matches())) {
             return null;
         }
-        while (String.join(",", members).length() > MOST) {
+        while (String.join(",", members).length() > MAX_LENGTH) {
             var large =
-                    members.stream().filter(member -> member.length() > LARGE).reduce((_, later) -> later);
+                    members.stream().filter(member -> member.length() > LARGE_MEMBER).reduce((_, later) -> later);
             members.remove(
                     large.map(members::lastIndexOf).orElse(members.size() - 1).intValue());
         }

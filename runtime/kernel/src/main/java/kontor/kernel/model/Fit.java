@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * missing values.
  */
 public final class Fit {
-    private static final int MOST_PROBLEMS = 20;
-    private static final int MOST_NAMES = 6;
+    private static final int MAX_PROBLEMS = 20;
+    private static final int MAX_NAMES = 6;
     private final List<Problem> problems = new ArrayList<>();
     private final boolean partial;
     private final boolean open;
@@ -191,10 +191,10 @@ public final class Fit {
 
     private static String fields(Shape.Struct shape) {
         var names = shape.fields().stream().map(FieldShape::name).toList();
-        var named = String.join(", ", names.subList(0, Math.min(names.size(), MOST_NAMES)));
+        var named = String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMES)));
         return names.isEmpty()
                 ? "an object"
-                : "an object with the fields " + named + (names.size() > MOST_NAMES ? ", …" : "");
+                : "an object with the fields " + named + (names.size() > MAX_NAMES ? ", …" : "");
     }
 
     private static boolean isJsonText(JsonNode node) {
@@ -229,7 +229,7 @@ public final class Fit {
     }
 
     private void problem(String pointer, String detail) {
-        if (problems.size() < MOST_PROBLEMS) {
+        if (problems.size() < MAX_PROBLEMS) {
             problems.add(new Problem(pointer, detail));
         }
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * leave one at its end. They have no UTF-8 encoding, so no store could keep them.
  */
 public final class HalfCharacters {
-    private static final char INSTEAD = '\uFFFD';
+    private static final char REPLACEMENT = '\uFFFD';
 
     private HalfCharacters() {}
 
@@ -42,7 +42,7 @@ public final class HalfCharacters {
         var whole = new StringBuilder(text);
         for (int i = 0; i < text.length(); i++) {
             if (isHalf(text, i)) {
-                whole.setCharAt(i, INSTEAD);
+                whole.setCharAt(i, REPLACEMENT);
             }
         }
         return whole.toString();

@@ -48,7 +48,7 @@ public final class Json {
     public static final int MAX_DEPTH = 64;
 
     // By default Jackson pools its buffers per thread, and each run has a new thread.
-    static final JsonMapper MAPPER = LaterParts.leftOut(JsonMapper.builder(JsonFactory.builder()
+    static final JsonMapper MAPPER = AddedComponents.omitWhenNull(JsonMapper.builder(JsonFactory.builder()
                     .recyclerPool(JsonRecyclerPools.newBoundedPool(64))
                     .build()))
             .addModule(new JavaTimeModule())

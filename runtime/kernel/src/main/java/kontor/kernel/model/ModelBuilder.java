@@ -55,7 +55,7 @@ public final class ModelBuilder {
             Function<Object, String> fingerprint) {
         var builder = new ModelBuilder(fingerprint, new WebhookWords(indexes));
         indexes.forEach(builder::vocabulary);
-        builder.meanings();
+        builder.semanticSearch();
         builder.httpWrites();
         classes.forEach(builder::business);
         builder.forwarding();
@@ -172,7 +172,7 @@ public final class ModelBuilder {
         }
     }
 
-    private void meanings() {
+    private void semanticSearch() {
         nouns.values().forEach(Meaning::check);
         if (nouns.values().stream().anyMatch(Meaning::any)) {
             verbs.put(Meaning.TYPE, EmbedRule.verb());

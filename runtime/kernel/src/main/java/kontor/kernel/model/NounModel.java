@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record NounModel(
         String name, Noun<?> noun, Shape.Struct shape, boolean fact, String business, List<String> names) {
-    private static final List<FieldShape> KEPT = List.of(
+    private static final List<FieldShape> COMMON_FIELDS = List.of(
             FieldShape.plain("version", new Shape.Whole(64), true),
             FieldShape.plain("createdAt", new Shape.Time(java.time.Instant.class), true)
                     .withIndex(),
@@ -35,9 +35,9 @@ public record NounModel(
 
     /** Returns the field of this name, either the record's own or one that every entity has; null if there is none. */
     public @Nullable FieldShape field(String field) {
-        for (var kept : KEPT) {
-            if (kept.name().equals(field)) {
-                return kept;
+        for (var common : COMMON_FIELDS) {
+            if (common.name().equals(field)) {
+                return common;
             }
         }
         return shape.field(field);

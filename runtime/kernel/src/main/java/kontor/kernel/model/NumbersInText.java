@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class NumbersInText {
     private static final Pattern MEMBER =
             Pattern.compile("\"(\\w{1,64})\"\\s*:\\s*(\\d{1,12}(?:\\.\\d{1,6})?)(?![\\d.eE])");
-    private static final BigDecimal MORE = new BigDecimal("1.15");
+    private static final BigDecimal MARKUP = new BigDecimal("1.15");
 
     private NumbersInText() {}
 
@@ -20,7 +20,7 @@ final class NumbersInText {
         while (members.find()) {
             var number = new BigDecimal(members.group(2));
             if (isNamed(members.group(1), name) && number.signum() > 0) {
-                return number.multiply(MORE).setScale(2, RoundingMode.HALF_UP);
+                return number.multiply(MARKUP).setScale(2, RoundingMode.HALF_UP);
             }
         }
         return null;

@@ -24,9 +24,9 @@ final class RuleFields {
     private RuleFields() {}
 
     /** A business and its rules by name, with all names of each rule, oldest first. */
-    record Found(Business business, Map<String, Rule> rules, List<List<String>> names) {}
+    record BusinessRules(Business business, Map<String, Rule> rules, List<List<String>> names) {}
 
-    static Found of(Class<? extends Business> type) {
+    static BusinessRules of(Class<? extends Business> type) {
         var fields = new RuleFields();
         var collected = Collector.collecting(() -> {
             var business = (Business) instance(type);
@@ -35,8 +35,8 @@ final class RuleFields {
             fields.nested(type, paths);
             return business;
         });
-        fields.refuseLost(type, collected.made());
-        return new Found(collected.value(), fields.rules, fields.names);
+        fields.refuseUnassigned(type, collected.made());
+        return new BusinessRules(collected.value(), fields.rules, fields.names);
     }
 
     private void nested(Class<?> outer, List<String> paths) {
@@ -123,7 +123,7 @@ final class RuleFields {
         return e.getCause() == null ? e : e.getCause();
     }
 
-    private void refuseLost(Class<?> type, List<Rule> made) {
+    private void refuseUnassigned(Class<?> type, List<Rule> made) {
         var kept = new IdentityHashMap<Rule, String>();
         rules.forEach((name, rule) -> kept.put(rule, name));
         var lost = made.stream().filter(rule -> !kept.containsKey(rule)).count();

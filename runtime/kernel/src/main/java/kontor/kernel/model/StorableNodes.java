@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StorableNodes extends JsonNodeFactory {
     private static final long serialVersionUID = 1L;
-    private static final int MOST_DIGITS = NumberText.MOST_DIGITS;
+    private static final int MAX_DIGITS = NumberText.MOST_DIGITS;
 
     StorableNodes() {
         super(true);
@@ -27,9 +27,9 @@ final class StorableNodes extends JsonNodeFactory {
 
     @Override
     public ValueNode numberNode(BigDecimal value) {
-        if (Math.abs((long) value.scale()) > MOST_DIGITS || value.precision() > MOST_DIGITS) {
+        if (Math.abs((long) value.scale()) > MAX_DIGITS || value.precision() > MAX_DIGITS) {
             throw new KontorException(
-                    "KON-1400", "a number has more than " + MOST_DIGITS + " digits; write it shorter, or as text");
+                    "KON-1400", "a number has more than " + MAX_DIGITS + " digits; write it shorter, or as text");
         }
         return super.numberNode(value);
     }

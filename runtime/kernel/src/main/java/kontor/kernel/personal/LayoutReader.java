@@ -43,13 +43,13 @@ final class LayoutReader {
     }
 
     /** Whether a shape has a {@link Personal} component at any depth. */
-    static boolean hasMarks(Shape shape) {
+    static boolean hasPersonal(Shape shape) {
         var struct = structIn(shape);
         return struct != null
                 && struct.type().isRecord()
                 && (Arrays.stream(struct.type().getRecordComponents())
                                 .anyMatch(component -> component.isAnnotationPresent(Personal.class))
-                        || struct.fields().stream().anyMatch(field -> hasMarks(field.shape())));
+                        || struct.fields().stream().anyMatch(field -> hasPersonal(field.shape())));
     }
 
     /** Returns the layout of a noun, an answer or a nested record, or null if nothing in it is personal. */
@@ -90,7 +90,7 @@ final class LayoutReader {
             }
         }
         if (subject != null && members.stream().anyMatch(one -> one.names().contains(subject.name()))) {
-            throw naming(struct, subject.name(), "the subject of " + verb.name());
+            throw personalIdRefusal(struct, subject.name(), "the subject of " + verb.name());
         }
         return layout(struct, ownerOf(struct, subject, noun, ofNoun), members);
     }
@@ -147,16 +147,16 @@ final class LayoutReader {
                 .toList();
         for (var member : members) {
             if (member.names().stream().anyMatch(ids::contains)) {
-                throw naming(struct, member.names().getFirst(), "an id");
+                throw personalIdRefusal(struct, member.names().getFirst(), "an id");
             }
         }
         return members.isEmpty() ? null : new Layout(owner, members);
     }
 
     private @Nullable Member member(Shape.Struct struct, FieldShape field) {
-        var mark = mark(struct, field);
-        if (mark != null) {
-            return whole(field, mark.of().isEmpty() ? null : owner(struct, field, mark.of()));
+        var personal = annotation(struct, field);
+        if (personal != null) {
+            return whole(field, personal.of().isEmpty() ? null : owner(struct, field, personal.of()));
         }
         var inner = structIn(field.shape());
         var parts = inner == null ? null : of(inner);
@@ -184,10 +184,10 @@ final class LayoutReader {
     }
 
     private static boolean isOnlyLinked(NounModel noun) {
-        var marks = noun.fields().stream()
-                .flatMap(field -> Stream.ofNullable(mark(noun.shape(), field)))
+        var annotations = noun.fields().stream()
+                .flatMap(field -> Stream.ofNullable(annotation(noun.shape(), field)))
                 .toList();
-        return !marks.isEmpty() && marks.stream().noneMatch(mark -> mark.of().isEmpty());
+        return !annotations.isEmpty() && annotations.stream().noneMatch(personal -> personal.of().isEmpty());
     }
 
     private @Nullable NounModel nounNamedBy(Shape.Struct struct, FieldShape field) {
@@ -204,7 +204,7 @@ final class LayoutReader {
                 : null;
     }
 
-    private static KontorException naming(Shape.Struct struct, String component, String role) {
+    private static KontorException personalIdRefusal(Shape.Struct struct, String component, String role) {
         return new KontorException(
                 "KON-1720",
                 struct.type().getName() + "." + component + " is personal, and is " + role
@@ -227,7 +227,7 @@ final class LayoutReader {
         };
     }
 
-    private static @Nullable Personal mark(Shape.Struct struct, FieldShape field) {
+    private static @Nullable Personal annotation(Shape.Struct struct, FieldShape field) {
         var component = component(struct, field);
         return component == null ? null : component.getAnnotation(Personal.class);
     }

@@ -41,7 +41,7 @@ public final class PersonalData {
                                 .filter(verb -> verb.external())
                                 .flatMap(verb ->
                                         Stream.concat(Stream.of(verb.shape()), Stream.ofNullable(verb.reply()))))
-                .noneMatch(LayoutReader::hasMarks);
+                .noneMatch(LayoutReader::hasPersonal);
         if (isEmpty) {
             return;
         }

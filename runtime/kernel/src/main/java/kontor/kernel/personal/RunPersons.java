@@ -31,13 +31,13 @@ public final class RunPersons {
             Set.of("get", "find", "row", "create", "update", "upsert", "write", "list", "search");
 
     /** A shorter word or value would match by accident. */
-    private static final int SHORTEST = 3;
+    private static final int MIN_LENGTH = 3;
 
     /** A value with more words is prose, whose single words identify no one. A name or an address has fewer. */
-    private static final int MOST_WORDS = 6;
+    private static final int MAX_WORDS = 6;
 
     /** A value that more persons share identifies none of them. */
-    private static final int MOST_SHARING = 16;
+    private static final int MAX_SHARING = 16;
 
     private final PersonalData data;
 
@@ -182,12 +182,12 @@ public final class RunPersons {
         groups.add(group);
         Phrases.leaves(value, leaf -> {
             var words = Phrases.words(leaf.asText());
-            if (leaf.isTextual() && words.stream().mapToInt(String::length).sum() >= SHORTEST) {
+            if (leaf.isTextual() && words.stream().mapToInt(String::length).sum() >= MIN_LENGTH) {
                 values.add(words, group);
             }
-            if (words.size() <= MOST_WORDS) {
+            if (words.size() <= MAX_WORDS) {
                 words.stream()
-                        .filter(word -> word.length() >= SHORTEST)
+                        .filter(word -> word.length() >= MIN_LENGTH)
                         .forEach(word -> parts.add(Set.of(word), group));
             }
         });
@@ -225,7 +225,7 @@ public final class RunPersons {
         if (!found.isEmpty()) {
             return persons(found);
         }
-        return persons(groups.size() <= MOST_SHARING ? groups : ofMessage);
+        return persons(groups.size() <= MAX_SHARING ? groups : ofMessage);
     }
 
     /** The persons of a message that the run sends. */
@@ -239,7 +239,7 @@ public final class RunPersons {
         matches.stream().filter(owners -> owners.size() == 1).forEach(certain::addAll);
         var found = new HashSet<>(certain);
         matches.stream()
-                .filter(owners -> owners.size() <= MOST_SHARING && Collections.disjoint(owners, certain))
+                .filter(owners -> owners.size() <= MAX_SHARING && Collections.disjoint(owners, certain))
                 .forEach(found::addAll);
         return found;
     }

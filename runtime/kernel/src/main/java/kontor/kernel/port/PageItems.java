@@ -17,21 +17,21 @@ import kontor.kernel.run.RunRecord;
  */
 public final class PageItems<T> {
     /** The approximate size limit of a page of up to a thousand items. A larger item gets a page of its own. */
-    private static final long MOST_BYTES = Limits.PAGE;
+    private static final long MAX_BYTES = Limits.PAGE;
     /**
      * The budget for each item, so that an internal caller that requests more items than the API allows has room for
      * small ones.
      */
-    private static final long BYTES_AN_ITEM = 2 * 1024;
+    private static final long BYTES_PER_ITEM = 2 * 1024;
 
     /** The overhead of an item in addition to its data. */
-    private static final long AROUND = 300;
+    private static final long ITEM_OVERHEAD = 300;
 
-    private static final int FIRST = 32;
-    private static final int AT_ONCE = 256;
+    private static final int FIRST_READ = 32;
+    private static final int MAX_READ = 256;
 
     private final int limit;
-    private final long most;
+    private final long maxBytes;
     private final ToLongFunction<T> size;
     private final List<T> items = new ArrayList<>();
     private long bytes;
@@ -45,7 +45,7 @@ public final class PageItems<T> {
      */
     public PageItems(int limit, ToLongFunction<T> size) {
         this.limit = limit;
-        this.most = Math.max(MOST_BYTES, limit * BYTES_AN_ITEM);
+        this.maxBytes = Math.max(MAX_BYTES, limit * BYTES_PER_ITEM);
         this.size = size;
         this.full = limit <= 0;
     }
@@ -68,7 +68,7 @@ public final class PageItems<T> {
     private static long bytes(LoggedMessage logged) {
         long sum = Sizes.of(logged.message().data());
         for (var run : logged.runs()) {
-            sum += AROUND + Sizes.of(run.result());
+            sum += ITEM_OVERHEAD + Sizes.of(run.result());
         }
         return sum;
     }
@@ -79,8 +79,8 @@ public final class PageItems<T> {
      */
     public boolean add(T item) {
         if (!full) {
-            long more = AROUND + size.applyAsLong(item);
-            if (items.size() == limit || !items.isEmpty() && bytes + more > most) {
+            long more = ITEM_OVERHEAD + size.applyAsLong(item);
+            if (items.size() == limit || !items.isEmpty() && bytes + more > maxBytes) {
                 full = true;
             } else {
                 items.add(item);
@@ -100,8 +100,8 @@ public final class PageItems<T> {
      * follows.
      */
     public int room() {
-        long fits = items.isEmpty() ? FIRST : (most - bytes) * items.size() / bytes;
-        return (int) Math.clamp(fits, 0, Math.min(AT_ONCE, limit - items.size())) + 1;
+        long fits = items.isEmpty() ? FIRST_READ : (maxBytes - bytes) * items.size() / bytes;
+        return (int) Math.clamp(fits, 0, Math.min(MAX_READ, limit - items.size())) + 1;
     }
 
     /** The items so far. */

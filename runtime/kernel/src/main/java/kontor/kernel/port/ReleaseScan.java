@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Filters a store's list of runs by release, until a page is full or the read budget of one request is spent. */
 final class ReleaseScan {
-    private static final int MOST_READS = 200;
+    private static final int MAX_READS = 200;
 
     private final Queries store;
     private final String release;
@@ -42,7 +42,7 @@ final class ReleaseScan {
                 }
             }
             reads++;
-            return page.cursor() == null || found.size() == limit || bytes > Limits.VALUE || reads == MOST_READS
+            return page.cursor() == null || found.size() == limit || bytes > Limits.VALUE || reads == MAX_READS
                     ? CompletableFuture.completedStage(new Page<>(found, page.cursor()))
                     : from(page.cursor());
         });

@@ -20,14 +20,14 @@ public final class Buckets {
     /** The maximum number of buckets. */
     public static final int MOST = 10_000;
 
-    private final int most;
+    private final int capacity;
     private final Map<Name, Bucket> buckets = new LinkedHashMap<>(16, 0.75f, true);
-    private final Given time = new Given();
+    private final SuppliedTime time = new SuppliedTime();
 
     private record Name(String key, Rate rate) {}
 
     /** The time that the caller passed in. */
-    private static final class Given implements TimeMeter {
+    private static final class SuppliedTime implements TimeMeter {
         private long nanos;
 
         @Override
@@ -45,8 +45,8 @@ public final class Buckets {
         this(MOST);
     }
 
-    Buckets(int most) {
-        this.most = most;
+    Buckets(int capacity) {
+        this.capacity = capacity;
     }
 
     /**
@@ -61,7 +61,7 @@ public final class Buckets {
         var name = new Name(key, rate);
         var bucket = buckets.get(name);
         if (bucket == null) {
-            if (buckets.size() >= most) {
+            if (buckets.size() >= capacity) {
                 makeRoom();
             }
             bucket = full(rate);
@@ -86,7 +86,7 @@ public final class Buckets {
                 .removeIf(entry -> entry.getValue().getAvailableTokens()
                         >= entry.getKey().rate().amount());
         var oldest = buckets.entrySet().iterator();
-        for (int excess = buckets.size() - (most - Math.max(1, most / 4)); excess > 0; excess--) {
+        for (int excess = buckets.size() - (capacity - Math.max(1, capacity / 4)); excess > 0; excess--) {
             oldest.next();
             oldest.remove();
         }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the rows of the nouns that a release changes, and counts those that the release could not read unchanged. */
 public final class DataCheck {
     /** The limit on distinct problems reported for one noun. A string that became an enum has one for each value. */
-    private static final int MOST_PROBLEMS = 50;
+    private static final int MAX_PROBLEMS = 50;
 
     /**
      * The number of rows read for each noun if the store does not know its last release, so that any noun may have
@@ -87,13 +87,13 @@ public final class DataCheck {
         var types = before == null ? null : Manifest.under(lineage.part(name).names(), before.nouns());
         if (noun == null) {
             if (before == null || types != null) {
-                whole(
+                reportNoun(
                         name,
                         "is gone, and its rows are out of reach until it is back; if it was renamed, say @Was",
                         false);
             }
         } else if (noun.names().stream().takeWhile(other -> !other.equals(name)).anyMatch(stored::contains)) {
-            whole(
+            reportNoun(
                     name,
                     "has a table beside that of its earlier name: take the @Was away, and move the rows with export and import",
                     true);
@@ -102,7 +102,7 @@ public final class DataCheck {
         }
     }
 
-    private void whole(String noun, String problem, boolean refused) {
+    private void reportNoun(String noun, String problem, boolean refused) {
         long rows = store.rows(noun).count();
         if (rows > 0) {
             problems.add(new Data(noun, null, problem, rows, refused));
@@ -124,7 +124,7 @@ public final class DataCheck {
             progress.accept(ChangeReport.count(read.incrementAndGet(), "row") + " of " + noun.name());
             row.fieldNames().forEachRemaining(columns::add);
             for (var misfit : new LinkedHashSet<>(Misfits.of(noun.shape(), row))) {
-                if (counts.containsKey(misfit) || (counts.size() < MOST_PROBLEMS && isNew(noun, misfit, types))) {
+                if (counts.containsKey(misfit) || (counts.size() < MAX_PROBLEMS && isNew(noun, misfit, types))) {
                     counts.merge(misfit, 1L, Long::sum);
                 }
             }
@@ -144,7 +144,7 @@ public final class DataCheck {
         }
         filled.forEach(
                 (field, rows) -> notes.add(new Data(noun.name(), field, "gets its default", rows, false).line()));
-        counts.forEach((misfit, rows) -> tell(noun, misfit, rows, columns));
+        counts.forEach((misfit, rows) -> report(noun, misfit, rows, columns));
     }
 
     /** Whether this release introduces a misfit. One that the previous release also had is no reason to refuse. */
@@ -166,17 +166,17 @@ public final class DataCheck {
                 .equals(type);
     }
 
-    private void tell(NounModel noun, Misfit misfit, long rows, Set<String> columns) {
+    private void report(NounModel noun, Misfit misfit, long rows, Set<String> columns) {
         var field = noun.field(misfit.path());
         // Rows that predate retained releases may have had this misfit for a long time: only a new column is certainly
         // due to this release.
-        var isOurs = before != null || (field != null && field.names().stream().noneMatch(columns::contains));
+        var isCausedByRelease = before != null || (field != null && field.names().stream().noneMatch(columns::contains));
         var data = new Data(
                 noun.name(),
                 lastName(noun, misfit.path()),
                 misfit.problem(),
                 rows,
-                misfit.kind() != Misfits.Kind.GONE && isOurs);
+                misfit.kind() != Misfits.Kind.GONE && isCausedByRelease);
         if (misfit.kind() != Misfits.Kind.ZERO) {
             problems.add(data);
             return;

@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts how the open runs of one rule would continue under a release. */
 final class RunsCheck {
-    private static final int MOST_REASONS = 3;
+    private static final int MAX_REASONS = 3;
 
     private final Model model;
     private final Inventory store;
     private final String rule;
     private final Set<String> blocking = new LinkedHashSet<>();
     private final Set<String> staying = new LinkedHashSet<>();
-    private final Map<Map.Entry<String, String>, Long> inVain = new LinkedHashMap<>();
+    private final Map<Map.Entry<String, String>, Long> futileWaits = new LinkedHashMap<>();
     private long moves;
     private long stays;
     private long blocked;
@@ -40,18 +40,18 @@ final class RunsCheck {
     void count(OpenRun open, Optional<String> obstacle) {
         open.steps()
                 .forEach(step -> WaitSteps.inVain(model, step)
-                        .forEach((type, reason) -> inVain.merge(Map.entry(type, reason), 1L, Long::sum)));
+                        .forEach((type, reason) -> futileWaits.merge(Map.entry(type, reason), 1L, Long::sum)));
         if (obstacle.isEmpty()) {
             moves++;
             return;
         }
-        var lack = lack(open.run());
-        if (lack == null) {
+        var ownObstacle = ownCodeObstacle(open.run());
+        if (ownObstacle == null) {
             stays++;
             staying.add(obstacle.get());
         } else {
             blocked++;
-            blocking.add(obstacle.get() + ", and " + lack);
+            blocking.add(obstacle.get() + ", and " + ownObstacle);
         }
     }
 
@@ -59,7 +59,7 @@ final class RunsCheck {
      * Returns why a run's own code could not continue, or null if it can. Every word that the rule names counts, even
      * in completed steps.
      */
-    private @Nullable String lack(RunRecord run) {
+    private @Nullable String ownCodeObstacle(RunRecord run) {
         var kept = model.keptRuleOf(run);
         if (kept == null) {
             return Resumption.notKept(run);
@@ -91,13 +91,13 @@ final class RunsCheck {
 
     ChangeReport.Runs runs() {
         var reason = Stream.concat(blocking.stream(), staying.stream())
-                .limit(MOST_REASONS)
+                .limit(MAX_REASONS)
                 .collect(Collectors.joining("; "));
         return new ChangeReport.Runs(rule, moves, stays, blocked, reason.isEmpty() ? null : reason);
     }
 
     List<ChangeReport.Wait> waits() {
-        return inVain.entrySet().stream()
+        return futileWaits.entrySet().stream()
                 .map(one -> new ChangeReport.Wait(
                         rule, one.getKey().getKey(), one.getKey().getValue(), one.getValue()))
                 .toList();

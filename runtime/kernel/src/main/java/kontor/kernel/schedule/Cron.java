@@ -21,7 +21,7 @@ import kontor.sdk.KontorException;
  */
 public final class Cron {
     /** If two schedules both tick more often than this, only their latest ticks are compared. */
-    private static final int MANY = 1_000;
+    private static final int MAX_COMPARED = 1_000;
 
     private final String expression;
     private final ZoneId zone;
@@ -159,8 +159,8 @@ public final class Cron {
 
     /** Returns the last tick in (after, until] that both schedules have, or empty if there is none. */
     public Optional<Instant> last(Instant after, Instant until, Cron other) {
-        var mine = between(after, until, MANY);
-        var ticks = mine.size() < MANY ? mine : other.between(after, until, MANY);
+        var mine = between(after, until, MAX_COMPARED);
+        var ticks = mine.size() < MAX_COMPARED ? mine : other.between(after, until, MAX_COMPARED);
         return ticks.reversed().stream()
                 .filter(tick -> has(tick) && other.has(tick))
                 .findFirst();

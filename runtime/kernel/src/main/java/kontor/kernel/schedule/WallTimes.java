@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param single the hours listed individually or by a step, as bits; they are times of day
  * @param days the days
  */
-record WallTimes(long seconds, long minutes, long spans, long single, Days days) {
-    private static final int FIVE = 5;
-    private static final int SIX = 6;
+record WallTimes(long seconds, long minutes, long spans, long single, CronDays days) {
+    private static final int STANDARD_FIELDS = 5;
+    private static final int FIELDS_WITH_SECONDS = 6;
 
     private static final Map<String, String> NICKNAMES = Map.of(
             "@yearly", "0 0 1 1 *",
@@ -40,23 +40,23 @@ record WallTimes(long seconds, long minutes, long spans, long single, Days days)
             }
         }
         var fields = text.split(" ");
-        if (fields.length != FIVE && fields.length != SIX) {
+        if (fields.length != STANDARD_FIELDS && fields.length != FIELDS_WITH_SECONDS) {
             throw new IllegalArgumentException("it has " + (text.isEmpty() ? 0 : fields.length) + " fields");
         }
-        int minute = fields.length - FIVE;
+        int minute = fields.length - STANDARD_FIELDS;
         long spans = 0;
         long single = 0;
         for (var element : fields[minute + 1].split(",", -1)) {
-            var hours = Field.HOUR.values(element);
+            var hours = CronField.HOUR.values(element);
             spans |= hours.range() ? hours.bits() : 0;
             single |= hours.range() ? 0 : hours.bits();
         }
         return new WallTimes(
-                minute == 0 ? 1 : Field.SECOND.bits(fields[0]),
-                Field.MINUTE.bits(fields[minute]),
+                minute == 0 ? 1 : CronField.SECOND.bits(fields[0]),
+                CronField.MINUTE.bits(fields[minute]),
                 spans,
                 single & ~spans,
-                Days.of(fields[minute + 2], fields[minute + 3], fields[minute + 4]));
+                CronDays.of(fields[minute + 2], fields[minute + 3], fields[minute + 4]));
     }
 
     /** Returns the first matching time at or after this one within these hours, or empty if there will never be one. */

@@ -73,8 +73,8 @@ public final class TimeText {
         } catch (DateTimeException e) {
             try {
                 return lenient(text.strip(), type);
-            } catch (Unclear unclear) {
-                throw unclear;
+            } catch (AmbiguousTime ambiguous) {
+                throw ambiguous;
             } catch (DateTimeException invalid) {
                 throw new DateTimeException("expected " + expected(type), e);
             }
@@ -94,10 +94,10 @@ public final class TimeText {
     }
 
     /** A time that only its author can disambiguate. */
-    private static final class Unclear extends DateTimeException {
+    private static final class AmbiguousTime extends DateTimeException {
         private static final long serialVersionUID = 1L;
 
-        Unclear(String message) {
+        AmbiguousTime(String message) {
             super(message);
         }
     }
@@ -163,7 +163,7 @@ public final class TimeText {
         }
         if (zone == null) {
             var time = text.replace(' ', 'T');
-            throw new Unclear("expected a time with its zone, as " + time + "Z or " + time + "+01:00");
+            throw new AmbiguousTime("expected a time with its zone, as " + time + "Z or " + time + "+01:00");
         }
         if (zone instanceof ZoneOffset offset) {
             var local = local(parts, true);
@@ -175,7 +175,7 @@ public final class TimeText {
         }
         var local = local(parts, false);
         if (zone.getRules().getValidOffsets(local).size() != 1) {
-            throw new Unclear("expected a time that " + zone
+            throw new AmbiguousTime("expected a time that " + zone
                     + " has once on that day, where clocks change; add the offset, as +01:00 before [" + zone + "]");
         }
         return local.atZone(zone);
@@ -215,9 +215,9 @@ public final class TimeText {
      * @param nextDay whether it was written as 24:00
      * @param leaps whether it was written as a leap second
      */
-    private record OfDay(LocalTime time, boolean nextDay, boolean leaps) {}
+    private record TimeOfDay(LocalTime time, boolean nextDay, boolean leaps) {}
 
-    private static OfDay ofDay(String text, boolean mayLeap) {
+    private static TimeOfDay ofDay(String text, boolean mayLeap) {
         var parts = TIME.matcher(text);
         if (!parts.matches()) {
             throw new DateTimeException("no time of day");
@@ -228,9 +228,9 @@ public final class TimeText {
         var fraction = parts.group("fraction");
         int nanos = fraction == null ? 0 : Integer.parseInt((fraction + "00000000").substring(0, 9));
         if (hour == LAST_HOUR && minute == 0 && second == 0 && nanos == 0) {
-            return new OfDay(LocalTime.MIDNIGHT, true, false);
+            return new TimeOfDay(LocalTime.MIDNIGHT, true, false);
         }
         var leaps = mayLeap && second == LEAP_SECOND;
-        return new OfDay(LocalTime.of(hour, minute, leaps ? second - 1 : second, nanos), false, leaps);
+        return new TimeOfDay(LocalTime.of(hour, minute, leaps ? second - 1 : second, nanos), false, leaps);
     }
 }

@@ -34,7 +34,7 @@ public final class ForwardRule {
     private static JsonNode forward(Message message) {
         var event = EventRef.of(message);
         var found = Run.current().call(Outgoing.CONNECTOR, Outgoing.TARGETS, event, Targets.class);
-        found.targets().forEach(target -> Queues.add(target, event));
+        found.targets().forEach(target -> DeliveryQueues.add(target, event));
         return Json.of(null);
     }
 }

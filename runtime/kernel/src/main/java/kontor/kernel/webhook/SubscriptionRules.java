@@ -35,8 +35,8 @@ public final class SubscriptionRules {
      */
     public static final Retry RETRY = new Retry(10_000, Duration.ofSeconds(1), Duration.ofMinutes(1));
 
-    private static final int USUAL_QUEUES = 16;
-    private static final Duration USUAL_OVERLAP = Duration.ofHours(24);
+    private static final int DEFAULT_QUEUES = 16;
+    private static final Duration DEFAULT_OVERLAP = Duration.ofHours(24);
 
     private SubscriptionRules() {}
 
@@ -55,8 +55,8 @@ public final class SubscriptionRules {
     }
 
     /** Makes one attempt in a queue. */
-    public static void deliver(Deliver asked) {
-        Queues.deliver(asked);
+    public static void deliver(Deliver request) {
+        DeliveryQueues.deliver(request);
     }
 
     /** Queues one page of a replay. */
@@ -68,7 +68,7 @@ public final class SubscriptionRules {
         var scan = new Scan(subscription.events(), replay.since(), replay.after(), replay.end());
         var page = Run.current().call(Outgoing.CONNECTOR, Outgoing.SCAN, scan, Page.class);
         var target = new Target(subscription.id(), subscription.queues());
-        page.events().forEach(event -> Queues.add(target, event));
+        page.events().forEach(event -> DeliveryQueues.add(target, event));
         if (page.after() < page.end()) {
             send($.WebhookSubscription.replay, new Replay(replay.id(), replay.since(), page.after(), page.end()));
         } else {
@@ -83,7 +83,7 @@ public final class SubscriptionRules {
                 required(request.url(), "url"),
                 required(request.events(), "events"),
                 request.description(),
-                Objects.requireNonNullElse(request.queues(), USUAL_QUEUES),
+                Objects.requireNonNullElse(request.queues(), DEFAULT_QUEUES),
                 State.ACTIVE,
                 null,
                 0,
@@ -113,7 +113,7 @@ public final class SubscriptionRules {
             call(Outgoing.ANNOUNCE, changed.id());
         }
         if (request.url() != null) {
-            Queues.wake(changed);
+            DeliveryQueues.wake(changed);
         }
         return changed;
     }
@@ -124,7 +124,7 @@ public final class SubscriptionRules {
                 id,
                 $.WebhookSubscription.state.to(State.ACTIVE),
                 $.WebhookSubscription.reason.clear());
-        Queues.wake(resumed);
+        DeliveryQueues.wake(resumed);
         return resumed;
     }
 
@@ -132,7 +132,7 @@ public final class SubscriptionRules {
         var rotated = db.update($.WebhookSubscription, request.id(), $.WebhookSubscription.rotatedAt.to(now()));
         call(
                 Outgoing.NEW_SECRET,
-                new NewSecret(request.id(), Objects.requireNonNullElse(request.overlap(), USUAL_OVERLAP)));
+                new NewSecret(request.id(), Objects.requireNonNullElse(request.overlap(), DEFAULT_OVERLAP)));
         return rotated;
     }
 
@@ -150,7 +150,7 @@ public final class SubscriptionRules {
             throw refuse("the delivery '" + delivery.id() + "' is not a retrying one of this subscription; only those"
                     + " can be skipped");
         }
-        Queues.skip(delivery);
+        DeliveryQueues.skip(delivery);
         return subscription;
     }
 
@@ -158,7 +158,7 @@ public final class SubscriptionRules {
     private static WebhookSubscription delete(String id) {
         var subscription = db.get($.WebhookSubscription, id);
         db.delete($.WebhookSubscription, id);
-        Queues.wake(subscription);
+        DeliveryQueues.wake(subscription);
         call(Outgoing.DELETE_SECRETS, id);
         call(Outgoing.ANNOUNCE, id);
         return subscription;

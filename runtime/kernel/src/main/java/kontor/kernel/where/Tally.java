@@ -27,9 +27,9 @@ public final class Tally {
 
     private final NounModel noun;
     private final Aggregation what;
-    private final Map<@Nullable String, Part> groups = new HashMap<>();
+    private final Map<@Nullable String, Accumulator> groups = new HashMap<>();
 
-    private static final class Part {
+    private static final class Accumulator {
         @Nullable
         BigDecimal value;
     }
@@ -99,14 +99,14 @@ public final class Tally {
 
     /** Adds a group's partial result over some of the rows, which is null if those rows have no values. */
     public void put(@Nullable String group, @Nullable BigDecimal value) {
-        var part = groups.get(group);
-        if (part == null) {
-            part = new Part();
-            groups.put(group, part);
+        var accumulator = groups.get(group);
+        if (accumulator == null) {
+            accumulator = new Accumulator();
+            groups.put(group, accumulator);
             refuseTooMany();
         }
         if (value != null) {
-            part.value = part.value == null ? value : together(part.value, value);
+            accumulator.value = accumulator.value == null ? value : combine(accumulator.value, value);
         }
     }
 
@@ -119,7 +119,7 @@ public final class Tally {
         }
     }
 
-    private BigDecimal together(BigDecimal a, BigDecimal b) {
+    private BigDecimal combine(BigDecimal a, BigDecimal b) {
         return switch (what.function()) {
             case COUNT, SUM -> a.add(b);
             case MIN -> first(a, b, a.compareTo(b));
@@ -145,10 +145,10 @@ public final class Tally {
                 .toList();
     }
 
-    private @Nullable BigDecimal value(Part part) {
+    private @Nullable BigDecimal value(Accumulator accumulator) {
         return switch (what.function()) {
-            case COUNT, SUM -> part.value == null ? BigDecimal.ZERO : part.value;
-            case MIN, MAX -> part.value;
+            case COUNT, SUM -> accumulator.value == null ? BigDecimal.ZERO : accumulator.value;
+            case MIN, MAX -> accumulator.value;
         };
     }
 }

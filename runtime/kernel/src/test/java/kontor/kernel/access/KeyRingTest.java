@@ -70,7 +70,7 @@ class KeyRingTest {
         var ring = KeyRing.EMPTY
                 .signIn(new Session("old@example.com", READER, "old", NOW.minusSeconds(9), NOW))
                 .signIn(new Session("kim@example.com", READER, "kim", NOW.minusSeconds(9), NOW.plusSeconds(9)));
-        for (int i = 0; i <= KeyRing.MOST_SESSIONS_OF_ONE; i++) {
+        for (int i = 0; i <= KeyRing.MAX_SESSIONS_PER_PERSON; i++) {
             ring = ring.signIn(new Session("ada@example.com", READER, "a" + i, NOW, NOW.plusSeconds(9)));
         }
         assertThat(ring.sessions())

@@ -42,7 +42,7 @@ class FingerprintTest {
     }
 
     @Test
-    void whatTheBodyCallsMatters() {
+    void calledMethodsMatter() {
         assertThat(of(RULE + HELP.replace("System.gc()", "System.lineSeparator()")))
                 .isNotEqualTo(of(RULE + HELP));
     }

@@ -87,7 +87,7 @@ class FlowTest {
     }
 
     @Test
-    void whatItCallsOfItsOwnPackage() {
+    void methodsOfItsOwnPackageAreFollowed() {
         assertThat(of(() -> List.of("a", "b").forEach(FlowTest::write))).containsExactly("sends Email.send");
     }
 

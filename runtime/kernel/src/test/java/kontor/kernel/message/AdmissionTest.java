@@ -46,7 +46,7 @@ class AdmissionTest {
     }
 
     @Test
-    void whatFitsBecomesAMessageInNormalForm() {
+    void validInputBecomesAMessageInNormalForm() {
         var message = admit("Item.seen", "{'item':'i1'}");
 
         assertThat(message.type()).isEqualTo("Item.seen");
@@ -66,7 +66,7 @@ class AdmissionTest {
     }
 
     @Test
-    void whoAsksIsItsCause() {
+    void theCallerIsTheCause() {
         var given =
                 new Inbound("m1", "/events", "Item.seen", null, NOW, Warehouse.json("{'item':'i1'}"), "/data", "ada");
 
@@ -126,7 +126,7 @@ class AdmissionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Item.created", "Item.updated", "Item.deleted", "Item.stock.reaches(10)", "kontor.write"})
-    void whatOnlyWritesCauseIsNotTakenFromOutside(String type) {
+    void entityEventsAreRefusedFromOutside(String type) {
         refused("KON-1424", "/type", "change the entity instead", () -> admit(type, "{}"));
     }
 
@@ -167,7 +167,7 @@ class AdmissionTest {
     }
 
     @Test
-    void aSubjectIsHeldToTheSame() {
+    void aSubjectHasTheLimitsOfAnId() {
         admitWithId("i", "Zoë/😀").run();
 
         refused("KON-1425", "/subject", "this one has 0 bytes", admitWithId("i", ""));

@@ -26,7 +26,7 @@ class IdsTest {
     }
 
     @Test
-    void theIdOfWhatAStepMakesNeverChanges() {
+    void theIdThatAStepGeneratesNeverChanges() {
         assertThat(Ids.ofStep("r1", 3, "Item")).isEqualTo("zqzhh3msyg1f4x1mg65v");
         assertThat(Ids.ofStep("r1m6a6ft0095v7ww4ad3r3zm", 3, "Item"))
                 .startsWith("1m6a6ft00")

@@ -37,7 +37,7 @@ class TraceContextTest {
 
     @ParameterizedTest
     @CsvSource({"00-%s-%s-03,01", "00-%s-%s-fe,00", "01-%s-%s-01,01", "cc-%s-%s-01-what-comes-later,01"})
-    void itIsPassedOnInTodaysForm(String form, String flags) {
+    void aTraceparentIsPropagatedInTheCurrentVersion(String form, String flags) {
         var read = Objects.requireNonNull(TraceContext.parse(form.formatted(TRACE, SPAN)));
         assertThat(read.traceparent()).isEqualTo("00-" + TRACE + "-" + SPAN + "-" + flags);
     }
@@ -61,13 +61,13 @@ class TraceContextTest {
                 "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-0x",
                 "00_0af7651916cd43dd8448eb211c80319c_b7ad6b7169203331_01"
             })
-    void whatIsNoTraceparentIsIgnored(String given) {
+    void anInvalidTraceparentIsIgnored(String given) {
         assertThat(TraceContext.parse(given)).isNull();
         assertThat(message("m1").within(given)).isEqualTo(message("m1"));
     }
 
     @Test
-    void whatOtherTracingSystemsSayIsPassedOn() {
+    void aTracestateIsPropagated() {
         var message = message("m1").within(TraceContext.said(GIVEN, "congo=t61rcWkgMzE, rojo=00f067aa0ba902b7 ,"));
 
         assertThat(Objects.requireNonNull(message.cause()).traceparent()).isEqualTo(GIVEN);
@@ -78,12 +78,12 @@ class TraceContextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " , ", "no value", "Upper=1", "a=b=c", "a=1,b", "a=\u00e9", "a="})
-    void aTracestateThatIsNotValidIsLeftOutAlone(String state) {
+    void anInvalidTracestateIsDroppedWithoutItsTraceparent(String state) {
         assertThat(TraceContext.parse(TraceContext.said(GIVEN, state))).isEqualTo(new TraceContext(TRACE, SPAN, true));
     }
 
     @Test
-    void ofALongTracestateTheLargeMembersGoFirst() {
+    void aLongTracestateLosesItsLargeMembersFirst() {
         var large = "large=" + "x".repeat(200);
         var small = IntStream.range(0, 30)
                 .mapToObj(i -> "k" + i + "=123456789012345")
@@ -107,7 +107,7 @@ class TraceContextTest {
     }
 
     @Test
-    void whoAskedIsKeptBesideTheTrace() {
+    void theCallerIsKeptWithTheTrace() {
         var by = new Cause(null, null, null, null, null, "ada");
         var message = new Message("m1", "/events", "Item.seen", "i1", TIME, TIME, Json.object(), "h", by, 0, null);
         assertThat(message.within(GIVEN).cause()).isEqualTo(by.within(GIVEN));
@@ -134,7 +134,7 @@ class TraceContextTest {
     }
 
     @Test
-    void whetherATraceThatBeginsHereIsRecordedIsAskedByItsId() {
+    void aNewTraceIsSampledByItsId() {
         var id = TraceContext.idOf(message("m1"));
         assertThat(TraceContext.above(message("m1"), id::equals).sampled()).isTrue();
         assertThat(TraceContext.above(message("m1"), _ -> false).sampled()).isFalse();

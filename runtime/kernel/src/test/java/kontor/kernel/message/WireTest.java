@@ -137,7 +137,7 @@ class WireTest {
     }
 
     @Test
-    void whatIsNotStoredIsNotReadAsIfItWere() {
+    void foreignJsonIsRefused() {
         var unknown = "{\"kind\":\"sung\"}".getBytes(StandardCharsets.UTF_8);
 
         assertThatThrownBy(() -> Wire.read(unknown, Envelope.class)).hasMessageContaining("not a stored Envelope");

@@ -24,7 +24,7 @@ class EquivalenceTest {
             {'a':false}       | {}            | false
             9007199254740993  | 9007199254740992 | false
             """)
-    void valuesAreComparedByMeaning(String a, String b, boolean same) {
+    void equivalentSpellingsAreEqual(String a, String b, boolean same) {
         assertThat(Equivalence.test(Warehouse.json(a), Warehouse.json(b))).isEqualTo(same);
         assertThat(Equivalence.test(Warehouse.json(b), Warehouse.json(a))).isEqualTo(same);
     }

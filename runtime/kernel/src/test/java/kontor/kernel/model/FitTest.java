@@ -81,7 +81,7 @@ class FitTest {
                 "'stock':1e3",
                 "'price':null"
             })
-    void whatFitsFits(String field) {
+    void validValuesFit(String field) {
         assertThat(fit("{" + field + "}").problems()).isEmpty();
     }
 
@@ -113,12 +113,12 @@ class FitTest {
             'place':{'shelf':'A','shelv':'B'} | /data/place/shelv unknown field; did you mean shelf?
             'xyzzyx':1 | /data/xyzzyx unknown field; the fields are id, name, stock, pieces, price, weight, sold, color, since, day, length, tags, place, sizes, extra
             """)
-    void whatDoesNotFitIsNamedWithItsPlaceAndWhatIsExpected(String field, String problem) {
+    void aProblemNamesItsLocationAndTheExpectedValue(String field, String problem) {
         assertThat(only(fit("{" + field + "}"))).isEqualTo(problem);
     }
 
     @Test
-    void everythingThatIsWrongIsNamedUpToTwentyThings() {
+    void upToTwentyProblemsAreReported() {
         assertThat(fit("{'stock':'x','pieces':'y','tags':[1]}").problems())
                 .extracting(Problem::pointer)
                 .containsExactly("/data/stock", "/data/pieces", "/data/tags/0");
@@ -155,7 +155,7 @@ class FitTest {
     }
 
     @Test
-    void whatIsWrittenAndReadAgainHasTheSameText() {
+    void aRoundTripKeepsTheText() {
         long seed = System.nanoTime();
         var random = new Random(seed);
         for (int i = 0; i < 1_000; i++) {
@@ -182,7 +182,7 @@ class FitTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{", "{\"a\":1,\"a\":2}", "1 2", "NaN", "{'a':1}", "[1,]", "1e999999999"})
-    void whatIsNotJsonIsRefused(String text) {
+    void malformedJsonIsRefused(String text) {
         assertThatThrownBy(() -> Json.parse(text))
                 .isInstanceOf(KontorException.class)
                 .extracting("code")
@@ -190,7 +190,7 @@ class FitTest {
     }
 
     @Test
-    void jsonIsNotNestedWithoutEnd() {
+    void theNestingOfJsonIsLimited() {
         assertThatThrownBy(() -> Json.parse("[".repeat(65) + "]".repeat(65)))
                 .extracting("code")
                 .isEqualTo("KON-1400");

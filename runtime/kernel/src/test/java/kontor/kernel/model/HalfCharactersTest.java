@@ -42,7 +42,7 @@ class HalfCharactersTest {
     }
 
     @Test
-    void whatARuleCutsIsTheSameWhenItIsReadAgain() {
+    void aTextThatARuleTruncatedSurvivesARoundTrip() {
         var cut = PARTY.substring(0, PARTY.length() - 1);
         var node = Json.of(Map.of("title", cut, "tags", List.of(cut)));
         assertThat(node.get("title").textValue()).isEqualTo("party \uFFFD");

@@ -74,7 +74,7 @@ class MeaningTest {
     }
 
     @Test
-    void theTextIsEverySearchableFieldThatSaysSomething() {
+    void theTextIsEverySearchableFieldThatIsNotBlank() {
         assertThat(Meaning.text(LEAFLET, Warehouse.json("{'id':'l1','title':'Red boxes','tags':['red','big']}")))
                 .isEqualTo("Red boxes\nred, big");
         assertThat(Meaning.text(LEAFLET, Warehouse.json("{'id':'l1','title':'Red boxes','tags':null}")))
@@ -115,7 +115,7 @@ class MeaningTest {
     }
 
     @Test
-    void whatCannotBeSearchedOrUniqueIsRefusedAtStart() {
+    void aFieldThatCannotBeSearchableOrUniqueIsRefusedAtStart() {
         refused(Look.class, true, "Look.at is @Searchable", "text of a fact");
         refused(Shelf.class, false, "Shelf.number is @Searchable", "integer", "only a text or a list of texts");
         refused(Box.class, false, "Box.labels is @Unique", "list of text");

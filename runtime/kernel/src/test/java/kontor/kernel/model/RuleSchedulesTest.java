@@ -18,7 +18,7 @@ class RuleSchedulesTest {
     }
 
     @Test
-    void anExpressionThatIsNoneIsRefusedWithItsRule() {
+    void anInvalidExpressionIsRefusedWithItsRule() {
         assertThatThrownBy(() -> Warehouse.model(Slips.class))
                 .hasMessageContaining("rule Slips.nightly: '0 3 * *' is not a cron expression: it has 4 fields")
                 .extracting("code")

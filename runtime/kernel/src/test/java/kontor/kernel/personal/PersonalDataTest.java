@@ -109,7 +109,7 @@ final class PersonalDataTest {
     }
 
     @Test
-    void marksThatCannotBeKeptAreRefused() {
+    void annotationsThatCannotBeHonouredAreRefused() {
         assertThatThrownBy(() -> model(List.of(new Noun<>("Named", Named.class))))
                 .asString()
                 .contains("KON-1720", "Named.id");

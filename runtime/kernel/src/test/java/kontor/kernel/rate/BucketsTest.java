@@ -26,7 +26,7 @@ class BucketsTest {
     }
 
     @Test
-    void aWholePeriodsUsesMayComeAtOnceAndNotOneMore() {
+    void aBurstMayTakeOnePeriodsUsesAndNoMore() {
         for (int left = 9; left >= 0; left--) {
             var allowance = buckets.take("a", TEN_A_MINUTE, 0);
             assertThat(allowance.allowed()).isTrue();
@@ -41,7 +41,7 @@ class BucketsTest {
     }
 
     @Test
-    void usesComeBackEvenlyAndNotBeforeTheyAreSaidTo() {
+    void tokensRefillEvenlyAndNotBeforeTheAnnouncedTime() {
         use("a", TEN_A_MINUTE, 0, 10);
         assertThat(allowed("a", TEN_A_MINUTE, 6 * SECOND - 1)).isFalse();
         assertThat(allowed("a", TEN_A_MINUTE, 6 * SECOND)).isTrue();
@@ -49,7 +49,7 @@ class BucketsTest {
     }
 
     @Test
-    void whatIsRefusedCostsNothing() {
+    void aRefusedUseCostsNoToken() {
         use("a", TEN_A_MINUTE, 0, 10);
         for (int i = 0; i < 100; i++) {
             assertThat(allowed("a", TEN_A_MINUTE, SECOND)).isFalse();
@@ -97,7 +97,7 @@ class BucketsTest {
     }
 
     @Test
-    void fullBucketsMakeRoomForOthersBeforeAnythingIsForgiven() {
+    void fullBucketsAreEvictedFirst() {
         var few = new Buckets(8);
         var hourly = new Rate(1, Duration.ofHours(1));
         few.take("spent", hourly, 0);
@@ -109,7 +109,7 @@ class BucketsTest {
     }
 
     @Test
-    void pastTheLimitTheLongestUnusedAreForgiven() {
+    void beyondTheLimitTheLeastRecentlyUsedAreEvicted() {
         var few = new Buckets(8);
         for (int i = 0; i < 8; i++) {
             assertThat(few.take("k" + i, new Rate(1, Duration.ofHours(1)), i).allowed())
@@ -126,7 +126,7 @@ class BucketsTest {
 
     /** Whatever comes when: in no stretch of time are there more uses than a period's and those that came back in it. */
     @Test
-    void noStretchOfTimeHasMoreThanItMay() {
+    void noIntervalExceedsTheRate() {
         long seed = System.nanoTime();
         var random = new Random(seed);
         var rate = new Rate(1 + random.nextInt(20), Duration.ofMillis(1 + random.nextInt(5_000)));

@@ -226,7 +226,7 @@ class CronTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "hello", "* * * *", "61 * * * *", "* * * * * * *", "0 0 32 * *", "0 0 * * 8", "a b c d e"})
-    void whatIsNoExpressionIsRefusedWithWhatIsExpected(String expression) {
+    void anInvalidExpressionIsRefusedWithTheExpectedForm(String expression) {
         assertThatThrownBy(() -> utc(expression))
                 .isInstanceOf(KontorException.class)
                 .hasMessageContaining("'" + expression + "' is not a cron expression")

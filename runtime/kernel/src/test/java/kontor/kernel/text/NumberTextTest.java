@@ -26,7 +26,7 @@ class NumberTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-", ".", "1 000", "1_000", "0x10", "NaN", "Infinity", "1e9999", "٣", "10 €"})
-    void whatIsNoNumberIsRefused(String text) {
+    void anInvalidNumberIsRefused(String text) {
         assertThatThrownBy(() -> NumberText.decimal(text)).hasMessage("expected a number as 29.90");
     }
 
@@ -44,7 +44,7 @@ class NumberTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1.5", "9223372036854775808", "ten", "1,000"})
-    void whatIsNoWholeNumberIsRefused(String text) {
+    void anInvalidWholeNumberIsRefused(String text) {
         assertThatThrownBy(() -> NumberText.whole(text)).hasMessage("expected a whole number as 10");
     }
 }

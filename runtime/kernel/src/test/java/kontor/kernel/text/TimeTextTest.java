@@ -78,7 +78,7 @@ class TimeTextTest {
                 "2026-11-01T10:00:00.1234567891Z",
                 "2026-11-01T10:00[Europe/Atlantis]"
             })
-    void whatIsNoMomentIsRefused(String text) {
+    void anInvalidInstantIsRefused(String text) {
         assertThatThrownBy(() -> TimeText.instant(text))
                 .isInstanceOf(DateTimeException.class)
                 .hasMessage("expected a time as 2026-11-01T00:00:00Z");
@@ -125,7 +125,7 @@ class TimeTextTest {
             length | 1h | a duration as PT1H30M
             offset | noon | a time as 2026-11-01T00:00:00Z
             """)
-    void whatDoesNotFitATypeIsRefusedWithAnExampleOfTheType(String type, String text, String expected) {
+    void anInvalidTimeIsRefusedWithAnExampleOfItsType(String type, String text, String expected) {
         assertThatThrownBy(() -> TimeText.parse(text, TYPES.get(type))).hasMessage("expected " + expected);
     }
 

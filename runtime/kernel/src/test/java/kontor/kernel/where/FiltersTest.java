@@ -55,7 +55,7 @@ class FiltersTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("refused")
-    void whatDoesNotFitIsRefusedWithItsPlace(String where, String pointer, String detail) {
+    void anInvalidFilterIsRefusedWithItsLocation(String where, String pointer, String detail) {
         assertThatThrownBy(() -> parse(where)).isInstanceOfSatisfying(Refusal.class, refusal -> {
             assertThat(refusal.code()).isEqualTo("KON-1430");
             assertThat(refusal.problems().getFirst().pointer()).isEqualTo(pointer);
@@ -65,7 +65,7 @@ class FiltersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"$not", "$and"})
-    void conditionsAreNotNestedWithoutEnd(String word) {
+    void theNestingOfConditionsIsLimited(String word) {
         var open = word.equals("$not") ? "{'$not':" : "{'$and':[";
         var close = word.equals("$not") ? "}" : "]}";
         assertThatThrownBy(() -> parse(open.repeat(20) + "{'stock':1}" + close.repeat(20)))
@@ -73,7 +73,7 @@ class FiltersTest {
     }
 
     @Test
-    void aFieldsNotIsNotNestedWithoutEndEither() {
+    void theNestingOfAFieldsNotIsLimitedToo() {
         assertThatThrownBy(() -> parse("{'stock':" + "{'$not':".repeat(20) + "{'$gt':1}" + "}".repeat(20) + "}"))
                 .hasMessageContaining("nested deeper than 16");
     }
@@ -141,7 +141,7 @@ class FiltersTest {
         "'stock,',Item has no field ''",
         "place,cannot sort by place"
     })
-    void aSortByWhatHasNoOrderIsRefused(String sort, String detail) {
+    void aSortByAnUnorderedFieldIsRefused(String sort, String detail) {
         assertThatThrownBy(() -> Filters.sorts(sort, Warehouse.ITEM))
                 .isInstanceOf(KontorException.class)
                 .hasMessageContaining(detail)

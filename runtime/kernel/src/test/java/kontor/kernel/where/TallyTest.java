@@ -55,7 +55,7 @@ class TallyTest {
     }
 
     @Test
-    void ofEqualValuesTheLongerIsToldWhateverTheOrder() {
+    void ofEqualValuesTheOneWithMoreDecimalsWinsInAnyOrder() {
         for (var order : List.of(List.of("1.0", "1.00"), List.of("1.00", "1.0"))) {
             var tally = tally(Function.MIN, "amount", null);
             order.forEach(value -> tally.add(null, Json.parse(value)));
@@ -73,7 +73,7 @@ class TallyTest {
     }
 
     @Test
-    void whatIsNoGroupOrHasNoNumbersIsRefused() {
+    void aFieldThatCannotBeGroupedOrSummedIsRefused() {
         assertThatThrownBy(() -> tally(Function.SUM, "town", null))
                 .hasFieldOrPropertyWithValue("code", "KON-3431")
                 .hasMessageContaining("'town' of Sale has no numbers: it is text");

@@ -14,12 +14,12 @@ import java.lang.classfile.instruction.TypeCheckInstruction;
  * Detects whether a rule begins with {@code user.authenticate(call)}. Such a rule answers 401 to every call without an
  * account, so those calls need not be stored.
  */
-final class Authenticated {
+final class AuthenticationCheck {
     private static final String USERS = "kontor/sdk/Users";
 
-    private Authenticated() {}
+    private AuthenticationCheck() {}
 
-    static boolean first(Reachable.Method body) {
+    static boolean isFirstCall(ReachableCode.Method body) {
         var code = body.model().code().orElse(null);
         // A handler could catch the early answer and return another one.
         if (code == null || !code.exceptionHandlers().isEmpty()) {

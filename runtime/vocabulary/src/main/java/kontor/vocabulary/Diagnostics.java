@@ -5,10 +5,10 @@ import javax.lang.model.element.Element;
 import javax.tools.Diagnostic;
 
 /** Reports invalid declarations to the author as compiler errors, each with its location and its fix. */
-final class Refusals {
+final class Diagnostics {
     private final Messager messager;
 
-    Refusals(Messager messager) {
+    Diagnostics(Messager messager) {
         this.messager = messager;
     }
 

@@ -8,14 +8,14 @@ import javax.lang.model.util.Elements;
 /**
  * Extracts the Javadoc of records for the generated words. Compiled classes have no Javadoc, and yield empty strings.
  */
-final class Docs {
+final class Javadocs {
     private static final Pattern BLOCK_TAG = Pattern.compile("(?m)^\\s*@");
     private static final Pattern SENTENCE = Pattern.compile("^.*?\\.(?=\\s|$)");
     private static final Pattern LINK = Pattern.compile("\\{@link(?:plain)?\\s+([^}\\s]+)(?:\\s+([^}]+))?}");
 
     private final Elements elements;
 
-    Docs(Elements elements) {
+    Javadocs(Elements elements) {
         this.elements = elements;
     }
 
@@ -25,9 +25,9 @@ final class Docs {
         if (comment == null) {
             return "";
         }
-        var text = squeeze(BLOCK_TAG.split(comment, 2)[0]);
+        var text = collapseSpaces(BLOCK_TAG.split(comment, 2)[0]);
         var sentence = SENTENCE.matcher(text);
-        return whole(sentence.find() ? sentence.group() : text);
+        return sanitized(sentence.find() ? sentence.group() : text);
     }
 
     /** Returns the {@code @param} text of a record's component. */
@@ -39,13 +39,13 @@ final class Docs {
         for (var block : BLOCK_TAG.splitAsStream(comment).toList()) {
             var words = block.strip().split("\\s+", 3);
             if (words.length == 3 && words[0].equals("param") && words[1].equals(component)) {
-                return whole(squeeze(words[2]));
+                return sanitized(collapseSpaces(words[2]));
             }
         }
         return "";
     }
 
-    private static String squeeze(String text) {
+    private static String collapseSpaces(String text) {
         return text.strip().replaceAll("\\s+", " ");
     }
 
@@ -53,7 +53,7 @@ final class Docs {
      * Turns links into code, because their targets may not resolve in the generated class. Drops text with an unclosed
      * tag, which would break the page.
      */
-    private static String whole(String text) {
+    private static String sanitized(String text) {
         var plain = LINK.matcher(text).replaceAll(link -> {
             var label = link.group(2) == null ? link.group(1).replace('#', '.') : link.group(2);
             return Matcher.quoteReplacement("{@code " + label + "}");

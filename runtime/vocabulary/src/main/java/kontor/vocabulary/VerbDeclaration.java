@@ -4,7 +4,7 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 
 /** A declared verb of a noun. */
-sealed interface VerbModel {
+sealed interface VerbDeclaration {
     /** The verb's name, which is the same in Java and on the wire. */
     String name();
 
@@ -15,15 +15,15 @@ sealed interface VerbModel {
     String doc();
 
     /** Something that happened. */
-    record Event(String name, ClassName payload, String doc) implements VerbModel {}
+    record Event(String name, ClassName payload, String doc) implements VerbDeclaration {}
 
     /** An imperative without an answer. */
-    record Action(String name, ClassName payload, String doc) implements VerbModel {}
+    record Action(String name, ClassName payload, String doc) implements VerbDeclaration {}
 
     /** A request that is answered with {@code reply}. */
-    record Command(String name, ClassName payload, TypeName reply, String doc) implements VerbModel {}
+    record Command(String name, ClassName payload, TypeName reply, String doc) implements VerbDeclaration {}
 
     /** An event between this noun and {@code other}, whose word is in the {@code $} of its own package. */
     record Relation(String name, ClassName payload, ClassName other, String otherWire, String doc)
-            implements VerbModel {}
+            implements VerbDeclaration {}
 }

@@ -17,8 +17,8 @@ import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@code user.decide} with ordinary steps: a task, a wait, a reminder and a deadline. */
-final class HumanTurn {
-    private HumanTurn() {}
+final class HumanTask {
+    private HumanTask() {}
 
     static Decision of(Question question) {
         // The deadline counts from the present, however long the run took to get here.
@@ -28,9 +28,9 @@ final class HumanTurn {
         Instant due = question.deadline() == null ? null : now().plus(question.deadline());
         var task = db.create($.Task, task(question, due));
         mail(task, task.title());
-        var answer = reminded(question, task, due);
-        return answer.map(said -> new Decision(said.id(), said.outcome(), said.reason()))
-                .orElseGet(() -> expired(task));
+        var answer = awaitWithReminder(question, task, due);
+        return answer.map(completed -> new Decision(completed.id(), completed.outcome(), completed.reason()))
+                .orElseGet(() -> expire(task));
     }
 
     private static Task task(Question question, @Nullable Instant due) {
@@ -62,27 +62,27 @@ final class HumanTurn {
         }
     }
 
-    private static Optional<Completed> reminded(Question question, Task task, @Nullable Instant due) {
+    private static Optional<Completed> awaitWithReminder(Question question, Task task, @Nullable Instant due) {
         if (question.reminder() != null
                 && (due == null || now().plus(question.reminder()).isBefore(due))) {
-            var early = answer(task, now().plus(question.reminder()));
+            var early = awaitAnswer(task, now().plus(question.reminder()));
             if (early.isPresent()) {
                 return early;
             }
             mail(task, "Reminder: " + task.title());
         }
-        return answer(task, due);
+        return awaitAnswer(task, due);
     }
 
-    private static Optional<Completed> answer(Task task, @Nullable Instant until) {
-        var mine = $.Task.id.is(task.id());
+    private static Optional<Completed> awaitAnswer(Task task, @Nullable Instant until) {
+        var ofThisTask = $.Task.id.is(task.id());
         return until == null
-                ? Optional.of(next($.Task.completed, mine))
-                : next($.Task.completed, mine, Duration.between(now(), until));
+                ? Optional.of(next($.Task.completed, ofThisTask))
+                : next($.Task.completed, ofThisTask, Duration.between(now(), until));
     }
 
     // Expiry goes through the rule that handles a person's answer, so that rule decides which came first.
-    private static Decision expired(Task task) {
+    private static Decision expire(Task task) {
         Task last;
         try {
             last = send($.Task.complete, new Complete(task.id(), Task.EXPIRED, null));

@@ -9,4 +9,4 @@ import com.palantir.javapoet.TypeName;
  * @param word the type of its word, such as {@code TextField<Account>}
  * @param doc its {@code @param} text, or empty
  */
-record FieldModel(String name, TypeName word, String doc) {}
+record FieldDeclaration(String name, TypeName word, String doc) {}

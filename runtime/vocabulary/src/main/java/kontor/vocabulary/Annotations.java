@@ -14,10 +14,10 @@ import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.Elements;
 
 /** Reads the sdk's annotations without depending on the sdk. */
-final class Marks {
+final class Annotations {
     private final Elements elements;
 
-    Marks(Elements elements) {
+    Annotations(Elements elements) {
         this.elements = elements;
     }
 

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * Omits null components that later releases added to connector requests. During a rolling upgrade, a node of the
  * earlier release compares a request with the recorded one by its JSON text.
  */
-final class LaterParts {
-    private LaterParts() {}
+final class AddedComponents {
+    private AddedComponents() {}
 
     private interface Transfer {
         @JsonInclude(Include.NON_NULL)
@@ -41,7 +41,7 @@ final class LaterParts {
         String carrier();
     }
 
-    static JsonMapper.Builder leftOut(JsonMapper.Builder mapper) {
+    static JsonMapper.Builder omitWhenNull(JsonMapper.Builder mapper) {
         return mapper.addMixIn(StripeApi.NewTransfer.class, Transfer.class)
                 .addMixIn(ShippoApi.Address.class, Address.class)
                 .addMixIn(ShippoApi.NewShipment.class, Shipment.class)

@@ -15,15 +15,15 @@ import java.util.stream.Stream;
  * Finds verbs inside {@code try} with {@code finally} or resources. A run may release its thread at any verb without an
  * exception being thrown, so the cleanup would never run.
  */
-final class Cleanups {
+final class CleanupScan {
     private static final Pattern VERB = Pattern.compile(
             "kontor/sdk/(Do\\.(send|sleep|sleepUntil|next|each|undo)|(Db|Ai|Api|Users|api/\\w+Api)\\.\\w+)");
 
-    private final Reachable code;
+    private final ReachableCode code;
     private final List<ExceptionCatch> handlers;
     private final Set<Label> passed = new HashSet<>();
 
-    Cleanups(Reachable code, Reachable.Method method) {
+    CleanupScan(ReachableCode code, ReachableCode.Method method) {
         this.code = code;
         // The compiler emits finally as a handler without a type, and resources as handlers of Throwable that call
         // addSuppressed.
@@ -47,8 +47,8 @@ final class Cleanups {
                 && reachesVerb(call, new HashSet<>());
     }
 
-    private boolean reachesVerb(InvokeInstruction call, Set<Reachable.Key> visited) {
-        var key = new Reachable.Key(
+    private boolean reachesVerb(InvokeInstruction call, Set<ReachableCode.Key> visited) {
+        var key = new ReachableCode.Key(
                 call.owner().asInternalName(),
                 call.name().stringValue(),
                 call.type().stringValue());
@@ -59,7 +59,7 @@ final class Cleanups {
                         && calls(code.methods().get(index)).anyMatch(inner -> reachesVerb(inner, visited)));
     }
 
-    private static Stream<InvokeInstruction> calls(Reachable.Method method) {
+    private static Stream<InvokeInstruction> calls(ReachableCode.Method method) {
         return method.model().code().stream()
                 .flatMap(body -> body.elementStream())
                 .filter(InvokeInstruction.class::isInstance)

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** The fields of a cron expression that list numbers: {@code 5}, {@code 1-5}, {@code 0-30/10}, {@code mon,wed}. */
-enum Field {
+enum CronField {
     SECOND("second", 0, 59, 60, ""),
     MINUTE("minute", 0, 59, 60, ""),
     HOUR("hour", 0, 23, 24, ""),
@@ -14,8 +14,8 @@ enum Field {
     DAY_OF_WEEK("day of week", 0, 7, 7, "sun mon tue wed thu fri sat");
 
     private final String title;
-    private final int least;
-    private final int most;
+    private final int min;
+    private final int max;
     private final int cycle;
     private final List<String> names;
 
@@ -27,10 +27,10 @@ enum Field {
      */
     record Values(long bits, boolean range) {}
 
-    Field(String title, int least, int most, int cycle, String names) {
+    CronField(String title, int min, int max, int cycle, String names) {
         this.title = title;
-        this.least = least;
-        this.most = most;
+        this.min = min;
+        this.max = max;
         this.cycle = cycle;
         this.names = names.isEmpty() ? List.of() : List.of(names.split(" "));
     }
@@ -50,27 +50,27 @@ enum Field {
         var range = slash < 0 ? element : element.substring(0, slash);
         int step = slash < 0 ? 1 : step(element, element.substring(slash + 1));
         int dash = range.indexOf('-');
-        int from = least;
-        int to = least + cycle - 1;
+        int from = min;
+        int to = min + cycle - 1;
         if (dash >= 0) {
             from = value(range.substring(0, dash));
             to = value(range.substring(dash + 1));
             to = to < from ? to + cycle : to;
         } else if (!range.equals("*") && !(range.isEmpty() && slash == 0)) {
             from = value(range);
-            to = slash < 0 ? from : most;
+            to = slash < 0 ? from : max;
         }
         long bits = 0;
         for (int value = from; value <= to; value += step) {
-            bits |= 1L << (least + (value - least) % cycle);
+            bits |= 1L << (min + (value - min) % cycle);
         }
         return new Values(bits, step == 1 && to > from);
     }
 
     private int step(String element, String text) {
         int step = number(text);
-        if (step < 1 || step > most) {
-            throw new IllegalArgumentException("'" + element + "' needs a step from 1 to " + most + " after its '/'");
+        if (step < 1 || step > max) {
+            throw new IllegalArgumentException("'" + element + "' needs a step from 1 to " + max + " after its '/'");
         }
         return step;
     }
@@ -78,15 +78,15 @@ enum Field {
     /** A single value: a number or a name. */
     int value(String text) {
         int value = names.indexOf(text.toLowerCase(Locale.ROOT));
-        value = value >= 0 ? value + least : number(text);
-        if (value < least || value > most) {
+        value = value >= 0 ? value + min : number(text);
+        if (value < min || value > max) {
             throw new IllegalArgumentException("'" + text + "' is no " + title + ": " + expected());
         }
         return value;
     }
 
     private String expected() {
-        return least + " to " + most + (names.isEmpty() ? "" : " or " + names.getFirst() + " to " + names.getLast());
+        return min + " to " + max + (names.isEmpty() ? "" : " or " + names.getFirst() + " to " + names.getLast());
     }
 
     /** Parses a number of up to four digits; returns -1 for anything else. */

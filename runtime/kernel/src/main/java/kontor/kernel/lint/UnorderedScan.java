@@ -18,20 +18,20 @@ import java.util.Set;
  * Tracks unordered collections through one method, as far as neighbouring instructions show: from their creation,
  * through local variables and static fields, to an iteration.
  */
-final class Unordered {
+final class UnorderedScan {
     private static final Set<String> HASHED = Set.of("java/util/HashMap", "java/util/HashSet");
-    private static final Set<String> MAKERS = Set.of("of", "ofEntries", "copyOf");
+    private static final Set<String> FACTORIES = Set.of("of", "ofEntries", "copyOf");
     private static final Set<String> VIEWS = Set.of("keySet", "values", "entrySet");
-    private static final Set<String> WALKS = Set.of("iterator", "forEach", "stream", "toArray", "spliterator");
+    private static final Set<String> ITERATIONS = Set.of("iterator", "forEach", "stream", "toArray", "spliterator");
 
-    private final Reachable code;
+    private final ReachableCode code;
     private final Set<Integer> locals = new HashSet<>();
     private final Map<String, Set<String>> fields = new HashMap<>();
     private boolean onTop;
     /** Whether an unordered collection is on the stack directly below a lambda that has just been created. */
     private boolean below;
 
-    Unordered(Reachable code) {
+    UnorderedScan(ReachableCode code) {
         this.code = code;
     }
 
@@ -41,22 +41,22 @@ final class Unordered {
             return false;
         }
         var before = onTop;
-        var walks = instruction instanceof InvokeInstruction call && walks(call, before);
+        var iterates = instruction instanceof InvokeInstruction call && isIteration(call, before);
         below = instruction instanceof InvokeDynamicInstruction && before;
-        onTop = leaves(instruction, before);
-        return walks;
+        onTop = leavesUnordered(instruction, before);
+        return iterates;
     }
 
-    private boolean walks(InvokeInstruction call, boolean unordered) {
+    private boolean isIteration(InvokeInstruction call, boolean unordered) {
         var name = call.name().stringValue();
-        return WALKS.contains(name)
+        return ITERATIONS.contains(name)
                 && (HASHED.contains(call.owner().asInternalName()) || (name.equals("forEach") ? below : unordered));
     }
 
     // Whether an unordered collection is on top of the stack after the instruction.
-    private boolean leaves(Instruction instruction, boolean before) {
+    private boolean leavesUnordered(Instruction instruction, boolean before) {
         return switch (instruction) {
-            case InvokeInstruction call -> makes(call) || views(call, before);
+            case InvokeInstruction call -> createsUnordered(call) || views(call, before);
             case LoadInstruction load -> load.opcode().name().startsWith("ALOAD") && locals.contains(load.slot());
             case StoreInstruction store -> {
                 if (before) {
@@ -72,11 +72,11 @@ final class Unordered {
         };
     }
 
-    private static boolean makes(InvokeInstruction call) {
+    private static boolean createsUnordered(InvokeInstruction call) {
         var owner = call.owner().asInternalName();
         var name = call.name().stringValue();
         return switch (owner) {
-            case "java/util/Set", "java/util/Map" -> call.opcode() == Opcode.INVOKESTATIC && MAKERS.contains(name);
+            case "java/util/Set", "java/util/Map" -> call.opcode() == Opcode.INVOKESTATIC && FACTORIES.contains(name);
             case "java/util/HashMap", "java/util/HashSet" -> name.equals("<init>") || VIEWS.contains(name);
             default -> false;
         };
@@ -107,7 +107,7 @@ final class Unordered {
                             found.add(field.name().stringValue());
                         }
                         if (element instanceof Instruction) {
-                            made = element instanceof InvokeInstruction call && makes(call);
+                            made = element instanceof InvokeInstruction call && createsUnordered(call);
                         }
                     }
                 });

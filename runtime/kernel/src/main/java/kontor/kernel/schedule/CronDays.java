@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  * The days that a cron expression names. As in classic cron, a day of month and a day of week together mean either of
  * them, unless one of the two fields begins with {@code *}: then both must match.
  */
-final class Days {
+final class CronDays {
     /** The number of years after which the calendar repeats, including the days of the week. */
     private static final int CYCLE = 400;
 
@@ -22,16 +22,16 @@ final class Days {
     private final long months;
     private final Predicate<LocalDate> days;
 
-    private Days(long months, Predicate<LocalDate> days) {
+    private CronDays(long months, Predicate<LocalDate> days) {
         this.months = months;
         this.days = days;
     }
 
-    static Days of(String dayOfMonth, String month, String dayOfWeek) {
-        var ofMonth = any(dayOfMonth, Days::ofMonth);
-        var ofWeek = any(dayOfWeek, Days::ofWeek);
+    static CronDays of(String dayOfMonth, String month, String dayOfWeek) {
+        var ofMonth = any(dayOfMonth, CronDays::ofMonth);
+        var ofWeek = any(dayOfWeek, CronDays::ofWeek);
         var both = open(dayOfMonth) || open(dayOfWeek);
-        return new Days(Field.MONTH.bits(month), both ? ofMonth.and(ofWeek) : ofMonth.or(ofWeek));
+        return new CronDays(CronField.MONTH.bits(month), both ? ofMonth.and(ofWeek) : ofMonth.or(ofWeek));
     }
 
     private static boolean open(String field) {
@@ -58,11 +58,11 @@ final class Days {
         boolean last = text.startsWith("L");
         boolean weekday = text.endsWith("W");
         if (!last && !weekday) {
-            long bits = Field.DAY_OF_MONTH.bits(text);
+            long bits = CronField.DAY_OF_MONTH.bits(text);
             return date -> has(bits, date.getDayOfMonth());
         }
         var number = text.substring(last ? 1 : 0, text.length() - (weekday ? 1 : 0));
-        int day = last ? beforeLast(text, number) : Field.DAY_OF_MONTH.value(number);
+        int day = last ? beforeLast(text, number) : CronField.DAY_OF_MONTH.value(number);
         return date -> {
             int wanted = last ? date.lengthOfMonth() - day : day;
             if (wanted < 1 || wanted > date.lengthOfMonth()) {
@@ -73,7 +73,7 @@ final class Days {
     }
 
     private static int beforeLast(String text, String rest) {
-        int days = rest.isEmpty() ? 0 : rest.startsWith("-") ? Field.number(rest.substring(1)) : -1;
+        int days = rest.isEmpty() ? 0 : rest.startsWith("-") ? CronField.number(rest.substring(1)) : -1;
         if (days < 0 || days > 30) {
             throw new IllegalArgumentException(
                     "'" + text + "' is no day of month: L is the last one, L-1 to L-30 are those before it");
@@ -99,7 +99,7 @@ final class Days {
         int hash = text.indexOf('#');
         if (hash >= 0) {
             var day = weekday(text.substring(0, hash));
-            int week = Field.number(text.substring(hash + 1));
+            int week = CronField.number(text.substring(hash + 1));
             if (week < 1 || week > 5) {
                 throw new IllegalArgumentException("'" + text + "' needs a number from 1 to 5 after its '#'");
             }
@@ -109,12 +109,12 @@ final class Days {
             var day = weekday(text.substring(0, text.length() - 1));
             return date -> date.getDayOfWeek() == day && date.getDayOfMonth() + WEEK > date.lengthOfMonth();
         }
-        long bits = Field.DAY_OF_WEEK.bits(text);
+        long bits = CronField.DAY_OF_WEEK.bits(text);
         return date -> has(bits, date.getDayOfWeek().getValue() % WEEK);
     }
 
     private static DayOfWeek weekday(String text) {
-        int day = Field.DAY_OF_WEEK.value(text);
+        int day = CronField.DAY_OF_WEEK.value(text);
         return DayOfWeek.of(day == 0 ? WEEK : day);
     }
 

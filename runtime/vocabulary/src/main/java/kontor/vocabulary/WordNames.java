@@ -5,11 +5,11 @@ import java.util.regex.Pattern;
 import javax.lang.model.SourceVersion;
 
 /** Validates and derives names. */
-final class Names {
+final class WordNames {
     private static final Pattern WIRE = Pattern.compile("[A-Za-z0-9_-]+");
     private static final Pattern PACKAGES = Pattern.compile("\\b(?:[a-z_][A-Za-z0-9_]*\\.)+(?=[A-Z$])");
 
-    private Names() {}
+    private WordNames() {}
 
     /** Returns whether a name is valid as a noun's wire name. */
     static boolean isWireName(String name) {

@@ -9,19 +9,19 @@ import org.jspecify.annotations.Nullable;
  * @param what the offending operation
  * @param instead the suggested replacement
  */
-record Forbidden(String what, String instead) {
-    private static final Forbidden CLOCK = new Forbidden(
+record ForbiddenCall(String what, String instead) {
+    private static final ForbiddenCall CLOCK = new ForbiddenCall(
             "reads the wall clock", "write now(), the run's own time, which is the same when it is replayed");
-    private static final Forbidden CHANCE = new Forbidden(
+    private static final ForbiddenCall RANDOMNESS = new ForbiddenCall(
             "rolls dice", "write newId() for an id; it is another one each time, but the same when it is replayed");
-    private static final Forbidden THREADS = new Forbidden(
+    private static final ForbiddenCall THREADS = new ForbiddenCall(
             "works on another thread",
             "write send(...) or each(...): what they start is recorded and survives a crash");
-    private static final Forbidden PAUSE =
-            new Forbidden("holds its thread", "write sleep(...), which survives a crash and holds no thread");
+    private static final ForbiddenCall PAUSE =
+            new ForbiddenCall("holds its thread", "write sleep(...), which survives a crash and holds no thread");
 
-    static final Forbidden LOCK =
-            new Forbidden("locks", "runs of one subject take turns already; keep what they share in an entity");
+    static final ForbiddenCall LOCK =
+            new ForbiddenCall("locks", "runs of one subject take turns already; keep what they share in an entity");
 
     private static final Set<String> CLOCKS = Set.of(
             "Instant",
@@ -43,12 +43,12 @@ record Forbidden(String what, String instead) {
             "java/util/concurrent/ExecutorService");
 
     /** Classifies a call; returns null if it is allowed. */
-    static @Nullable Forbidden of(String owner, String name, String descriptor) {
+    static @Nullable ForbiddenCall of(String owner, String name, String descriptor) {
         if (readsClock(owner, name, descriptor)) {
             return CLOCK;
         }
-        if (rollsDice(owner, name, descriptor)) {
-            return CHANCE;
+        if (usesRandomness(owner, name, descriptor)) {
+            return RANDOMNESS;
         }
         if ((owner.equals("java/lang/Thread") && name.equals("sleep"))
                 || (owner.equals("java/util/concurrent/TimeUnit") && name.equals("sleep"))
@@ -75,7 +75,7 @@ record Forbidden(String what, String instead) {
         };
     }
 
-    private static boolean rollsDice(String owner, String name, String descriptor) {
+    private static boolean usesRandomness(String owner, String name, String descriptor) {
         return switch (owner) {
             case "java/lang/Math", "java/lang/StrictMath" -> name.equals("random");
             case "java/util/UUID" -> name.equals("randomUUID");

@@ -9,14 +9,14 @@ import kontor.sdk.api.StripeApi;
 import org.junit.jupiter.api.Test;
 
 /** Steps that were recorded before a request had a component are still the same. */
-class LaterPartsTest {
+class AddedComponentsTest {
     private static final ShippoApi.Address ADA =
             new ShippoApi.Address("Ada", "Hauptstr. 1", "Berlin", null, "10115", "DE");
     private static final String WRITTEN = "{\"name\":\"Ada\",\"street1\":\"Hauptstr. 1\",\"city\":\"Berlin\","
             + "\"state\":null,\"zip\":\"10115\",\"country\":\"DE\"}";
 
     @Test
-    void whatIsNotSaidIsNotWritten() {
+    void anAddedComponentIsOmittedWhileNull() {
         var transfer = new StripeApi.NewTransfer(new BigDecimal("8.50"), "eur", "acct_1");
         var shipment = new ShippoApi.NewShipment(ADA, ADA, List.of());
         var returned = new ShippoApi.NewReturn("JJD01", ADA, ADA, List.of());
@@ -31,7 +31,7 @@ class LaterPartsTest {
     }
 
     @Test
-    void whatIsSaidIsWritten() {
+    void anAddedComponentWithAValueIsWritten() {
         var transfer = new StripeApi.NewTransfer(BigDecimal.ONE, "eur", "acct_1", "pi_1");
 
         assertThat(Json.of(transfer).path("paymentIntent").asText()).isEqualTo("pi_1");

@@ -15,8 +15,8 @@ import javax.lang.model.element.TypeElement;
  * @param verbs its declared verbs
  * @param doc the first sentence of its documentation, or empty
  */
-record NounModel(
-        TypeElement element, String wire, Kind kind, List<FieldModel> fields, List<VerbModel> verbs, String doc) {
+record NounDeclaration(
+        TypeElement element, String wire, Kind kind, List<FieldDeclaration> fields, List<VerbDeclaration> verbs, String doc) {
     /** Whether a noun has state. */
     enum Kind {
         ENTITY,
@@ -35,7 +35,7 @@ record NounModel(
 
     /** Returns whether the noun or one of its payloads is deprecated, so that its words must suppress the warning. */
     boolean mentionsDeprecated() {
-        return isDeprecated() || element.getEnclosedElements().stream().anyMatch(NounModel::isDeprecated);
+        return isDeprecated() || element.getEnclosedElements().stream().anyMatch(NounDeclaration::isDeprecated);
     }
 
     boolean isDeprecated() {

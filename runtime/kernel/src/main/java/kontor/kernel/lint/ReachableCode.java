@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The methods that make up a rule's body, in the order in which they are found: the body itself, its lambdas, and the
  * methods that it calls in its own package and subpackages.
  */
-final class Reachable {
+final class ReachableCode {
     private final Function<String, byte @Nullable []> classes;
     private final String home;
     private final Map<String, @Nullable ClassModel> parsed = new HashMap<>();
@@ -33,7 +33,7 @@ final class Reachable {
     /** A method with its class. */
     record Method(Key key, ClassModel owner, MethodModel model) {}
 
-    Reachable(Function<String, byte @Nullable []> classes, String owner, String name, String descriptor) {
+    ReachableCode(Function<String, byte @Nullable []> classes, String owner, String name, String descriptor) {
         this.classes = classes;
         this.home = owner.substring(0, owner.lastIndexOf('/') + 1);
         visit(new Key(owner, name, descriptor));

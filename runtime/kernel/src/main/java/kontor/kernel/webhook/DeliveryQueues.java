@@ -32,20 +32,20 @@ import org.jspecify.annotations.Nullable;
  * and leaves it above 0. Each message leads to one attempt and to the next message. An extra message, such as one from
  * a resume, changes the number of attempts, which ends the other chain.
  */
-final class Queues {
+final class DeliveryQueues {
     /** The time for which a delivery is retried before its subscription is paused. */
-    static final Duration PATIENCE = Duration.ofDays(5);
+    static final Duration RETRY_PERIOD = Duration.ofDays(5);
 
     /**
      * The time for which a queue waits for an event that cannot be read yet, before the event is considered deleted.
      */
-    private static final Duration ABSENCE = Duration.ofMinutes(10);
+    private static final Duration MISSING_EVENT_TIMEOUT = Duration.ofMinutes(10);
 
-    private static final Duration SHORTEST = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofHours(1);
+    private static final Duration MIN_PAUSE = Duration.ofSeconds(1);
+    private static final Duration MAX_PAUSE = Duration.ofHours(1);
     private static final int GONE = 410;
 
-    private Queues() {}
+    private DeliveryQueues() {}
 
     /** Puts an event at the end of the queue of its subject. */
     static void add(Target target, EventRef event) {
@@ -97,20 +97,20 @@ final class Queues {
     }
 
     /** Makes one attempt. */
-    static void deliver(Deliver asked) {
-        var queue = db.find($.WebhookQueue, asked.id()).orElse(null);
-        if (queue == null || queue.waiting() == 0 || (asked.number() != null && asked.number() != first(queue))) {
+    static void deliver(Deliver request) {
+        var queue = db.find($.WebhookQueue, request.id()).orElse(null);
+        if (queue == null || queue.waiting() == 0 || (request.number() != null && request.number() != first(queue))) {
             return;
         }
-        var since = Objects.requireNonNullElse(asked.since(), now());
+        var since = Objects.requireNonNullElse(request.since(), now());
         var delivery =
                 db.find($.WebhookDelivery, queue.id() + "." + first(queue)).orElse(null);
         if (delivery == null) {
             awaitRow(queue, since);
-        } else if (asked.attempts() == null || asked.attempts() == delivery.attempts()) {
+        } else if (request.attempts() == null || request.attempts() == delivery.attempts()) {
             var subscription =
                     db.find($.WebhookSubscription, queue.subscription()).orElse(null);
-            if (subscription == null || asked.skip()) {
+            if (subscription == null || request.skip()) {
                 giveUp(queue, delivery, State.SKIPPED);
             } else if (subscription.state() == WebhookSubscription.State.ACTIVE) {
                 attempt(subscription, queue, delivery, since);
@@ -120,7 +120,7 @@ final class Queues {
 
     // The counter is raised before the row is written. The row never appears if the run was cancelled in between.
     private static void awaitRow(WebhookQueue queue, Instant since) {
-        if (now().isBefore(since.plus(PATIENCE))) {
+        if (now().isBefore(since.plus(RETRY_PERIOD))) {
             send($.WebhookQueue.deliver, new Deliver(queue.id(), first(queue), 0, since, false), in(pause(since)));
         } else {
             finish(queue);
@@ -132,25 +132,25 @@ final class Queues {
         var post = new Post(subscription.id(), subscription.url(), delivery.source(), delivery.event());
         var attempt = Run.current().call(Outgoing.CONNECTOR, Outgoing.POST, post, Attempt.class);
         if (attempt.result() == Result.SENT) {
-            note(delivery, attempt, State.SENT, null);
+            recordAttempt(delivery, attempt, State.SENT, null);
             finish(queue);
             return;
         }
         // The pause counts from the end of the attempt.
         Run.current().readClock();
         if (attempt.result() == Result.MISSING
-                && now().isAfter(db.createdAt($.WebhookDelivery, delivery.id()).plus(ABSENCE))) {
+                && now().isAfter(db.createdAt($.WebhookDelivery, delivery.id()).plus(MISSING_EVENT_TIMEOUT))) {
             giveUp(queue, delivery, State.EXPIRED);
         } else if (Objects.equals(attempt.status(), GONE)) {
-            note(delivery, attempt, State.RETRYING, null);
+            recordAttempt(delivery, attempt, State.RETRYING, null);
             pauseSubscription(subscription, "the partner answered 410 Gone");
-        } else if (!now().isBefore(since.plus(PATIENCE))) {
-            note(delivery, attempt, State.RETRYING, null);
+        } else if (!now().isBefore(since.plus(RETRY_PERIOD))) {
+            recordAttempt(delivery, attempt, State.RETRYING, null);
             pauseSubscription(subscription, "a delivery has failed for five days: " + attempt.error());
         } else {
             var at = in(
-                    longer(pause(since), shorter(Objects.requireNonNullElse(attempt.retryAfter(), SHORTEST), LONGEST)));
-            note(delivery, attempt, State.RETRYING, at);
+                    longer(pause(since), shorter(Objects.requireNonNullElse(attempt.retryAfter(), MIN_PAUSE), MAX_PAUSE)));
+            recordAttempt(delivery, attempt, State.RETRYING, at);
             send(
                     $.WebhookQueue.deliver,
                     new Deliver(queue.id(), first(queue), delivery.attempts() + 1, since, false),
@@ -158,7 +158,7 @@ final class Queues {
         }
     }
 
-    private static void note(WebhookDelivery delivery, Attempt attempt, State state, @Nullable Instant next) {
+    private static void recordAttempt(WebhookDelivery delivery, Attempt attempt, State state, @Nullable Instant next) {
         db.upsert(
                 $.WebhookDelivery,
                 new WebhookDelivery(
@@ -203,7 +203,7 @@ final class Queues {
 
     // The pause equals the time spent retrying so far, plus jitter so that the queues do not all retry together.
     private static Duration pause(Instant since) {
-        var pause = shorter(longer(Duration.between(since, now()), SHORTEST), LONGEST);
+        var pause = shorter(longer(Duration.between(since, now()), MIN_PAUSE), MAX_PAUSE);
         return pause.plusMillis(Run.current().random().nextLong(pause.toMillis() / 4 + 1));
     }
 
