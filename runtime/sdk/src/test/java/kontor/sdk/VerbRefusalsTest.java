@@ -93,12 +93,12 @@ class VerbRefusalsTest {
     void aVerbThatEveryEntityHas() {
         refused(
                 "@Noun(verbs = \"deleted\") public record Account(String id) {}",
-                "KON-1010 Account.deleted: every entity has `deleted` already, and nobody sends it by hand;"
-                        + " name the verb otherwise");
+                "KON-1010 Account.deleted: every entity has `deleted` already, and only its writes cause it;"
+                        + " rename the verb");
         refused(
                 "@Noun public record Account(String id) { @Verb public record Created(String id) {} }",
-                "KON-1010 Account.created: every entity has `created` already, and nobody sends it by hand;"
-                        + " name the verb otherwise");
+                "KON-1010 Account.created: every entity has `created` already, and only its writes cause it;"
+                        + " rename the verb");
     }
 
     @Test
@@ -140,7 +140,7 @@ class VerbRefusalsTest {
         refused(
                 "@Noun public record Account(String id) { @Verb(value = \"sent\", by = kontor.sdk.builtin.Email.class)"
                         + " public record Sent(String id) {} }",
-                "KON-1014 Account.Sent: by = Email.class is no entity;"
+                "KON-1014 Account.Sent: by = Email.class is not an entity;"
                         + " name a record with @Noun in a package with @Vocabulary");
     }
 

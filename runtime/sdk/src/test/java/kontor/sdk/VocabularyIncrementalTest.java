@@ -102,7 +102,7 @@ class VocabularyIncrementalTest {
 
         assertThat(late.errors())
                 .containsExactly("Late.java:2 KON-1021 acme.Late was generated after the words of acme were written;"
-                        + " write it by hand");
+                        + " declare it in a source file");
     }
 
     @Test

@@ -114,7 +114,7 @@ final class VerbReader {
             diagnostics.refuse(
                     at,
                     "KON-1009",
-                    "%s: `%s` cannot be a verb's name; use letters, digits and `_`, and no word of Java's"
+                    "%s: `%s` cannot be a verb's name; use letters, digits and `_`, and no Java keyword"
                             .formatted(noun.getSimpleName(), name));
             return false;
         }
@@ -122,7 +122,7 @@ final class VerbReader {
             diagnostics.refuse(
                     at,
                     "KON-1010",
-                    "%s: every entity has `%s` already, and nobody sends it by hand; name the verb otherwise"
+                    "%s: every entity has `%s` already, and only its writes cause it; rename the verb"
                             .formatted(word, name));
             return false;
         }
@@ -206,7 +206,7 @@ final class VerbReader {
             diagnostics.refuse(
                     payload,
                     "KON-1014",
-                    "%s: by = %s.class is no entity; name a record with @Noun in a package with @Vocabulary"
+                    "%s: by = %s.class is not an entity; name a record with @Noun in a package with @Vocabulary"
                             .formatted(ComponentReader.nameOf(payload), WireTypes.show(by)));
             return VerbDeclaration.Event::new;
         }

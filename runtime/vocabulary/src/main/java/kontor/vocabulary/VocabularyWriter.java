@@ -88,7 +88,7 @@ final class VocabularyWriter {
                 .addModifiers(Modifier.FINAL)
                 .addSuperinterface(Sdk.INDEX)
                 .addOriginatingElement(vocabulary)
-                .addJavadoc("What a node knows of the vocabulary {@code $L}.\n", name)
+                .addJavadoc("The index of the vocabulary {@code $L}, for the node.\n", name)
                 .addMethod(MethodSpec.constructorBuilder()
                         .addModifiers(Modifier.PUBLIC)
                         .addJavadoc("For {@link java.util.ServiceLoader}.\n")

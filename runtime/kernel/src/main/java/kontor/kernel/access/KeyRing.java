@@ -51,7 +51,7 @@ public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessio
             throw new KontorException(
                     "KON-1653",
                     "a key's name has 1 to 64 letters, digits, dots, - and _, begins with a letter or digit, and is not"
-                            + " 'anonymous'; expected one as billing-export");
+                            + " 'anonymous'; expected one such as billing-export");
         }
         var before = key(name);
         if (before != null && before.isActive(change.at())) {

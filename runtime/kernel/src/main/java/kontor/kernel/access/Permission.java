@@ -111,12 +111,12 @@ public record Permission(Operation operation, Scope scope, String name) {
         if (VERB.matcher(target).matches()) {
             return verb(operation, target);
         }
-        throw invalid(text, "expected a target as Account, Customer.signup, Customer.*, business:Shop, node or *");
+        throw invalid(text, "expected a target such as Account, Customer.signup, Customer.*, business:Shop, node or *");
     }
 
     private @Nullable String misfit() {
         if (scope == Scope.NODE && operation != Operation.READ) {
-            return "the node's figures can only be read, as read:node";
+            return "the node's metrics can only be read, as read:node";
         }
         if (operation == Operation.OPERATE && scope != Scope.ALL && scope != Scope.BUSINESS) {
             return "runs and schedules belong to a business; expected operate, or operate:business:NAME";
@@ -128,7 +128,7 @@ public record Permission(Operation operation, Scope scope, String name) {
     }
 
     private static KontorException invalid(String text, String reason) {
-        return new KontorException("KON-1651", "'" + text + "' is no permission: " + reason);
+        return new KontorException("KON-1651", "'" + text + "' is not a permission: " + reason);
     }
 
     /** Returns the form that {@link #parse} reads. */

@@ -111,7 +111,7 @@ public final class BusinessCode {
             var race = races.get(rule.fingerprint());
             if (race != null && losesTurn(rule, race) && !Manifest.isBuiltIn(rule.name())) {
                 warnings.add(
-                        "KON-1750 rule " + rule.name() + " looks (line " + race.read() + "), calls outside (line "
+                        "KON-1750 rule " + rule.name() + " reads (line " + race.read() + "), calls outside (line "
                                 + race.call()
                                 + "), then writes (line " + race.write() + "): "
                                 + (rule.options().inOrder()

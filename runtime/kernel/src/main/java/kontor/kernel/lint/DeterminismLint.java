@@ -67,7 +67,7 @@ public final class DeterminismLint {
                         when field.opcode() == Opcode.PUTSTATIC && !initial ->
                             found(
                                     "changes the static field " + field.name().stringValue(),
-                                    "keep it in an entity: every run and every node sees the same there");
+                                    "keep it in an entity: every run and every node sees the same value there");
                         case MonitorInstruction _ -> found(ForbiddenCall.LOCK.what(), ForbiddenCall.LOCK.instead());
                         default -> {
                             // Deterministic.
@@ -80,7 +80,7 @@ public final class DeterminismLint {
                     }
                     if (unordered.iterates(element)) {
                         found(
-                                "goes through a collection without an order, which differs from one JVM to the next",
+                                "iterates over a collection without an order, whose sequence differs between JVMs",
                                 "use a List, a LinkedHashMap, a TreeMap, or sort it first");
                     }
                 }));

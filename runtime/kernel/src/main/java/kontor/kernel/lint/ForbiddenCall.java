@@ -13,12 +13,12 @@ record ForbiddenCall(String what, String instead) {
     private static final ForbiddenCall CLOCK = new ForbiddenCall(
             "reads the wall clock", "write now(), the run's own time, which is the same when it is replayed");
     private static final ForbiddenCall RANDOMNESS = new ForbiddenCall(
-            "rolls dice", "write newId() for an id; it is another one each time, but the same when it is replayed");
+            "uses randomness", "write newId() for an id; it differs on each call, but is the same on replay");
     private static final ForbiddenCall THREADS = new ForbiddenCall(
             "works on another thread",
             "write send(...) or each(...): what they start is recorded and survives a crash");
     private static final ForbiddenCall PAUSE =
-            new ForbiddenCall("holds its thread", "write sleep(...), which survives a crash and holds no thread");
+            new ForbiddenCall("blocks its thread", "write sleep(...), which survives a crash and holds no thread");
 
     static final ForbiddenCall LOCK =
             new ForbiddenCall("locks", "runs of one subject take turns already; keep what they share in an entity");

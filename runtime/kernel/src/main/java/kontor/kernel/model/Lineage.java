@@ -234,7 +234,7 @@ public record Lineage(List<String> names, @Nullable String backfill, List<Lineag
                     throw new KontorException(
                             "KON-1115",
                             things + " " + name + " and " + other
-                                    + " are one and the same by a @Was of this or an earlier release; give the new one a name that was never used");
+                                    + " are the same according to a @Was in this or an earlier release; give the new one a name that was never used");
                 }
             }
         }

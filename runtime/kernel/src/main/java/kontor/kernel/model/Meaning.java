@@ -56,10 +56,10 @@ public final class Meaning {
         for (var field : noun.shape().fields()) {
             var marked = field.searchable() ? "@Searchable" : "@Unique";
             if ((field.searchable() || field.unique()) && noun.fact()) {
-                throw refused(noun, field, marked, "facts are written once, without being looked at");
+                throw refused(noun, field, marked, "facts are written once, without being read");
             }
             if (field.searchable() && !isText(field.shape())) {
-                throw refused(noun, field, "@Searchable", "only a text or a list of texts is searched by meaning");
+                throw refused(noun, field, "@Searchable", "semantic search needs a text or a list of texts");
             }
             if (field.unique() && !isScalar(field.shape())) {
                 throw refused(noun, field, "@Unique", "only a text, a number, a time or a choice can be unique");
@@ -72,7 +72,7 @@ public final class Meaning {
                 "KON-1113",
                 noun.noun().type().getName() + "." + field.name() + " is " + marked + ", and is "
                         + field.shape().word() + (noun.fact() ? " of a fact" : "") + ": " + why
-                        + "; take the annotation away");
+                        + "; remove the annotation");
     }
 
     private static boolean isText(Shape shape) {

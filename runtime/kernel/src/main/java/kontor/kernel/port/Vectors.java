@@ -13,11 +13,11 @@ public final class Vectors {
     public static void check(float[] vector) {
         if (vector.length > LONGEST) {
             throw new KontorException(
-                    "KON-3013", "a vector of " + vector.length + " numbers; it has at most " + LONGEST);
+                    "KON-3013", "a vector of " + vector.length + " numbers; the limit is " + LONGEST);
         }
         for (float number : vector) {
             if (!Float.isFinite(number)) {
-                throw new KontorException("KON-3013", "a vector with " + number + " in it; its numbers are finite");
+                throw new KontorException("KON-3013", "a vector with " + number + " in it; its numbers must be finite");
             }
         }
     }

@@ -95,7 +95,7 @@ public final class DataCheck {
         } else if (noun.names().stream().takeWhile(other -> !other.equals(name)).anyMatch(stored::contains)) {
             reportNoun(
                     name,
-                    "has a table beside that of its earlier name: take the @Was away, and move the rows with export and import",
+                    "has a table in addition to that of its earlier name: remove the @Was, and move the rows with export and import",
                     true);
         } else if (!Manifest.isBuiltIn(noun.shape()) && (types == null || hasChanged(noun, types))) {
             scan(name, noun, types);

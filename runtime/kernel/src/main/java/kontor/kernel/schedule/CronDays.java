@@ -76,7 +76,7 @@ final class CronDays {
         int days = rest.isEmpty() ? 0 : rest.startsWith("-") ? CronField.number(rest.substring(1)) : -1;
         if (days < 0 || days > 30) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is no day of month: L is the last one, L-1 to L-30 are those before it");
+                    "'" + text + "' is not a day of month: L is the last one, L-1 to L-30 are those before it");
         }
         return days;
     }

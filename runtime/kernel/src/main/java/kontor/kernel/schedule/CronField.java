@@ -80,7 +80,7 @@ enum CronField {
         int value = names.indexOf(text.toLowerCase(Locale.ROOT));
         value = value >= 0 ? value + min : number(text);
         if (value < min || value > max) {
-            throw new IllegalArgumentException("'" + text + "' is no " + title + ": " + expected());
+            throw new IllegalArgumentException("'" + text + "' is not a valid " + title + ": " + expected());
         }
         return value;
     }

@@ -39,10 +39,10 @@ public final class Tally {
         this.noun = noun;
         this.what = what;
         if (what.by() != null) {
-            check(what.by(), "is no group", isGroup(shape(what.by())));
+            check(what.by(), "cannot be grouped by", isGroup(shape(what.by())));
         }
         if (what.field() != null) {
-            check(what.field(), "has no numbers", isNumeric(shape(what.field())));
+            check(what.field(), "is not numeric", isNumeric(shape(what.field())));
         }
     }
 

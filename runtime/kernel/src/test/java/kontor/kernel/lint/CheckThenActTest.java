@@ -65,7 +65,7 @@ class CheckThenActTest {
                 .satisfiesExactly(
                         warning -> assertThat(warning)
                                 .matches(
-                                        "KON-1750 rule Clinic.careless looks \\(line \\d+\\), calls outside .* retried.*exclusive.*"),
+                                        "KON-1750 rule Clinic.careless reads \\(line \\d+\\), calls outside .* retried.*exclusive.*"),
                         warning -> assertThat(warning).contains("KON-1750", "Clinic.inOrderAsleep", "while it sleeps"),
                         warning -> assertThat(warning).contains("KON-1751", "Clinic.urgent"));
     }

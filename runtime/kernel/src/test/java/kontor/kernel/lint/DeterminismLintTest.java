@@ -27,15 +27,15 @@ class DeterminismLintTest {
             use(System.currentTimeMillis());                 | reads the wall clock (System.currentTimeMillis) | now()
             use(new Date());                                 | reads the wall clock (Date) | now()
             use(Clock.systemUTC());                          | reads the wall clock (Clock.systemUTC) | now()
-            use(Math.random());                              | rolls dice (Math.random) | newId()
-            use(UUID.randomUUID());                          | rolls dice (UUID.randomUUID) | newId()
-            use(new Random());                               | rolls dice (Random) | newId()
-            use(new java.security.SecureRandom());           | rolls dice (SecureRandom) | newId()
-            use(java.util.concurrent.ThreadLocalRandom.current()); | rolls dice (ThreadLocalRandom.current) | newId()
+            use(Math.random());                              | uses randomness (Math.random) | newId()
+            use(UUID.randomUUID());                          | uses randomness (UUID.randomUUID) | newId()
+            use(new Random());                               | uses randomness (Random) | newId()
+            use(new java.security.SecureRandom());           | uses randomness (SecureRandom) | newId()
+            use(java.util.concurrent.ThreadLocalRandom.current()); | uses randomness (ThreadLocalRandom.current) | newId()
             new Thread(() -> {}).start();                    | works on another thread (Thread.start) | send(...)
             List.of(1).parallelStream().forEach(x -> {});    | works on another thread (List.parallelStream) | send(...)
             java.util.concurrent.CompletableFuture.runAsync(() -> {}); | works on another thread (CompletableFuture.runAsync) | send(...)
-            Thread.sleep(10);                                | holds its thread (Thread.sleep) | sleep(...)
+            Thread.sleep(10);                                | blocks its thread (Thread.sleep) | sleep(...)
             count = 1;                                       | changes the static field count | entity
             new java.util.concurrent.locks.ReentrantLock().lock(); | locks | turns
             try { kontor.sdk.Do.sleep(Duration.ZERO); } finally { use(1); } | inside try with finally | undo

@@ -148,7 +148,7 @@ class CronTest {
         "0 0 * * MON#6, from 1 to 5",
         "0 0 L-31 * *, L-1 to L-30",
         "0 0 * * monday, 0 to 7 or sun to sat",
-        "0 0 * * 1–5, 1–5' is no day of week",
+        "0 0 * * 1–5, 1–5' is not a valid day of week",
         "@reboot, the names are @hourly"
     })
     void theFieldThatIsWrongIsNamed(String expression, String named) {

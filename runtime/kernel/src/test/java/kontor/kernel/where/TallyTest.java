@@ -76,7 +76,7 @@ class TallyTest {
     void aFieldThatCannotBeGroupedOrSummedIsRefused() {
         assertThatThrownBy(() -> tally(Function.SUM, "town", null))
                 .hasFieldOrPropertyWithValue("code", "KON-3431")
-                .hasMessageContaining("'town' of Sale has no numbers: it is text");
+                .hasMessageContaining("'town' of Sale is not numeric: it is text");
         assertThatThrownBy(() -> tally(Function.COUNT, null, "tags"))
                 .hasFieldOrPropertyWithValue("code", "KON-3431")
                 .hasMessageContaining("list of text");

@@ -70,6 +70,6 @@ final class PageCursor {
     private static KontorException refused() {
         return new KontorException(
                 "KON-3422",
-                "the cursor does not belong to this list; pass back the 'cursor' of the previous page, with the same sort");
+                "the cursor does not belong to this list; pass the 'cursor' of the previous page, with the same sort");
     }
 }

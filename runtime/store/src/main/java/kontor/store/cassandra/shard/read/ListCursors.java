@@ -44,6 +44,6 @@ final class ListCursors {
     private static KontorException invalid() {
         return new KontorException(
                 "KON-3422",
-                "the cursor does not belong to this list; pass back the 'cursor' of the page before, with the same filter");
+                "the cursor does not belong to this list; pass the 'cursor' of the previous page, with the same filter");
     }
 }
