@@ -65,32 +65,29 @@ public final class Admission {
      * (invalid id).
      */
     public static Message admit(Model model, Inbound inbound) {
-        var verb = model.verb(inbound.type());
-        if (verb == null) {
-            throw unknown(model, inbound.type());
-        }
+        var verb = verbOf(model, inbound.type());
         if (!verb.external() && WebhookWords.isInternal(verb.shape().type())) {
-            throw refused(
+            throw Refusal.at(
                     "KON-1424",
                     "/type",
                     inbound.type() + " is sent by the node alone; see the routes of webhooks in GET /openapi.json");
         }
         if (inbound.source().startsWith(IncomingWebhook.SOURCE)) {
-            throw refused(
+            throw Refusal.at(
                     "KON-1603",
                     "/source",
                     "sources that begin with " + IncomingWebhook.SOURCE
                             + " belong to verified webhooks; use another one");
         }
         if (!verb.external()) {
-            throw refused(
+            throw Refusal.at(
                     "KON-1424",
                     "/type",
                     inbound.type()
                             + " is caused by an entity's own writes; change the entity instead (POST, PATCH or DELETE /db/...)");
         }
         if (verb.kind() != VerbModel.Kind.EVENT && !model.isHeard(verb.name())) {
-            throw refused(
+            throw Refusal.at(
                     "KON-1423",
                     "/type",
                     verb.name() + " is " + article(verb) + ", and no rule of a loaded business"
@@ -101,11 +98,7 @@ public final class Admission {
 
     /** Like {@link #admit}, for a verb that only the node sends, such as a verified webhook. */
     public static Message admitInternal(Model model, Inbound inbound) {
-        var verb = model.verb(inbound.type());
-        if (verb == null) {
-            throw unknown(model, inbound.type());
-        }
-        return fitted(verb, inbound);
+        return fitted(verbOf(model, inbound.type()), inbound);
     }
 
     private static Message fitted(VerbModel verb, Inbound inbound) {
@@ -151,7 +144,7 @@ public final class Admission {
     public static void checkId(String id, String pointer) {
         var bytes = id.getBytes(StandardCharsets.UTF_8).length;
         if (id.isEmpty() || bytes > MAX_ID || id.codePoints().anyMatch(Admission::isNotAllowed)) {
-            throw refused(
+            throw Refusal.at(
                     "KON-1425",
                     pointer,
                     "an id or subject has 1 to " + MAX_ID
@@ -173,23 +166,20 @@ public final class Admission {
     static void refuseTooLarge(String text, String pointer, String what) {
         var bytes = bytesIfLarge(text);
         if (bytes > MAX_DATA) {
-            throw refused("KON-1413", pointer, Limits.exceeded(what, bytes, MAX_DATA));
+            throw Refusal.at("KON-1413", pointer, Limits.exceeded(what, bytes, MAX_DATA));
         }
     }
 
-    private static Refusal unknown(Model model, String type) {
-        var near = Nearest.of(type, model.types());
-        var hint = near.isEmpty()
-                ? "GET /openapi.json lists the known ones"
-                : "did you mean " + String.join(", ", near) + "?";
-        return refused("KON-1421", "/type", "unknown type '" + brief(type) + "'; " + hint);
+    private static VerbModel verbOf(Model model, String type) {
+        var verb = model.verb(type);
+        if (verb == null) {
+            var hint = Nearest.hint(type, model.types(), "GET /openapi.json lists the known ones");
+            throw Refusal.at("KON-1421", "/type", "unknown type '" + brief(type) + "'; " + hint);
+        }
+        return verb;
     }
 
     private static String brief(String text) {
         return text.length() <= 80 ? text : text.substring(0, 77) + "...";
-    }
-
-    private static Refusal refused(String code, String pointer, String detail) {
-        return Refusal.at(code, pointer, detail);
     }
 }

@@ -103,10 +103,10 @@ public final class Shapes {
                 component.getName(),
                 shape,
                 !nullable,
-                has(component, Indexed.class),
-                has(component, Secret.class),
-                has(component, Searchable.class),
-                has(component, Unique.class),
+                component.isAnnotationPresent(Indexed.class),
+                component.isAnnotationPresent(Secret.class),
+                component.isAnnotationPresent(Searchable.class),
+                component.isAnnotationPresent(Unique.class),
                 least == null ? null : least.value(),
                 new Shape.Evolution(names.size() > 1 ? names : List.of(), fallback, fallback));
     }
@@ -161,10 +161,6 @@ public final class Shapes {
             }
         }
         return aliases;
-    }
-
-    private static boolean has(AnnotatedElement element, Class<? extends java.lang.annotation.Annotation> annotation) {
-        return element.isAnnotationPresent(annotation);
     }
 
     private static Shape of(Type type, Set<Class<?>> above) {
