@@ -11,7 +11,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>kontor-sdk</artifactId>
-  <description>What an author of a business imports.</description>
+  <description>The API for authors of businesses.</description>
 
   <dependencies>
     <!-- The processor itself; named here so that it is built first. -->

@@ -39,7 +39,7 @@ final class Javac {
         this.folder = folder;
     }
 
-    /** What the compiler said, each as {@code Account.java:2 message}, and where it wrote. */
+    /** The compiler's diagnostics, each as {@code Account.java:2 message}, and its output. */
     record Result(List<String> errors, List<String> warnings, Path folder) {
         /** A class that the processor wrote, without its documentation. */
         String written(String name) {
@@ -64,7 +64,7 @@ final class Javac {
             }
         }
 
-        /** What was compiled, beside the sdk. */
+        /** A loader for the compiled classes and the sdk. */
         URLClassLoader classes() {
             try {
                 return new URLClassLoader(new URL[] {folder.toUri().toURL()}, Javac.class.getClassLoader());

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What cannot be a verb, and what cannot be on the wire. */
+/** Invalid verbs, and types without a JSON form. */
 @Tag("slow")
 class VerbRefusalsTest {
     @TempDir

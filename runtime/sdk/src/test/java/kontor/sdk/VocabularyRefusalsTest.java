@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What cannot be a noun: one error each, at its place, though the rest of the build uses the noun. */
+/** Invalid nouns: each gets one error, at its location, even though the rest of the build uses the noun. */
 class VocabularyRefusalsTest {
     @TempDir
     Path folder;

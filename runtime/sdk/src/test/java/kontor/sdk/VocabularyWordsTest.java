@@ -11,7 +11,7 @@ import kontor.sdk.words.Verb;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is written for a vocabulary. */
+/** The code that is generated for a vocabulary. */
 class VocabularyWordsTest {
     private static final String VOCABULARY = """
         @org.jspecify.annotations.NullMarked @kontor.sdk.Vocabulary
@@ -28,7 +28,7 @@ class VocabularyWordsTest {
         import org.jspecify.annotations.Nullable;
 
         /**
-         * What a customer pays for. It has credits.
+         * The plan of a customer. It has credits.
          *
          * @param status where it
          *     stands, see {@link Status}
@@ -216,7 +216,7 @@ class VocabularyWordsTest {
         var result = new Javac(folder).compile(VOCABULARY, ACCOUNT);
 
         assertThat(result.documented("acme.$"))
-                .contains("* The noun {@link Account}; on the wire {@code acme-account}. What a customer pays for.\n");
+                .contains("* The noun {@link Account}; on the wire {@code acme-account}. The plan of a customer.\n");
         assertThat(result.documented("acme.AccountWords"))
                 .contains(
                         "* The field {@code status}; on the wire {@code acme-account.status}."

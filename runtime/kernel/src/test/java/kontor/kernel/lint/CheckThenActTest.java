@@ -14,7 +14,7 @@ import kontor.sdk.Business;
 import kontor.sdk.Rule;
 import org.junit.jupiter.api.Test;
 
-/** Loading a business warns of a rule that looks, calls outside and then writes, unless it keeps its turn. */
+/** Loading a business warns of a rule that reads, calls outside and then writes, unless it keeps its turn. */
 class CheckThenActTest {
     static void ask() {
         api.fetch("https://insurer.example/");

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a rule must not do is found, with the line and what to write instead; what it may do is not. */
+/** Forbidden calls are reported with their line and a replacement; allowed calls are not reported. */
 @Tag("slow")
 class DeterminismLintTest {
     private static java.util.List<String> of(String body) {

@@ -25,7 +25,7 @@ import kontor.sdk.builtin.Email.Mail;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What a rule sends, writes, waits for and calls is read off its code. */
+/** A rule's sends, writes, waits and calls are read from its code. */
 class FlowTest {
     private static List<String> of(Task rule) {
         var code = new RuleCode(FlowTest::bytes);

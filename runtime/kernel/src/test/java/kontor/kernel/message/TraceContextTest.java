@@ -26,7 +26,7 @@ class TraceContextTest {
         return message(Message.EVENTS, id, TIME);
     }
 
-    // --- what comes from outside
+    // --- incoming traces
 
     @Test
     void aTraceparentNamesTraceSpanAndWhetherItIsRecorded() {
@@ -113,7 +113,7 @@ class TraceContextTest {
         assertThat(message.within(GIVEN).cause()).isEqualTo(by.within(GIVEN));
     }
 
-    // --- what begins here
+    // --- new traces
 
     @Test
     void aMessageWithoutATraceBeginsOneThatIsAlwaysTheSame() {

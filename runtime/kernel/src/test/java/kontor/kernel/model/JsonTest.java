@@ -9,7 +9,7 @@ import java.time.ZonedDateTime;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Records on the wire: their components, and nothing else that they can tell. */
+/** Records on the wire: their components, and none of their other getters. */
 class JsonTest {
     record Bill(String id, BigDecimal amount, boolean isPaid, Instant getBy) {
         public boolean isOverdue() {

@@ -124,7 +124,7 @@ class BucketsTest {
                 .isTrue();
     }
 
-    /** Whatever comes when: in no stretch of time are there more uses than a period's and those that came back in it. */
+    /** For any arrival times, no interval has more uses than one period's plus those refilled during it. */
     @Test
     void noIntervalExceedsTheRate() {
         long seed = System.nanoTime();

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Reading a {@code where}: from JSON and from the language; what does not fit is refused with its place. */
+/** Parsing a {@code where} from JSON and from the language. An invalid one is refused with its location. */
 class FiltersTest {
     private static Filter parse(String where) {
         return Filters.parse(Warehouse.json(where), Warehouse.ITEM);

@@ -9,7 +9,7 @@ import kontor.kernel.model.Shape;
 import kontor.kernel.words.Warehouse;
 import org.junit.jupiter.api.Test;
 
-/** What a {@code where} means: MongoDB's meaning, sentence by sentence. */
+/** The semantics of {@code where}, which are MongoDB's, case by case. */
 class MatchingTest {
     private static final Instant CREATED = Instant.parse("2026-11-01T00:00:00Z");
 

@@ -16,18 +16,18 @@ import org.jspecify.annotations.Nullable;
  * Something in a warehouse: one field of each shape.
  *
  * @param id the id
- * @param name what it is called
- * @param stock how many there are
- * @param pieces how many make one
- * @param price what one costs
- * @param weight what one weighs
+ * @param name its name
+ * @param stock the number in stock
+ * @param pieces the pieces per unit
+ * @param price the unit price
+ * @param weight the unit weight
  * @param sold whether it is sold out
  * @param color its color
- * @param since when it came
+ * @param since its time of arrival
  * @param day the day on which it is counted
- * @param length how long it takes to fetch
- * @param tags what it is filed under
- * @param place where it lies
+ * @param length the time needed to fetch it
+ * @param tags its categories
+ * @param place its location
  * @param sizes its sizes by name
  * @param extra anything else
  */
@@ -55,7 +55,7 @@ public record Item(
     }
 
     /**
-     * Where something lies.
+     * A location in the warehouse.
      *
      * @param shelf the shelf
      * @param row the row
@@ -63,10 +63,10 @@ public record Item(
     public record Place(String shelf, @Nullable Integer row) {}
 
     /**
-     * Somebody has seen it.
+     * An item was seen.
      *
-     * @param item which
-     * @param by who
+     * @param item the item's id
+     * @param by the observer
      */
     @Verb({"seen", "moved"})
     public record Seen(@Subject String item, @Nullable String by) {}
@@ -74,8 +74,8 @@ public record Item(
     /**
      * Asks for its price.
      *
-     * @param item which
-     * @param amount how many
+     * @param item the item's id
+     * @param amount the quantity
      */
     @Verb(value = "quote", reply = Quoted.class)
     public record Quote(@Subject String item, long amount) {}
@@ -83,15 +83,15 @@ public record Item(
     /**
      * A price.
      *
-     * @param total for all
-     * @param code with which it can be bought
+     * @param total the price of the whole quantity
+     * @param code the code with which it can be bought
      */
     public record Quoted(long total, @Secret @Nullable String code) {}
 
     /**
      * Wraps it.
      *
-     * @param item which
+     * @param item the item's id
      */
     @Verb(value = "wrap", action = true)
     public record Wrap(@Subject String item) {}

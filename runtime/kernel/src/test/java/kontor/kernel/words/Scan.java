@@ -3,10 +3,10 @@ package kontor.kernel.words;
 import kontor.sdk.Noun;
 
 /**
- * A look of a scanner: written once, never changed.
+ * A reading of a scanner: written once, never changed.
  *
  * @param id the id
- * @param value what it saw
+ * @param value the scanned value
  */
 @Noun(fact = true)
 public record Scan(String id, long value) {}
