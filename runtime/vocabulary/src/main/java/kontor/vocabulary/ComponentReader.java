@@ -51,7 +51,8 @@ final class ComponentReader {
                 component,
                 "KON-1007",
                 "%s.%s: `%s` has no JSON form; write %s instead"
-                        .formatted(nameOf(record), component.getSimpleName(), unsupported.type(), unsupported.instead()));
+                        .formatted(
+                                nameOf(record), component.getSimpleName(), unsupported.type(), unsupported.instead()));
     }
 
     private void checkSubject(TypeElement record) {

@@ -16,7 +16,12 @@ import javax.lang.model.element.TypeElement;
  * @param doc the first sentence of its documentation, or empty
  */
 record NounDeclaration(
-        TypeElement element, String wire, Kind kind, List<FieldDeclaration> fields, List<VerbDeclaration> verbs, String doc) {
+        TypeElement element,
+        String wire,
+        Kind kind,
+        List<FieldDeclaration> fields,
+        List<VerbDeclaration> verbs,
+        String doc) {
     /** Whether a noun has state. */
     enum Kind {
         ENTITY,

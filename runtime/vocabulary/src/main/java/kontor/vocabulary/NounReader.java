@@ -31,7 +31,8 @@ final class NounReader {
     }
 
     NounDeclaration read(TypeElement noun) {
-        var kind = noun.getKind() == ElementKind.INTERFACE ? NounDeclaration.Kind.STATELESS : NounDeclaration.Kind.ENTITY;
+        var kind =
+                noun.getKind() == ElementKind.INTERFACE ? NounDeclaration.Kind.STATELESS : NounDeclaration.Kind.ENTITY;
         checkShape(noun);
         checkWireName(noun);
         components.check(noun);
@@ -118,7 +119,8 @@ final class NounReader {
                                 .formatted(noun.getSimpleName(), name, name));
                 continue;
             }
-            var word = components.hasJsonForm(component) ? words.of(entity, component.asType()) : words.anything(entity);
+            var word =
+                    components.hasJsonForm(component) ? words.of(entity, component.asType()) : words.anything(entity);
             fields.add(new FieldDeclaration(name, word, docs.param(noun, name)));
         }
         return fields;

@@ -30,7 +30,8 @@ final class PayloadFields {
     List<FieldDeclaration> read(TypeElement noun, List<VerbDeclaration> verbs) {
         var payloads = verbs.stream().map(VerbDeclaration::payload).collect(Collectors.toSet());
         var fields = new LinkedHashMap<String, FieldDeclaration>();
-        Set<String> ambiguous = verbs.stream().map(VerbDeclaration::name).collect(Collectors.toCollection(HashSet::new));
+        Set<String> ambiguous =
+                verbs.stream().map(VerbDeclaration::name).collect(Collectors.toCollection(HashSet::new));
         for (var payload : records(noun)) {
             if (!payloads.contains(ClassName.get(payload))) {
                 continue;
@@ -45,7 +46,8 @@ final class PayloadFields {
         return List.copyOf(fields.values());
     }
 
-    private static void add(FieldDeclaration field, LinkedHashMap<String, FieldDeclaration> fields, Set<String> ambiguous) {
+    private static void add(
+            FieldDeclaration field, LinkedHashMap<String, FieldDeclaration> fields, Set<String> ambiguous) {
         var other = fields.putIfAbsent(field.name(), field);
         if (other != null && !other.word().equals(field.word())) {
             ambiguous.add(field.name());

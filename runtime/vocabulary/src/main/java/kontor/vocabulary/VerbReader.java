@@ -25,7 +25,12 @@ final class VerbReader {
     private final Diagnostics diagnostics;
     private final ComponentReader components;
 
-    VerbReader(Elements elements, Annotations annotations, Javadocs docs, Diagnostics diagnostics, ComponentReader components) {
+    VerbReader(
+            Elements elements,
+            Annotations annotations,
+            Javadocs docs,
+            Diagnostics diagnostics,
+            ComponentReader components) {
         this.elements = elements;
         this.annotations = annotations;
         this.docs = docs;
@@ -51,7 +56,11 @@ final class VerbReader {
     }
 
     private void named(
-            TypeElement noun, NounDeclaration.Kind kind, AnnotationMirror mirror, Set<String> taken, List<VerbDeclaration> verbs) {
+            TypeElement noun,
+            NounDeclaration.Kind kind,
+            AnnotationMirror mirror,
+            Set<String> taken,
+            List<VerbDeclaration> verbs) {
         var names = annotations.texts(mirror, "verbs");
         if (kind == NounDeclaration.Kind.STATELESS && !names.isEmpty()) {
             diagnostics.refuse(
@@ -73,7 +82,11 @@ final class VerbReader {
     }
 
     private void payload(
-            TypeElement noun, NounDeclaration.Kind kind, TypeElement payload, Set<String> taken, List<VerbDeclaration> verbs) {
+            TypeElement noun,
+            NounDeclaration.Kind kind,
+            TypeElement payload,
+            Set<String> taken,
+            List<VerbDeclaration> verbs) {
         components.check(payload);
         if (!isUsable(payload)) {
             return;
@@ -210,7 +223,8 @@ final class VerbReader {
                             .formatted(ComponentReader.nameOf(payload), WireTypes.show(by)));
             return VerbDeclaration.Event::new;
         }
-        return (name, type, doc) -> new VerbDeclaration.Relation(name, type, ClassName.get(noun), annotations.wireName(noun), doc);
+        return (name, type, doc) ->
+                new VerbDeclaration.Relation(name, type, ClassName.get(noun), annotations.wireName(noun), doc);
     }
 
     private boolean inSamePackage(TypeElement one, TypeElement other) {

@@ -59,7 +59,8 @@ final class VocabularyReader {
         var taken = new HashMap<String, String>();
         var builtin = elements.getPackageElement(Sdk.BUILTIN);
         if (builtin != null && !vocabulary.getQualifiedName().contentEquals(Sdk.BUILTIN)) {
-            nounsOf(builtin).forEach(noun -> taken.put(annotations.wireName(noun), Sdk.BUILTIN + "." + noun.getSimpleName()));
+            nounsOf(builtin)
+                    .forEach(noun -> taken.put(annotations.wireName(noun), Sdk.BUILTIN + "." + noun.getSimpleName()));
             // Businesses used these names before they were built in, and may keep them.
             taken.keySet().removeIf(name -> name.startsWith("Webhook"));
         }

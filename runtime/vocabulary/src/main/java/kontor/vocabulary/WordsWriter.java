@@ -69,7 +69,8 @@ final class WordsWriter {
 
     private static FieldSpec payloadField(FieldDeclaration field) {
         return FieldSpec.builder(field.word(), field.name(), Modifier.PUBLIC, Modifier.FINAL)
-                .addJavadoc("The field {@code $L} of messages, for {@code next}.$L\n", field.name(), docSuffix(field.doc()))
+                .addJavadoc(
+                        "The field {@code $L} of messages, for {@code next}.$L\n", field.name(), docSuffix(field.doc()))
                 .initializer("new $T<>($S)", rawType(field.word()), field.name())
                 .build();
     }

@@ -37,7 +37,8 @@ public record Roles(List<Role> configured) {
             var name = role.name();
             if (!NAME.matcher(name).matches()) {
                 throw new KontorException(
-                        "KON-1651", "'" + name + "' is not a valid role name; expected up to 64 letters, digits, - and _");
+                        "KON-1651",
+                        "'" + name + "' is not a valid role name; expected up to 64 letters, digits, - and _");
             }
             if (Permission.looksLikePermission(name)
                     || BUILT_IN.stream().anyMatch(own -> own.name().equalsIgnoreCase(name))) {
@@ -75,7 +76,8 @@ public record Roles(List<Role> configured) {
                         + Nearest.hint(
                                 role,
                                 names,
-                                "expected one of " + String.join(", ", names) + ", or a permission such as read:Account"));
+                                "expected one of " + String.join(", ", names)
+                                        + ", or a permission such as read:Account"));
     }
 
     /**

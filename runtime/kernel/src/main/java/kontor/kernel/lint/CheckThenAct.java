@@ -70,7 +70,8 @@ final class CheckThenAct {
     private void take(CodeElement element) {
         switch (element) {
             case LineNumber number -> line = number.line();
-            case InvokeDynamicInstruction lambda -> ReachableCode.handles(lambda).forEach(this::call);
+            case InvokeDynamicInstruction lambda ->
+                ReachableCode.handles(lambda).forEach(this::call);
             case InvokeInstruction call ->
                 call(new ReachableCode.Key(
                         call.owner().asInternalName(),

@@ -34,8 +34,9 @@ final class TraceState {
             return null;
         }
         while (String.join(",", members).length() > MAX_LENGTH) {
-            var large =
-                    members.stream().filter(member -> member.length() > LARGE_MEMBER).reduce((_, later) -> later);
+            var large = members.stream()
+                    .filter(member -> member.length() > LARGE_MEMBER)
+                    .reduce((_, later) -> later);
             members.remove(
                     large.map(members::lastIndexOf).orElse(members.size() - 1).intValue());
         }

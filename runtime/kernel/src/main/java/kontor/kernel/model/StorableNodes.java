@@ -29,7 +29,8 @@ final class StorableNodes extends JsonNodeFactory {
     public ValueNode numberNode(BigDecimal value) {
         if (Math.abs((long) value.scale()) > MAX_DIGITS || value.precision() > MAX_DIGITS) {
             throw new KontorException(
-                    "KON-1400", "a number has more than " + MAX_DIGITS + " digits; use fewer digits, or write it as text");
+                    "KON-1400",
+                    "a number has more than " + MAX_DIGITS + " digits; use fewer digits, or write it as text");
         }
         return super.numberNode(value);
     }

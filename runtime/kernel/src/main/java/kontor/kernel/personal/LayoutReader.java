@@ -187,7 +187,8 @@ final class LayoutReader {
         var annotations = noun.fields().stream()
                 .flatMap(field -> Stream.ofNullable(annotation(noun.shape(), field)))
                 .toList();
-        return !annotations.isEmpty() && annotations.stream().noneMatch(personal -> personal.of().isEmpty());
+        return !annotations.isEmpty()
+                && annotations.stream().noneMatch(personal -> personal.of().isEmpty());
     }
 
     private @Nullable NounModel nounNamedBy(Shape.Struct struct, FieldShape field) {

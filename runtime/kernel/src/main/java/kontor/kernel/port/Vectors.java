@@ -12,8 +12,7 @@ public final class Vectors {
     /** Refuses (KON-3013) a vector that is too long or has a component that is not finite. */
     public static void check(float[] vector) {
         if (vector.length > LONGEST) {
-            throw new KontorException(
-                    "KON-3013", "a vector of " + vector.length + " numbers; the limit is " + LONGEST);
+            throw new KontorException("KON-3013", "a vector of " + vector.length + " numbers; the limit is " + LONGEST);
         }
         for (float number : vector) {
             if (!Float.isFinite(number)) {

@@ -170,7 +170,8 @@ public final class DataCheck {
         var field = noun.field(misfit.path());
         // Rows that predate retained releases may have had this misfit for a long time: only a new column is certainly
         // due to this release.
-        var isCausedByRelease = before != null || (field != null && field.names().stream().noneMatch(columns::contains));
+        var isCausedByRelease =
+                before != null || (field != null && field.names().stream().noneMatch(columns::contains));
         var data = new Data(
                 noun.name(),
                 lastName(noun, misfit.path()),

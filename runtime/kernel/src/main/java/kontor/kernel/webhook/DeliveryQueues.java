@@ -148,8 +148,8 @@ final class DeliveryQueues {
             recordAttempt(delivery, attempt, State.RETRYING, null);
             pauseSubscription(subscription, "a delivery has failed for five days: " + attempt.error());
         } else {
-            var at = in(
-                    longer(pause(since), shorter(Objects.requireNonNullElse(attempt.retryAfter(), MIN_PAUSE), MAX_PAUSE)));
+            var at = in(longer(
+                    pause(since), shorter(Objects.requireNonNullElse(attempt.retryAfter(), MIN_PAUSE), MAX_PAUSE)));
             recordAttempt(delivery, attempt, State.RETRYING, at);
             send(
                     $.WebhookQueue.deliver,
