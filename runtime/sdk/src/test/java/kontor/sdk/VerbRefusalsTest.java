@@ -77,16 +77,14 @@ class VerbRefusalsTest {
     void aVerbNamedLikeAJavaKeyword() {
         refused(
                 "@Noun public record Account(String id) { @Verb public record Return(String id) {} }",
-                "KON-1009 Account: `return` cannot be a verb's name; use letters, digits and `_`, and no word of"
-                        + " Java's");
+                "KON-1009 Account: `return` cannot be a verb's name; use letters, digits and `_`, and no Java keyword");
     }
 
     @Test
     void aVerbWithOtherCharacters() {
         refused(
                 "@Noun(verbs = \"sign-up\") public record Account(String id) {}",
-                "KON-1009 Account: `sign-up` cannot be a verb's name; use letters, digits and `_`, and no word of"
-                        + " Java's");
+                "KON-1009 Account: `sign-up` cannot be a verb's name; use letters, digits and `_`, and no Java keyword");
     }
 
     @Test

@@ -16,7 +16,7 @@ record ForbiddenCall(String what, String instead) {
             "uses randomness", "write newId() for an id; it differs on each call, but is the same on replay");
     private static final ForbiddenCall THREADS = new ForbiddenCall(
             "works on another thread",
-            "write send(...) or each(...): what they start is recorded and survives a crash");
+            "write send(...) or each(...): the work that they start is recorded and survives a crash");
     private static final ForbiddenCall PAUSE =
             new ForbiddenCall("blocks its thread", "write sleep(...), which survives a crash and holds no thread");
 

@@ -117,7 +117,7 @@ class MeaningTest {
     @Test
     void aFieldThatCannotBeSearchableOrUniqueIsRefusedAtStart() {
         refused(Look.class, true, "Look.at is @Searchable", "text of a fact");
-        refused(Shelf.class, false, "Shelf.number is @Searchable", "integer", "only a text or a list of texts");
+        refused(Shelf.class, false, "Shelf.number is @Searchable", "integer", "needs a text or a list of texts");
         refused(Box.class, false, "Box.labels is @Unique", "list of text");
     }
 }
