@@ -58,7 +58,7 @@ class PlantedBugsTest {
                 "host.answer(replyTo(steps.element().caller()), EntityWrites.done(next.after())); host.write(next);"),
         FORGOTTEN_STEP_KEY(
                 "entity/EntityMachine",
-                "tries.applied(event.key(), steps.element().request().first(), event.time());",
+                "attempts.applied(event.key(), steps.element().request().first(), event.time());",
                 ""),
         TICK_NAMED_BY_THE_WALL_CLOCK("shard/Inbox", "Ticks.id(rule, tick)", "Ticks.id(rule, now)"),
         ROW_WITHOUT_ITS_VERSION(

@@ -14,12 +14,12 @@ import java.util.Map;
  */
 public final class EarlierTries {
     /** How many retried steps are remembered. */
-    private static final int MOST = 256;
+    private static final int MAX_REMEMBERED = 256;
 
     /** Steps with events up to this time are not remembered. */
     private Instant known;
 
-    private final Map<Step, Instant> later = new LinkedHashMap<>();
+    private final Map<Step, Instant> retried = new LinkedHashMap<>();
 
     private record Step(String run, int step) {}
 
@@ -40,7 +40,7 @@ public final class EarlierTries {
         if (state.updatedAt() == null || state.updatedAt().isBefore(since)) {
             return false;
         }
-        return !first || !known.isBefore(since) || later.containsKey(new Step(key.run(), key.step()));
+        return !first || !known.isBefore(since) || retried.containsKey(new Step(key.run(), key.step()));
     }
 
     /** Notes that a step has taken effect. */
@@ -48,9 +48,9 @@ public final class EarlierTries {
         if (first) {
             return;
         }
-        later.put(new Step(key.run(), key.step()), at);
-        if (later.size() > MOST) {
-            var oldest = later.values().iterator();
+        retried.put(new Step(key.run(), key.step()), at);
+        if (retried.size() > MAX_REMEMBERED) {
+            var oldest = retried.values().iterator();
             known = oldest.next();
             oldest.remove();
         }

@@ -32,7 +32,7 @@ public final class EntityMachine {
     private final String id;
     private final EntityWrites writes;
     private final Host host;
-    private final EarlierTries tries;
+    private final EarlierTries attempts;
     /** The first step is the one under way. */
     private final Deque<Step> steps = new ArrayDeque<>(1);
 
@@ -94,7 +94,7 @@ public final class EntityMachine {
         this.state = state;
         this.writes = writes;
         this.host = host;
-        this.tries = new EarlierTries(state);
+        this.attempts = new EarlierTries(state);
     }
 
     /** Decides about an input. */
@@ -183,7 +183,7 @@ public final class EntityMachine {
     // --- steps
 
     private void begin(EntityRequest request, Instant now) {
-        if (tries.mustLook(state, request.key(), request.first(), request.since())) {
+        if (attempts.mustLook(state, request.key(), request.first(), request.since())) {
             phase = new Phase.LookingUp();
             var current = state;
             call(store -> EarlierEffect.find(store, request, current)
@@ -222,7 +222,7 @@ public final class EntityMachine {
     private void written(Stored stored) {
         var event = stored.event();
         state = stored.after();
-        tries.applied(event.key(), steps.element().request().first(), event.time());
+        attempts.applied(event.key(), steps.element().request().first(), event.time());
         host.publish(stored);
         UniqueValues.givenUp(noun, stored.before(), state)
                 .forEach(value -> host.durable().thenRun(() -> host.giveUp(claimOf(value, event.version()))));

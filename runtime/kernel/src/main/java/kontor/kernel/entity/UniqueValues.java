@@ -21,8 +21,8 @@ import kontor.sdk.MailAddress;
  * and nothing depends on how long anything takes.
  */
 public final class UniqueValues {
-    private static final int LONGEST = 400;
-    private static final int SHOWN = 100;
+    private static final int MAX_LENGTH = 400;
+    private static final int PREFIX_LENGTH = 100;
     /** More than an entity has. */
     private static final long VERSIONS = 1L << 40;
 
@@ -58,11 +58,11 @@ public final class UniqueValues {
 
     private static String compared(String text) {
         var same = MailAddress.isOne(text) ? MailAddress.key(text) : text;
-        return same.length() <= LONGEST ? same : shortened(same);
+        return same.length() <= MAX_LENGTH ? same : shortened(same);
     }
 
     private static String shortened(String text) {
-        return text.substring(0, SHOWN) + "#" + Ids.hash(text);
+        return text.substring(0, PREFIX_LENGTH) + "#" + Ids.hash(text);
     }
 
     /** The values that a write gives an entity; to be claimed before it. */

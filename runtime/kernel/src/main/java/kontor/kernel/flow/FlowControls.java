@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes a rule's {@link FlowControl} from its author's options, and refuses options that cannot work. */
 public final class FlowControls<P> {
-    private static final int MOST_IN_BATCH = 1_000;
+    private static final int MAX_BATCH_SIZE = 1_000;
 
     /** A throttle keeps a row for each start within its period. */
-    private static final int MOST_IN_PERIOD = 100_000;
+    private static final int MAX_PER_PERIOD = 100_000;
 
-    private static final int LONGEST_KEY = 512;
+    private static final int MAX_KEY_LENGTH = 512;
 
     private final String rule;
     private final Function<Message, P> payload;
@@ -122,8 +122,8 @@ public final class FlowControls<P> {
             }
             case FlowOptions.Throttle<P>(var rate, var key) -> {
                 require(
-                        rate.amount() <= MOST_IN_PERIOD,
-                        "throttle of " + rate.amount() + " in " + rate.period() + ": expected at most " + MOST_IN_PERIOD
+                        rate.amount() <= MAX_PER_PERIOD,
+                        "throttle of " + rate.amount() + " in " + rate.period() + ": expected at most " + MAX_PER_PERIOD
                                 + " in a period; give the rate for a shorter period");
                 limit("throttle", (int) rate.amount(), rate.period(), key);
             }
@@ -140,8 +140,8 @@ public final class FlowControls<P> {
             }
             case FlowOptions.Batch<P>(int size, var atMost, var key) -> {
                 require(
-                        size >= 1 && size <= MOST_IN_BATCH,
-                        "batch of " + size + ": expected 1 to " + MOST_IN_BATCH + " messages");
+                        size >= 1 && size <= MAX_BATCH_SIZE,
+                        "batch of " + size + ": expected 1 to " + MAX_BATCH_SIZE + " messages");
                 requireWait("batch", atMost);
                 collect(new FlowControl.Batch(size, atMost), key);
             }
@@ -171,8 +171,8 @@ public final class FlowControls<P> {
     /** A key as it is stored: a text itself, any other value as JSON. */
     static String text(@Nullable Object key) {
         var text = key instanceof String plain ? plain : json(key);
-        if (text.length() > LONGEST_KEY) {
-            text = text.substring(0, LONGEST_KEY / 4) + "..." + Ids.hash(text);
+        if (text.length() > MAX_KEY_LENGTH) {
+            text = text.substring(0, MAX_KEY_LENGTH / 4) + "..." + Ids.hash(text);
         }
         // Half a character, as substring leaves it, would come back from the store as another key.
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);

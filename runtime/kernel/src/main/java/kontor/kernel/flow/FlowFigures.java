@@ -21,7 +21,7 @@ public record FlowFigures(List<Queue> queues, List<RuleCount> rules, boolean com
     /** In place of the figures of a shard that did not answer. */
     public static final FlowFigures UNKNOWN = new FlowFigures(List.of(), List.of(), false);
 
-    private static final int MOST_KEYS = 5;
+    private static final int MAX_KEYS = 5;
 
     /** So many runs of a rule wait at a gate. */
     public record RuleCount(String rule, long queued) {}
@@ -52,7 +52,7 @@ public record FlowFigures(List<Queue> queues, List<RuleCount> rules, boolean com
                     .sorted(Comparator.comparingLong(KeyCount::queued)
                             .reversed()
                             .thenComparing(KeyCount::key))
-                    .limit(MOST_KEYS)
+                    .limit(MAX_KEYS)
                     .toList();
             return new Queue(scope, name, queued + other.queued, permitsInUse + other.permitsInUse, keys);
         }

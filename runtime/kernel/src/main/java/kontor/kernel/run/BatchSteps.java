@@ -28,7 +28,7 @@ public final class BatchSteps {
         batch.forEach(member -> messages.add(identity(member.source(), member.message())));
         var request = Json.object();
         return new StepRecord(
-                0, MEMBERS, "", Recording.hash(MEMBERS, "", request), request, new Done(messages), at, at, 1);
+                0, MEMBERS, "", RunJournal.hash(MEMBERS, "", request), request, new Done(messages), at, at, 1);
     }
 
     private static JsonNode identity(String source, String id) {

@@ -44,7 +44,7 @@ public final class EmbedRule {
     private static JsonNode embed(Message message) {
         var run = (KernelRun) Run.current();
         var data = message.data();
-        return run.keepMeaning(
+        return run.storeEmbedding(
                 run.noun(data.get("noun").asText()), data.get("id").asText());
     }
 }

@@ -38,7 +38,7 @@ import kontor.sdk.words.Where;
 /** The verbs of {@code db} as steps, in JSON. */
 final class EntitySteps {
     /** Bytes of rows that are more than a step may answer: no more are read, and the answer is refused. */
-    private static final long FAR_TOO_MUCH = Limits.VALUE + 1L;
+    private static final long OVER_LIMIT = Limits.VALUE + 1L;
 
     private final Ticket ticket;
     private final RuleModel rule;
@@ -148,7 +148,7 @@ final class EntitySteps {
         if (forgotten != null) {
             return new EntityAnswer.Refused(forgotten.code(), forgotten.detail(), List.of());
         }
-        var blind = noun.fact() || (command instanceof EntityCommand.Create && steps.hasMade(id));
+        var blind = noun.fact() || (command instanceof EntityCommand.Create && steps.hasGenerated(id));
         var request = new EntityRequest(
                 noun,
                 id,
@@ -159,7 +159,7 @@ final class EntitySteps {
                 ticket.message().depth() + 1,
                 ticket.run().startedAt(),
                 blind);
-        if (steps.isKept()) {
+        if (steps.isOldRelease()) {
             request = request.to(steps.newest(noun));
             steps.requireReadable(noun.name(), CommandTranslation.misfits(request.noun(), request.command()));
         }
@@ -177,15 +177,15 @@ final class EntitySteps {
     // --- reading
 
     JsonNode get(NounModel noun, String id) {
-        return there("get", noun, id, state -> Json.of(state.state()));
+        return readExisting("get", noun, id, state -> Json.of(state.state()));
     }
 
     Instant createdAt(NounModel noun, String id) {
-        return Instant.parse(there("createdAt", noun, id, state -> Json.of(state.createdAt()))
+        return Instant.parse(readExisting("createdAt", noun, id, state -> Json.of(state.createdAt()))
                 .asText());
     }
 
-    private JsonNode there(String kind, NounModel noun, String id, Function<EntityState, JsonNode> answer) {
+    private JsonNode readExisting(String kind, NounModel noun, String id, Function<EntityState, JsonNode> answer) {
         return Values.done(steps.read(kind, noun.name() + "/" + id, Json.of(null), _ -> {
             var state = current(host, steps.newest(noun), id);
             return state.exists()
@@ -219,17 +219,17 @@ final class EntitySteps {
 
     List<JsonNode> list(NounModel noun, Where<?> where, List<Sort<?>> sort, int limit) {
         var filter = Filters.of(noun, where);
-        var most = limit > 0 ? Math.min(limit, KernelRun.MAX_ROWS) : KernelRun.MAX_ROWS + 1;
+        var max = limit > 0 ? Math.min(limit, KernelRun.MAX_ROWS) : KernelRun.MAX_ROWS + 1;
         var request = Json.object().put("limit", limit);
         request.set("where", Filters.json(filter));
         request.set("sort", Json.of(sort));
-        var rows = Values.done(steps.read("list", noun.name(), request, _ -> listed(noun, filter, sort, most)));
+        var rows = Values.done(steps.read("list", noun.name(), request, _ -> readRows(noun, filter, sort, max)));
         var result = new ArrayList<JsonNode>();
         rows.forEach(result::add);
         return result;
     }
 
-    private Outcome listed(NounModel own, Filter where, List<Sort<?>> order, int most) {
+    private Outcome readRows(NounModel own, Filter where, List<Sort<?>> order, int max) {
         var noun = steps.newest(own);
         var filter = FilterTranslation.of(own, noun, where);
         var sort = order.stream()
@@ -241,13 +241,13 @@ final class EntitySteps {
         long bytes = 0;
         do {
             var page = host.await(
-                    host.store().rows(noun.name(), filter, sort, Math.min(1_000, most - rows.size()), cursor));
+                    host.store().rows(noun.name(), filter, sort, Math.min(1_000, max - rows.size()), cursor));
             for (var row : page.items()) {
                 rows.add(row.entity().state());
                 bytes += Sizes.of(row.entity().state());
             }
             cursor = page.cursor();
-        } while (cursor != null && rows.size() < most && bytes < FAR_TOO_MUCH);
+        } while (cursor != null && rows.size() < max && bytes < OVER_LIMIT);
         return rows.size() > KernelRun.MAX_ROWS
                 ? new Refused(
                         "KON-2301",

@@ -120,8 +120,8 @@ public final class KernelRun implements Run {
         return entities.forget(noun, id);
     }
 
-    JsonNode keepMeaning(NounModel noun, String id) {
-        return models.keep(noun, id);
+    JsonNode storeEmbedding(NounModel noun, String id) {
+        return models.storeEmbedding(noun, id);
     }
 
     // --- time and chance
@@ -337,23 +337,23 @@ public final class KernelRun implements Run {
 
     @Override
     public <E> Optional<BigDecimal> aggregate(Aggregate function, NumberField<E, ?> field, Where<E> where) {
-        var what = new Aggregation(Aggregation.Function.valueOf(function.name()), field.name(), null);
-        return queries.aggregate(noun(field.noun().name()), what, where);
+        var aggregation = new Aggregation(Aggregation.Function.valueOf(function.name()), field.name(), null);
+        return queries.aggregate(noun(field.noun().name()), aggregation, where);
     }
 
     @Override
     public <E> Map<String, Long> countBy(Field<E, ?> group, Where<E> where) {
-        var what = new Aggregation(Aggregation.Function.COUNT, null, group.name());
+        var aggregation = new Aggregation(Aggregation.Function.COUNT, null, group.name());
         var counts = new LinkedHashMap<String, Long>();
-        queries.groups(noun(group.noun().name()), what, where)
+        queries.groups(noun(group.noun().name()), aggregation, where)
                 .forEach((name, count) -> counts.put(name, count.longValue()));
         return counts;
     }
 
     @Override
     public <E> Map<String, BigDecimal> sumBy(NumberField<E, ?> field, Field<E, ?> group, Where<E> where) {
-        var what = new Aggregation(Aggregation.Function.SUM, field.name(), group.name());
-        return queries.groups(noun(field.noun().name()), what, where);
+        var aggregation = new Aggregation(Aggregation.Function.SUM, field.name(), group.name());
+        return queries.groups(noun(field.noun().name()), aggregation, where);
     }
 
     @Override

@@ -106,7 +106,7 @@ final class MessageSteps {
             throw Refusal.misfit("KON-2422", verb.name(), fit.problems());
         }
         var data = fit.value();
-        if (steps.isKept()) {
+        if (steps.isOldRelease()) {
             requireReceiver(model, data);
         }
         var text = Json.text(data);

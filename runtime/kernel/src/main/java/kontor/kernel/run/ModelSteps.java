@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class ModelSteps {
     private static final String CONNECTOR = "ai";
     // A vector of another length than any model's: what has it is found by no text.
-    private static final Outcome NOTHING =
+    private static final Outcome EMPTY_EMBEDDING =
             new Done(Json.object().set("embedding", Json.list().add(0)));
 
     private final RunHost host;
@@ -37,23 +37,23 @@ final class ModelSteps {
     }
 
     /** What a model's answer is worth: a value, or what is wrong with it. */
-    private record Judged<T>(@Nullable T value, List<Problem> problems) {}
+    private record Validation<T>(@Nullable T value, List<Problem> problems) {}
 
     <T> T generate(String prompt, Class<T> type, @Nullable String model, int maxTokens) {
         var request = Json.object().put("prompt", prompt);
         request.set("schema", type == String.class ? Json.of(null) : JsonSchema.of(shape(type)));
         request.put("model", model).put("maxTokens", maxTokens);
         var first = answer(request, UnaryOperator.identity());
-        var judged = judge(first, type);
-        return judged.value() != null ? judged.value() : mended(request, first, judged.problems(), type);
+        var validation = validate(first, type);
+        return validation.value() != null ? validation.value() : repair(request, first, validation.problems(), type);
     }
 
     // Recorded as refused where it does not fit again: a further try of the run asks once more.
-    private <T> T mended(ObjectNode request, JsonNode answer, List<Problem> problems, Class<T> type) {
+    private <T> T repair(ObjectNode request, JsonNode answer, List<Problem> problems, Class<T> type) {
         var again = request.deepCopy();
         again.putObject("repair").<ObjectNode>set("answer", answer.get("value")).set("problems", Json.of(problems));
         var second = answer(again, outcome -> outcome instanceof Done(var value) ? fitting(value, type) : outcome);
-        var value = judge(second, type).value();
+        var value = validate(second, type).value();
         if (value == null) {
             throw new IllegalStateException("an answer that did not fit was not refused");
         }
@@ -65,11 +65,11 @@ final class ModelSteps {
     }
 
     private static Outcome fitting(JsonNode answer, Class<?> type) {
-        var judged = judge(answer, type);
-        if (judged.value() != null) {
+        var validation = validate(answer, type);
+        if (validation.value() != null) {
             return new Done(answer);
         }
-        var wrong = judged.problems().stream()
+        var wrong = validation.problems().stream()
                 .map(problem -> (problem.pointer().isEmpty() ? "" : problem.pointer() + ": ") + problem.detail())
                 .collect(Collectors.joining("; "));
         return new Refused(
@@ -79,17 +79,17 @@ final class ModelSteps {
                         + " model");
     }
 
-    private static <T> Judged<T> judge(JsonNode answer, Class<T> type) {
+    private static <T> Validation<T> validate(JsonNode answer, Class<T> type) {
         var given = answer.get("value");
         var fit = Fit.whole(given == null ? Json.of(null) : given, shape(type), "");
         if (!fit.fits()) {
-            return new Judged<>(null, fit.problems());
+            return new Validation<>(null, fit.problems());
         }
         try {
-            return new Judged<>(Values.of(fit.value(), type), List.of());
+            return new Validation<>(Values.of(fit.value(), type), List.of());
         } catch (KontorException e) {
             // The record's own constructor did not take it.
-            return new Judged<>(null, List.of(new Problem("", String.valueOf(e.getMessage()))));
+            return new Validation<>(null, List.of(new Problem("", String.valueOf(e.getMessage()))));
         }
     }
 
@@ -130,19 +130,19 @@ final class ModelSteps {
      * Keeps the meaning of an entity's searchable text as it is now. One step, and the vector is not recorded: whatever is
      * done twice comes to the same.
      */
-    JsonNode keep(NounModel noun, String id) {
-        return Values.done(
-                steps.effect("embed", noun.name() + "/" + id, Json.of(null), (step, _) -> kept(noun, id, step)));
+    JsonNode storeEmbedding(NounModel noun, String id) {
+        return Values.done(steps.effect(
+                "embed", noun.name() + "/" + id, Json.of(null), (step, _) -> embedAndStore(noun, id, step)));
     }
 
-    private Outcome kept(NounModel noun, String id, int step) {
+    private Outcome embedAndStore(NounModel noun, String id, int step) {
         var entity = host.await(host.store().entity(noun.name(), id)).orElse(EntityState.NONE);
         if (!entity.exists()) {
             return new Done(Json.object().put("version", entity.version()).put("numbers", 0));
         }
         var text = Meaning.text(noun, entity.state());
         var answer = text.isEmpty()
-                ? NOTHING
+                ? EMPTY_EMBEDDING
                 : steps.called(step, CONNECTOR, "embed", Json.object().put("text", text));
         return switch (answer) {
             case Done(var value) -> {

@@ -21,7 +21,7 @@ final class PersonalSteps {
     private final @Nullable RunPersons persons;
     private final Outcome.@Nullable Refused erasure;
 
-    PersonalSteps(Ticket ticket, Rows rows, RunHost host) {
+    PersonalSteps(Ticket ticket, EachLevels levels, RunHost host) {
         this.host = host;
         this.data = host.model().personal();
         if (data.isEmpty()) {
@@ -30,12 +30,12 @@ final class PersonalSteps {
             return;
         }
         var steps =
-                Stream.concat(rows.prefix().stream(), ticket.steps().stream()).toList();
+                Stream.concat(levels.prefix().stream(), ticket.steps().stream()).toList();
         var seen = new RunPersons(data);
-        seen.see(rows.message());
+        seen.see(levels.message());
         steps.forEach(seen::see);
         this.persons = seen;
-        this.erasure = Erasure.ofRun(rows.message(), steps, seen);
+        this.erasure = Erasure.ofRun(levels.message(), steps, seen);
     }
 
     /** Ends a run whose record has lost a person's data. Then it never returns. */

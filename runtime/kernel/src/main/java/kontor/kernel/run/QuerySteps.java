@@ -53,34 +53,34 @@ final class QuerySteps {
 
     // --- figures
 
-    Optional<BigDecimal> aggregate(NounModel noun, Aggregation what, Where<?> where) {
-        var figures = figures(noun, what, where, 1);
+    Optional<BigDecimal> aggregate(NounModel noun, Aggregation aggregation, Where<?> where) {
+        var figures = figures(noun, aggregation, where, 1);
         return figures.isEmpty()
                 ? Optional.empty()
                 : Optional.ofNullable(figures.getFirst().value());
     }
 
-    Map<String, BigDecimal> groups(NounModel noun, Aggregation what, Where<?> where) {
+    Map<String, BigDecimal> groups(NounModel noun, Aggregation aggregation, Where<?> where) {
         var groups = new LinkedHashMap<String, BigDecimal>();
-        for (var figure : figures(noun, what, where, MAX_GROUPS + 1)) {
+        for (var figure : figures(noun, aggregation, where, MAX_GROUPS + 1)) {
             var value = figure.value() == null ? BigDecimal.ZERO : figure.value();
             groups.put(figure.group() == null ? "null" : figure.group(), value);
         }
         return groups;
     }
 
-    private List<Figure> figures(NounModel noun, Aggregation what, Where<?> where, int limit) {
+    private List<Figure> figures(NounModel noun, Aggregation aggregation, Where<?> where, int limit) {
         var filter = Filters.of(noun, where);
-        if (what.by() != null) {
-            requireGroup(noun, what.by());
+        if (aggregation.by() != null) {
+            requireGroup(noun, aggregation.by());
         }
-        var word = what.by() == null ? "" : "By";
-        var kind = what.function().name().toLowerCase(java.util.Locale.ROOT) + word;
-        var request = Json.object().put("field", what.field()).put("by", what.by());
+        var word = aggregation.by() == null ? "" : "By";
+        var kind = aggregation.function().name().toLowerCase(java.util.Locale.ROOT) + word;
+        var request = Json.object().put("field", aggregation.field()).put("by", aggregation.by());
         request.set("where", Filters.json(filter));
-        var rows = Values.done(steps.read(kind, noun.name(), request, _ -> asked(noun, filter, what, limit)));
+        var rows = Values.done(steps.read(kind, noun.name(), request, _ -> query(noun, filter, aggregation, limit)));
         var figures = new ArrayList<Figure>();
-        var group = what.by() == null ? null : Filters.shape(noun, what.by());
+        var group = aggregation.by() == null ? null : Filters.shape(noun, aggregation.by());
         rows.forEach(row -> figures.add(new Figure(
                 text(group == null ? row.get("group") : Translation.value(group, row.get("group"))),
                 decimal(row.get("value")))));
@@ -102,21 +102,21 @@ final class QuerySteps {
     }
 
     private @Nullable String fieldIn(NounModel noun, @Nullable String field) {
-        if (field != null && steps.isKept() && Filters.shape(noun, field) == null) {
+        if (field != null && steps.isOldRelease() && Filters.shape(noun, field) == null) {
             throw steps.block("it counts or adds by " + noun.name() + "." + field + ", which is gone");
         }
         return field == null ? null : Translation.path(noun.shape(), field);
     }
 
-    private Outcome asked(NounModel own, Filter where, Aggregation asked, int limit) {
+    private Outcome query(NounModel own, Filter where, Aggregation asked, int limit) {
         var noun = steps.newest(own);
         var filter = FilterTranslation.of(own, noun, where);
-        var what = new Aggregation(asked.function(), fieldIn(noun, asked.field()), fieldIn(noun, asked.by()));
-        return answer(host.store().aggregate(noun.name(), filter, what, limit), figures -> {
+        var aggregation = new Aggregation(asked.function(), fieldIn(noun, asked.field()), fieldIn(noun, asked.by()));
+        return answer(host.store().aggregate(noun.name(), filter, aggregation, limit), figures -> {
             if (figures.size() > MAX_GROUPS) {
                 return new Refused(
                         "KON-2301",
-                        "more than " + MAX_GROUPS + " values of " + what.by() + " among these " + noun.name()
+                        "more than " + MAX_GROUPS + " values of " + aggregation.by() + " among these " + noun.name()
                                 + "; group by a field with fewer, or narrow the condition");
             }
             var rows = Json.list();

@@ -22,7 +22,7 @@ public record RunRelease(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) int forced) {
     public static final RunRelease UNKNOWN = of("");
 
-    private static final int MOST_MOVES = 20;
+    private static final int MAX_MOVES = 20;
 
     /** A run went from one release to another. */
     public record Move(String from, String to, Instant at) {}
@@ -48,7 +48,7 @@ public record RunRelease(
                 ? moves
                 : Stream.concat(moves.stream(), Stream.of(new Move(id, release, at)))
                         .toList();
-        return new RunRelease(release, all.subList(Math.max(0, all.size() - MOST_MOVES), all.size()), null, forced);
+        return new RunRelease(release, all.subList(Math.max(0, all.size() - MAX_MOVES), all.size()), null, forced);
     }
 
     public RunRelease staying(String reason) {

@@ -14,23 +14,23 @@ final class SeenMessages {
      * How much later a message may become visible than one that was accepted after it: far more than a write takes, or
      * the clocks of two nodes differ.
      */
-    static final Duration SLOWEST = Duration.ofMinutes(5);
+    static final Duration MAX_VISIBILITY_DELAY = Duration.ofMinutes(5);
     /** The most that a new wait names; more are met once more, and passed over. */
-    private static final int MOST = 100;
+    private static final int MAX_LISTED = 100;
 
-    private final Map<String, Taken> taken = new LinkedHashMap<>();
+    private final Map<String, Entry> taken = new LinkedHashMap<>();
 
-    private record Taken(String id, String type, Instant accepted) {}
+    private record Entry(String id, String type, Instant accepted) {}
 
     /** Takes a message; false when it had been taken before. */
     boolean take(String message, String type, Instant accepted) {
-        return taken.putIfAbsent(message, new Taken(message, type, accepted)) == null;
+        return taken.putIfAbsent(message, new Entry(message, type, accepted)) == null;
     }
 
     /** The latest ones of a type, for a wait that begins. */
-    private List<Taken> latest(String type) {
+    private List<Entry> latest(String type) {
         var all = taken.values().stream().filter(one -> one.type().equals(type)).toList();
-        return all.subList(Math.max(0, all.size() - MOST), all.size());
+        return all.subList(Math.max(0, all.size() - MAX_LISTED), all.size());
     }
 
     /** One wait: from when on it looks at messages, and which of them it has met. */
@@ -57,8 +57,8 @@ final class SeenMessages {
         void passOver(String message, Instant accepted) {
             met.put(message, accepted);
             // The wait is stored with each message that it names, so only a long list is cut by time.
-            if (met.size() > MOST) {
-                var slowest = accepted.minus(SLOWEST);
+            if (met.size() > MAX_LISTED) {
+                var slowest = accepted.minus(MAX_VISIBILITY_DELAY);
                 since = slowest.isAfter(start) ? slowest : start;
                 met.values().removeIf(at -> at.isBefore(since));
             }

@@ -129,7 +129,7 @@ final class StepMatch {
         before.fieldNames().forEachRemaining(members::add);
         request.fieldNames().forEachRemaining(members::add);
         members.removeIf(name -> name.startsWith("$") || Equivalence.test(before.path(name), request.path(name)));
-        return Traces.brief(was + ", now with "
+        return Excerpts.brief(was + ", now with "
                 + (members.isEmpty() ? "other values" : "another '" + String.join("', '", members) + "'"));
     }
 

@@ -40,10 +40,10 @@ final class Steps {
     private final RuleModel rule;
     private final RunHost host;
     private final Model code;
-    private final Rows rows;
-    private final Recording recording;
-    private final SeenMessages consumed = new SeenMessages();
-    private final Set<String> made = new HashSet<>();
+    private final EachLevels levels;
+    private final RunJournal journal;
+    private final SeenMessages seen = new SeenMessages();
+    private final Set<String> generatedIds = new HashSet<>();
     private Instant now;
     private @Nullable TraceContext trace;
 
@@ -52,10 +52,10 @@ final class Steps {
         this.ticket = ticket;
         this.rule = rule;
         this.host = host;
-        this.rows = new Rows(ticket, host);
-        this.recording = new Recording(ticket, rows, host, code, trial);
-        this.now = rows.startedAt();
-        consumed.take(message().id(), message().type(), message().accepted());
+        this.levels = new EachLevels(ticket, host);
+        this.journal = new RunJournal(ticket, levels, host, code, trial);
+        this.now = levels.startedAt();
+        seen.take(message().id(), message().type(), message().accepted());
     }
 
     /** The body of an {@code each}. */
@@ -65,7 +65,7 @@ final class Steps {
     }
 
     Message message() {
-        return rows.message();
+        return levels.message();
     }
 
     /** The release whose code is running. Steps are recorded in its names, and carried out in those of the newest. */
@@ -75,12 +75,12 @@ final class Steps {
 
     /** An entity from the answer to a step, in that release's names. */
     JsonNode entity(NounModel noun, JsonNode state) {
-        recording.requireComplete(noun.shape(), state);
+        journal.requireComplete(noun.shape(), state);
         return Translation.value(noun.shape(), state);
     }
 
     /** Whether the code is of an earlier release than the store's. */
-    boolean isKept() {
+    boolean isOldRelease() {
         return !code.release().equals(host.model().release());
     }
 
@@ -103,7 +103,7 @@ final class Steps {
 
     /** Blocks a run whose kept code needs what the newest release lacks. Never returns. */
     IllegalStateException block(String reason) {
-        recording.finish(new End.Blocked(
+        journal.finish(new End.Blocked(
                 "KON-5110",
                 "the run goes on in release " + code.release() + ", and " + reason
                         + ". Deploy a release that has what it needs, or cancel it"));
@@ -111,7 +111,7 @@ final class Steps {
     }
 
     PersonalSteps personal() {
-        return recording.personal();
+        return journal.personal();
     }
 
     Instant now() {
@@ -121,23 +121,23 @@ final class Steps {
     /** A new id: a function of the run and of how many it has made. */
     String newId(String what) {
         var id = Ids.ofStep(runId(), chance(), what);
-        made.add(id);
+        generatedIds.add(id);
         return id;
     }
 
     /** Whether this run has made the id itself. */
-    boolean hasMade(String id) {
-        return made.contains(id);
+    boolean hasGenerated(String id) {
+        return generatedIds.contains(id);
     }
 
     /** A number that no other call of this run gets. */
     int chance() {
-        return recording.chance();
+        return journal.chance();
     }
 
     /** The run whose steps these are just now: a parent's while its prefix is replayed. */
     String runId() {
-        return rows.runId();
+        return levels.runId();
     }
 
     private TraceContext trace() {
@@ -161,12 +161,12 @@ final class Steps {
     }
 
     void outgoing(Outgoing send) {
-        recording.outgoing(send);
+        journal.outgoing(send);
     }
 
     /** The messages that it has met. */
-    SeenMessages consumed() {
-        return consumed;
+    SeenMessages seen() {
+        return seen;
     }
 
     // --- reading, writing, sending
@@ -177,64 +177,64 @@ final class Steps {
     }
 
     /** A step with an effect: everything observed before is recorded first. */
-    Outcome effect(String kind, String target, JsonNode request, Effect action) {
+    Outcome effect(String kind, String target, JsonNode request, Action action) {
         return observe(kind, target, request, true, action);
     }
 
     /** Carries out a step. */
     @FunctionalInterface
-    interface Effect {
+    interface Action {
         Outcome apply(int step, String hash);
     }
 
-    private Outcome observe(String kind, String target, JsonNode request, boolean effect, Effect action) {
-        var step = recording.begin();
-        var hash = Recording.hash(kind, target, request);
-        var before = recording.recorded(step, kind, target, hash, request);
+    private Outcome observe(String kind, String target, JsonNode request, boolean effect, Action action) {
+        var step = journal.begin();
+        var hash = RunJournal.hash(kind, target, request);
+        var before = journal.recorded(step, kind, target, hash, request);
         if (before != null && before.outcome() != null) {
             return before.outcome();
         }
         if (effect) {
-            recording.flushObserved();
+            journal.flushObserved();
         }
         var started = host.clock();
         var outcome = action.apply(step, hash);
-        recording.add(new StepRecord(step, kind, target, hash, request, outcome, started, host.clock(), 1));
-        recording.observe();
+        journal.add(new StepRecord(step, kind, target, hash, request, outcome, started, host.clock(), 1));
+        journal.observe();
         return outcome;
     }
 
     /** A send: it leaves with the next record. The run is durable, so the send is: a replay makes the same one. */
     JsonNode send(String kind, String target, JsonNode request, IntFunction<JsonNode> action) {
-        var step = recording.begin();
-        var hash = Recording.hash(kind, target, request);
-        var before = recording.recorded(step, kind, target, hash, request);
+        var step = journal.begin();
+        var hash = RunJournal.hash(kind, target, request);
+        var before = journal.recorded(step, kind, target, hash, request);
         if (before != null && before.outcome() instanceof Done(var value)) {
             return value;
         }
         var value = action.apply(step);
-        recording.addDone(step, kind, target, hash, request, value);
+        journal.addDone(step, kind, target, hash, request, value);
         return value;
     }
 
     /** A command and its answer. */
     Outcome ask(String kind, String target, JsonNode request, Consumer<Integer> action) {
-        var step = recording.begin();
-        var hash = Recording.hash(kind, target, request);
-        var before = recording.recorded(step, kind, target, hash, request);
+        var step = journal.begin();
+        var hash = RunJournal.hash(kind, target, request);
+        var before = journal.recorded(step, kind, target, hash, request);
         if (before != null && before.outcome() != null) {
             return before.outcome();
         }
         if (before == null) {
             action.accept(step);
-            recording.add(new StepRecord(step, kind, target, hash, request, null, host.clock(), null, 1));
-            recording.flush();
+            journal.add(new StepRecord(step, kind, target, hash, request, null, host.clock(), null, 1));
+            journal.flush();
         }
         // Suspension would give up the turn of a rule in order, and start a timeout again.
         if (rule.options().inOrder() || rule.options().timeout() != null || host.repliesSoon(step)) {
             return personal().answered(target, host.reply(step));
         }
-        recording.suspend(new Suspension.Reply(step));
+        journal.suspend(new Suspension.Reply(step));
         throw new IllegalStateException("a suspended run went on");
     }
 
@@ -250,47 +250,47 @@ final class Steps {
 
     /** The end of a duration that counts from the next step, however long the run took to get there. */
     Deadline deadline(Duration duration) {
-        return new Deadline(now.plus(duration), recording.nextStartedAt().plus(duration));
+        return new Deadline(now.plus(duration), journal.nextStartedAt().plus(duration));
     }
 
     /** Sets the run's time to the clock's, as a step. A run that an earlier release has taken past here has no such step. */
     void readClock() {
-        if (!recording.continuesOtherThan("clock")) {
+        if (!journal.continuesOtherThan("clock")) {
             now = Instant.parse(Values.done(read("clock", "", Json.object(), _ -> new Done(Json.of(host.clock()))))
                     .asText());
         }
     }
 
     void sleep(Deadline until) {
-        var step = recording.begin();
+        var step = journal.begin();
         var request = Json.object().put("until", until.asked().toString());
-        var hash = Recording.hash("sleep", "", request);
+        var hash = RunJournal.hash("sleep", "", request);
         if (until.asked().isAfter(now)) {
             suspended(step, "sleep", "", hash, request, () -> new Suspension.Sleep(until.due()));
-        } else if (recording.recorded(step, "sleep", "", hash, request) == null) {
-            recording.addDone(step, "sleep", "", hash, request, Json.of(null));
+        } else if (journal.recorded(step, "sleep", "", hash, request) == null) {
+            journal.addDone(step, "sleep", "", hash, request, Json.of(null));
         }
     }
 
     /** A wait for messages; the suspension is made from the step's index. */
     JsonNode next(String type, JsonNode request, IntFunction<Suspension> suspension) {
-        var step = recording.begin();
+        var step = journal.begin();
         return suspended(
-                step, "next", type, Recording.hash("next", type, request), request, () -> suspension.apply(step));
+                step, "next", type, RunJournal.hash("next", type, request), request, () -> suspension.apply(step));
     }
 
     void each(NounModel noun, Filter filter, RowBody body) {
-        if (recording.undoing().isUndoing()) {
+        if (journal.compensations().isCompensating()) {
             throw new KontorException("KON-2468", "each(...) does not go into undo(...); send a message instead");
         }
-        if (rows.isNext(recording.next())) {
-            recording.requireEach(noun.name(), Filters.json(filter));
+        if (levels.isNext(journal.next())) {
+            journal.requireEach(noun.name(), Filters.json(filter));
             row(noun, filter, body);
             return;
         }
-        var step = recording.begin();
+        var step = journal.begin();
         var where = Filters.json(filter);
-        var hash = Recording.hash("each", noun.name(), where);
+        var hash = RunJournal.hash("each", noun.name(), where);
         suspended(
                 step,
                 "each",
@@ -302,22 +302,22 @@ final class Steps {
 
     private JsonNode suspended(
             int step, String kind, String target, String hash, JsonNode request, Supplier<Suspension> suspension) {
-        var before = recording.recorded(step, kind, target, hash, request);
+        var before = journal.recorded(step, kind, target, hash, request);
         if (before != null && before.outcome() instanceof Done(var value)) {
             now = before.endedAt() == null || before.endedAt().isBefore(now) ? now : before.endedAt();
             return value;
         }
         var reason = suspension.get();
         if (before == null) {
-            recording.add(new StepRecord(step, kind, target, hash, request, null, host.clock(), null, 1));
+            journal.add(new StepRecord(step, kind, target, hash, request, null, host.clock(), null, 1));
         }
-        recording.suspend(reason);
+        journal.suspend(reason);
         throw new IllegalStateException("a suspended run went on");
     }
 
     // A child of an each: the parent's prefix is replayed up to here, now comes this run's own row.
     private void row(NounModel noun, Filter filter, RowBody body) {
-        var id = recording.enterRow();
+        var id = journal.enterRow();
         var row = EntitySteps.row(this, host, noun, filter, id);
         end(false, () -> {
             if (!row.isNull()) {
@@ -331,19 +331,19 @@ final class Steps {
 
     /** Notes how to undo; recorded at once, so that it is known however the run fails. */
     void undo(Task compensation) {
-        var undoing = recording.undoing();
-        if (undoing.isUndoing()) {
+        var compensations = journal.compensations();
+        if (compensations.isCompensating()) {
             throw new KontorException("KON-2468", "undo(...) does not go into undo(...)");
         }
-        var step = recording.begin();
+        var step = journal.begin();
         var request = Json.object();
-        var hash = Recording.hash(Undo.REGISTERED, "", request);
-        if (!undoing.isBeyond(step) && recording.recorded(step, Undo.REGISTERED, "", hash, request) == null) {
-            recording.addDone(step, Undo.REGISTERED, "", hash, request, Json.of(null));
-            recording.flush();
+        var hash = RunJournal.hash(Undo.REGISTERED, "", request);
+        if (!compensations.isBeyond(step) && journal.recorded(step, Undo.REGISTERED, "", hash, request) == null) {
+            journal.addDone(step, Undo.REGISTERED, "", hash, request, Json.of(null));
+            journal.flush();
         }
-        if (rows.isOwn()) {
-            undoing.register(compensation);
+        if (levels.isOwn()) {
+            compensations.register(compensation);
         }
     }
 
@@ -359,23 +359,23 @@ final class Steps {
      * @param check may refuse an answer before it is recorded
      */
     Outcome call(String connector, String operation, JsonNode request, Class<?> reply, UnaryOperator<Outcome> check) {
-        var step = recording.begin();
+        var step = journal.begin();
         var target = connector + "." + operation;
-        var hash = Recording.hash("call", target, request);
-        var before = recording.recorded(step, "call", target, hash, request);
+        var hash = RunJournal.hash("call", target, request);
+        var before = journal.recorded(step, "call", target, hash, request);
         if (before != null && before.outcome() != null) {
             return before.outcome();
         }
         var attempts = before == null ? 1 : before.attempts() + 1;
         var started = before == null ? host.clock() : before.startedAt();
         if (!host.reads(connector, operation)) {
-            recording.add(new StepRecord(step, "call", target, hash, request, null, started, null, attempts));
-            recording.flush();
+            journal.add(new StepRecord(step, "call", target, hash, request, null, started, null, attempts));
+            journal.flush();
         }
         var outcome = check.apply(called(step, connector, operation, request));
-        recording.add(new StepRecord(
+        journal.add(new StepRecord(
                 step, "call", target, hash, request, shown(outcome, reply), started, host.clock(), attempts));
-        recording.observe();
+        journal.observe();
         return outcome;
     }
 
@@ -387,7 +387,7 @@ final class Steps {
         } catch (KontorException e) {
             return new Refused(e.code(), String.valueOf(e.getMessage()));
         } catch (Exception e) {
-            recording.finish(new End.Threw("KON-5002", connector + "." + operation + " failed: " + Traces.brief(e)));
+            journal.finish(new End.Threw("KON-5002", connector + "." + operation + " failed: " + Excerpts.brief(e)));
             throw new IllegalStateException("a finished run went on");
         }
     }
@@ -401,7 +401,7 @@ final class Steps {
     // --- the end
 
     /** Runs the body, and ends the try as it ends. Never returns. */
-    void end(boolean answers, Attempt body) {
-        recording.end(body.ended(answers));
+    void end(boolean answers, AttemptBody body) {
+        journal.end(body.ended(answers));
     }
 }

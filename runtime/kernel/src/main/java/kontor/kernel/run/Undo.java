@@ -51,8 +51,8 @@ public final class Undo {
     }
 
     /** What the run failed with before it was undone. */
-    public static Refused error(StepRecord mark) {
-        return mark.outcome() instanceof Refused refused
+    public static Refused error(StepRecord marker) {
+        return marker.outcome() instanceof Refused refused
                 ? refused
                 : new Refused("KON-5001", "the record does not tell what the run failed with");
     }

@@ -16,10 +16,10 @@ import kontor.sdk.Unless;
  */
 public record WaitKey(int step, int which, int count) {
     private static final int STEPS = 1 << 24;
-    private static final int MOST = Unless.MOST + 1;
+    private static final int MAX_WAITS = Unless.MOST + 1;
 
     public static WaitKey of(int number) {
-        return new WaitKey(number % STEPS, number / STEPS % MOST, number / STEPS / MOST + 1);
+        return new WaitKey(number % STEPS, number / STEPS % MAX_WAITS, number / STEPS / MAX_WAITS + 1);
     }
 
     /** The first wait of a step. */
@@ -33,7 +33,7 @@ public record WaitKey(int step, int which, int count) {
     }
 
     public int number() {
-        return step + STEPS * (which + MOST * (count - 1));
+        return step + STEPS * (which + MAX_WAITS * (count - 1));
     }
 
     /** The numbers of all waits of the step. */

@@ -127,7 +127,7 @@ public final class WaitSteps {
         var id = found.get("id").asText();
         var accepted = Instant.parse(found.get("accepted").asText());
         one.seen().passOver(id, accepted);
-        return steps.consumed().take(id, one.type(), accepted);
+        return steps.seen().take(id, one.type(), accepted);
     }
 
     private Suspension suspension(int step, List<Case> cases, @Nullable Instant due) {
@@ -163,7 +163,7 @@ public final class WaitSteps {
             where.put(verb.subject(), where.remove(Condition.SUBJECT));
         }
         return new Case(
-                type, where, steps.consumed().new Wait(type, ticket.message().accepted()));
+                type, where, steps.seen().new Wait(type, ticket.message().accepted()));
     }
 
     private static void equalities(Condition<?> condition, Map<String, String> equals) {

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Backlog {
     /** So many windows are no flood yet. */
-    private static final int BURST = 4;
+    private static final int BURST_WINDOWS = 4;
 
     /** A flood waits while the shard has so many windows of work, such as the runs that the woken ones have caused. */
-    private static final int CROWDED = 8;
+    private static final int BUSY_WINDOWS = 8;
 
     /** After so many nudges without a beginning another window begins: the runs at work may be waiting for one in the backlog. */
-    private static final int STALLED = 3;
+    private static final int STALLED_NUDGES = 3;
 
     private final int window;
     private final Deque<Due> waiting = new ArrayDeque<>();
@@ -58,8 +58,8 @@ final class Backlog {
 
     private boolean hasRoom(IntSupplier load) {
         return overdue > 0
-                || waiting.size() + Math.max(sinceNudge, begun.size()) <= BURST * window
-                || (begun.size() < window && load.getAsInt() < CROWDED * window);
+                || waiting.size() + Math.max(sinceNudge, begun.size()) <= BURST_WINDOWS * window
+                || (begun.size() < window && load.getAsInt() < BUSY_WINDOWS * window);
     }
 
     /** A run is out of memory again. */
@@ -70,7 +70,7 @@ final class Backlog {
     void nudge() {
         stalled = waiting.isEmpty() || sinceNudge > 0 ? 0 : stalled + 1;
         sinceNudge = 0;
-        if (stalled >= STALLED) {
+        if (stalled >= STALLED_NUDGES) {
             begun.clear();
             overdue = Math.min(window, waiting.size());
         }

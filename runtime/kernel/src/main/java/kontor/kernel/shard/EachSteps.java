@@ -26,15 +26,15 @@ final class EachSteps {
     private final Settings settings;
     private final Outbox outbox;
     private final Runs runs;
-    private final Map<String, Open> open = new HashMap<>();
+    private final Map<String, OpenStep> open = new HashMap<>();
 
-    private static final class Open {
+    private static final class OpenStep {
         final String run;
         final int step;
         EachState state;
         boolean reading;
 
-        Open(String run, int step, EachState state) {
+        OpenStep(String run, int step, EachState state) {
             this.run = run;
             this.step = step;
             this.state = state;
@@ -46,7 +46,7 @@ final class EachSteps {
         this.outbox = outbox;
         this.runs = runs;
         snapshot.each()
-                .forEach(one -> open.put(key(one.run(), one.step()), new Open(one.run(), one.step(), one.state())));
+                .forEach(one -> open.put(key(one.run(), one.step()), new OpenStep(one.run(), one.step(), one.state())));
     }
 
     private static String key(String run, int step) {
@@ -54,15 +54,15 @@ final class EachSteps {
     }
 
     void recover(List<OpenEach> steps, Instant now, Out out) {
-        steps.forEach(one -> goOn(open.get(key(one.run(), one.step())), now, out));
+        steps.forEach(one -> advance(open.get(key(one.run(), one.step())), now, out));
     }
 
     void open(String run, int step, String noun, JsonNode where, Instant now, Out out) {
         var state = new EachState(noun, where, null, false, 0, List.of(), 0, 0);
-        var one = new Open(run, step, state);
+        var one = new OpenStep(run, step, state);
         open.put(key(run, step), one);
         out.event(new ShardEvent.EachMoved(run, step, state));
-        goOn(one, now, out);
+        advance(one, now, out);
     }
 
     void close(String run, int step, Out out) {
@@ -84,7 +84,7 @@ final class EachSteps {
         }
     }
 
-    private void goOn(@Nullable Open one, Instant now, Out out) {
+    private void advance(@Nullable OpenStep one, Instant now, Out out) {
         if (one == null) {
             return;
         }
@@ -97,7 +97,7 @@ final class EachSteps {
 
             out.event(new ShardEvent.Answered(one.run, one.step, new Done(result), now));
             close(one.run, one.step, out);
-            runs.parked().answered(one.run);
+            runs.suspended().answered(one.run);
         } else if (!state.exhausted() && !one.reading && state.inFlight().size() < settings.pagesInFlight()) {
             one.reading = true;
             out.effect(new Effect.ReadPage(one.run, one.step, state, settings.pageSize()));
@@ -112,9 +112,9 @@ final class EachSteps {
         }
         one.reading = false;
         var before = one.state;
-        var flying = new ArrayList<>(before.inFlight());
+        var inFlight = new ArrayList<>(before.inFlight());
         if (!ids.isEmpty()) {
-            flying.add(before.nextPage());
+            inFlight.add(before.nextPage());
         }
         one.state = new EachState(
                 before.noun(),
@@ -122,18 +122,18 @@ final class EachSteps {
                 ids.isEmpty() ? before.after() : ids.getLast(),
                 ids.size() < settings.pageSize(),
                 before.nextPage() + (ids.isEmpty() ? 0 : 1),
-                List.copyOf(flying),
+                List.copyOf(inFlight),
                 before.completed(),
                 before.failed(),
                 before.failures());
-        if (!(one.state.exhausted() && flying.isEmpty())) {
+        if (!(one.state.exhausted() && inFlight.isEmpty())) {
             out.event(new ShardEvent.EachMoved(one.run, one.step, one.state));
         }
         if (!ids.isEmpty()) {
             var page = message(parent, step, before.nextPage(), ids, now);
             outbox.post(Ids.shard(page.id(), settings.shards()), new Envelope.Sent(page), now, out);
         }
-        goOn(open.get(key(one.run, one.step)), now, out);
+        advance(open.get(key(one.run, one.step)), now, out);
     }
 
     private Message message(ActiveRun parent, int step, int page, List<String> ids, Instant now) {
@@ -187,7 +187,7 @@ final class EachSteps {
             return;
         }
         var state = one.state;
-        var flying =
+        var inFlight =
                 state.inFlight().stream().filter(page -> page != done.page()).toList();
         one.state = new EachState(
                 state.noun(),
@@ -195,13 +195,13 @@ final class EachSteps {
                 state.after(),
                 state.exhausted(),
                 state.nextPage(),
-                flying,
+                inFlight,
                 state.completed() + done.completed(),
                 state.failed() + done.failed(),
                 RowFailures.joined(state.failures(), done.failures()));
-        if (!(state.exhausted() && flying.isEmpty())) {
+        if (!(state.exhausted() && inFlight.isEmpty())) {
             out.event(new ShardEvent.EachMoved(done.run(), done.step(), one.state));
         }
-        goOn(one, now, out);
+        advance(one, now, out);
     }
 }

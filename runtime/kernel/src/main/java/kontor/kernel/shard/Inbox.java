@@ -30,18 +30,18 @@ final class Inbox {
     private final Settings settings;
     private final Supplier<Model> model;
     private final Runs runs;
-    private final Waiters waiters;
+    private final RunWaiters waiters;
     private final DoubleSupplier chance;
     private final LogicalClock clock;
     // The hashes of messages by their identities.
-    private final Recent recent = new Recent();
+    private final RecentValues recent = new RecentValues();
     private final Set<String> recovered = new HashSet<>();
 
     Inbox(
             Settings settings,
             Supplier<Model> model,
             Runs runs,
-            Waiters waiters,
+            RunWaiters waiters,
             DoubleSupplier chance,
             LogicalClock clock) {
         this.clock = clock;
@@ -55,25 +55,24 @@ final class Inbox {
     /** Messages from outside. */
     void submit(ShardCommand.Submit submit, Instant now, Out out) {
 
-        var collecting = waiters.collect(submit.waiter(), submit.untilDone());
+        var results = waiters.collect(submit.waiter(), submit.untilDone());
         var full = runs.size() >= settings.maxRuns();
         for (var given : submit.messages()) {
             var seen = submit.once() ? null : recent.get(given.identity());
             if (seen != null) {
-                collecting.refused(
-                        seen.equals(given.hash()) ? new Result.Duplicate(given) : new Result.Conflict(given));
+                results.refused(seen.equals(given.hash()) ? new Result.Duplicate(given) : new Result.Conflict(given));
             } else if (full) {
-                collecting.refused(new Result.Full(given));
+                results.refused(new Result.Full(given));
             } else {
                 if (!submit.once()) {
                     recent.add(given.identity(), given.hash());
                 }
                 var accepted = accept(given, submit.stamp(), now, out);
-                collecting.taken(accepted.message(), accepted.runs());
+                results.taken(accepted.message(), accepted.runs());
                 out.boundary();
             }
         }
-        collecting.done(out);
+        results.done(out);
     }
 
     void nudge() {
@@ -216,7 +215,7 @@ final class Inbox {
         var message = tickOf(rule, now, by, now);
         var run = tick(message, now, out);
         out.event(new ShardEvent.Ticked(rule, now, run.id()));
-        var view = Waiters.view(run);
+        var view = RunWaiters.view(run);
         out.effect(new Effect.Submitted(waiter, List.of(new Result.Taken(message, false, List.of(view), null))));
     }
 

@@ -26,10 +26,10 @@ public final class Incarnation {
     private final int shard;
     private final int shards;
     private final Store store;
-    private final Consumer<ShardCommand> front;
+    private final Consumer<ShardCommand> mailbox;
 
     /** The last write of each entity that the store does not have yet. */
-    private final Map<Key, Stored> ahead = new HashMap<>();
+    private final Map<Key, Stored> pendingWrites = new HashMap<>();
 
     private final Set<Waiter> waiters = new LinkedHashSet<>();
     private volatile boolean over;
@@ -45,11 +45,11 @@ public final class Incarnation {
     public record Entry(Incarnation incarnation, Stored stored) {}
 
     /** An incarnation whose {@code front} takes commands in the order in which it is given them. */
-    public Incarnation(int shard, int shards, Store store, Consumer<ShardCommand> front) {
+    public Incarnation(int shard, int shards, Store store, Consumer<ShardCommand> mailbox) {
         this.shard = shard;
         this.shards = shards;
         this.store = store;
-        this.front = front;
+        this.mailbox = mailbox;
     }
 
     // --- inside
@@ -66,8 +66,8 @@ public final class Incarnation {
 
     /** Gives a write its place in the log, before anybody can read it. */
     public synchronized void append(Stored stored) {
-        ahead.put(new Key(stored.noun(), stored.id()), stored);
-        front.accept(new ShardCommand.Append(stored));
+        pendingWrites.put(new Key(stored.noun(), stored.id()), stored);
+        mailbox.accept(new ShardCommand.Append(stored));
     }
 
     /** Any shard's entity; one of this shard with the writes that are not durable yet. */
@@ -80,7 +80,7 @@ public final class Incarnation {
 
     private synchronized @Nullable Stored lastWrite(NounModel noun, String id) {
         for (var name : noun.names()) {
-            var last = ahead.get(new Key(name, id));
+            var last = pendingWrites.get(new Key(name, id));
             if (last != null) {
                 return last;
             }
@@ -118,7 +118,7 @@ public final class Incarnation {
             }
             waiters.add(waiter);
         }
-        front.accept(new ShardCommand.Sync(waiter));
+        mailbox.accept(new ShardCommand.Sync(waiter));
         return waiter.durable();
     }
 
@@ -127,7 +127,7 @@ public final class Incarnation {
     /** The store has a record. */
     public synchronized void written(ShardRecord record) {
         for (var stored : record.entities()) {
-            ahead.computeIfPresent(
+            pendingWrites.computeIfPresent(
                     new Key(stored.noun(), stored.id()),
                     (_, last) -> last.event().version() == stored.event().version() ? null : last);
         }

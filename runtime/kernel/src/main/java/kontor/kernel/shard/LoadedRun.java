@@ -21,7 +21,7 @@ final class LoadedRun {
     private final TreeSet<Integer> open = new TreeSet<>();
     private int last = -1;
     private boolean undos;
-    private @Nullable StepRecord undoing;
+    private @Nullable StepRecord compensationMarker;
 
     /** How the attempt before has ended. */
     enum Start {
@@ -55,12 +55,12 @@ final class LoadedRun {
         }
         switch (step.kind()) {
             case Undo.REGISTERED -> undos = true;
-            case Undo.BEGUN -> undoing = step;
+            case Undo.BEGUN -> compensationMarker = step;
             case Undo.DONE -> {
                 // What came before is over, whether it was ever known or not.
                 open.clear();
                 undos = false;
-                undoing = null;
+                compensationMarker = null;
             }
             default -> {
                 // Nothing to do with undoing.
@@ -69,7 +69,7 @@ final class LoadedRun {
     }
 
     /** The outcome of a step that was under way has come. */
-    void known(int step) {
+    void answered(int step) {
         open.remove(step);
     }
 
@@ -84,8 +84,8 @@ final class LoadedRun {
 
     /** The mark of its undoing, null when it is not being undone. */
     @Nullable
-    StepRecord undoing() {
-        return undoing;
+    StepRecord compensationMarker() {
+        return compensationMarker;
     }
 
     /** Where the mark of its undoing goes. */

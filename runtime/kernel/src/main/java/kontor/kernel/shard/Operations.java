@@ -24,65 +24,65 @@ import org.jspecify.annotations.Nullable;
 final class Operations {
     private final Supplier<Model> model;
     private final Runs runs;
-    private final SuspendedRuns parked;
-    private final Map<String, Deque<Asked>> asked = new HashMap<>();
+    private final SuspendedRuns suspended;
+    private final Map<String, Deque<PendingOperation>> pending = new HashMap<>();
 
     /** An operation that waits for its run to be read. */
-    private record Asked(OperationRecord operation, Object waiter) {}
+    private record PendingOperation(OperationRecord operation, Object waiter) {}
 
-    Operations(Supplier<Model> model, Runs runs, SuspendedRuns parked) {
+    Operations(Supplier<Model> model, Runs runs, SuspendedRuns suspended) {
         this.model = model;
         this.runs = runs;
-        this.parked = parked;
+        this.suspended = suspended;
     }
 
     /** Operates a run: at once where it is in memory, else when it has been read. */
     void operate(String run, OperationRecord operation, Object waiter, Out out) {
-        asked.computeIfAbsent(run, _ -> new ArrayDeque<>()).add(new Asked(operation, waiter));
-        if (!ifInMemory(run, out)) {
-            parked.load(run, out);
+        pending.computeIfAbsent(run, _ -> new ArrayDeque<>()).add(new PendingOperation(operation, waiter));
+        if (!applyIfLoaded(run, out)) {
+            suspended.load(run, out);
         }
     }
 
     /** Carries out the next operation of a run that is in memory: every read of a busy one would be stale. */
-    boolean ifInMemory(String run, Out out) {
-        var one = runs.find(run);
-        if (one != null) {
-            loaded(new ActiveRun(one.run, one.message, one.steps), out);
+    boolean applyIfLoaded(String run, Out out) {
+        var loaded = runs.find(run);
+        if (loaded != null) {
+            loaded(new ActiveRun(loaded.run, loaded.message, loaded.steps), out);
         }
-        return one != null;
+        return loaded != null;
     }
 
     /** Refuses the operations that wait for a run to be read. */
     void refuse(String run, KontorException reason, Out out) {
-        var waiting = asked.remove(run);
+        var waiting = pending.remove(run);
         if (waiting != null) {
-            waiting.forEach(one -> out.effect(new Effect.Operated(one.waiter(), null, reason)));
+            waiting.forEach(next -> out.effect(new Effect.Operated(next.waiter(), null, reason)));
         }
     }
 
     /** Carries out what waited for a run to be read; whether that changed anything. */
     boolean loaded(ActiveRun active, Out out) {
         var run = active.run().id();
-        var waiting = asked.get(run);
+        var waiting = pending.get(run);
         if (waiting == null) {
             return false;
         }
         var before = out.events().size();
         var first = waiting.remove();
         if (waiting.isEmpty()) {
-            asked.remove(run);
+            pending.remove(run);
         } else {
-            parked.load(run, out);
+            suspended.load(run, out);
         }
-        carryOut(active, first.operation(), first.waiter(), out);
+        apply(active, first.operation(), first.waiter(), out);
         return out.events().size() > before;
     }
 
-    private void carryOut(ActiveRun read, OperationRecord operation, Object waiter, Out out) {
-        var one = runs.find(read.run().id());
-        var run = one == null ? read.run() : one.run;
-        var refused = refusal(run, operation.operation(), one != null);
+    private void apply(ActiveRun read, OperationRecord operation, Object waiter, Out out) {
+        var loaded = runs.find(read.run().id());
+        var run = loaded == null ? read.run() : loaded.run;
+        var refused = refusal(run, operation.operation(), loaded != null);
         if (refused != null) {
             out.effect(new Effect.Operated(waiter, null, refused));
             return;
@@ -91,10 +91,10 @@ final class Operations {
         switch (operation.operation()) {
             case RETRY -> retry(active, operation.at(), out);
             case WAKE -> wake(active, operation.at(), out);
-            case NEWEST -> force(active, operation.at(), out);
-            case CANCEL -> cancel(active, one, operation, out);
+            case NEWEST -> moveToNewest(active, operation.at(), out);
+            case CANCEL -> cancel(active, loaded, operation, out);
         }
-        out.effect(new Effect.Operated(waiter, stateAfter(run, operation.operation(), one), null));
+        out.effect(new Effect.Operated(waiter, stateAfter(run, operation.operation(), loaded), null));
     }
 
     private RunState stateAfter(RunRecord run, Operation operation, @Nullable LoadedRun before) {
@@ -150,17 +150,17 @@ final class Operations {
     private void retry(ActiveRun active, Instant now, Out out) {
         var run = active.run();
         if (!run.state().ended()) {
-            parked.tryAgain(active, run.attempts() + 1, out);
+            suspended.retry(active, run.attempts() + 1, out);
             return;
         }
         var forgotten = Rereading.forget(active.steps(), now);
         if (!forgotten.isEmpty()) {
             out.event(new ShardEvent.Stepped(run.id(), forgotten));
         }
-        parked.tryAgain(new ActiveRun(run, active.message(), replaced(active.steps(), forgotten)), 1, out);
+        suspended.retry(new ActiveRun(run, active.message(), replaced(active.steps(), forgotten)), 1, out);
     }
 
-    private void force(ActiveRun active, Instant now, Out out) {
+    private void moveToNewest(ActiveRun active, Instant now, Out out) {
         var run = active.run();
         var rule = model.get().rule(run.rule());
         if (rule != null) {
@@ -171,11 +171,11 @@ final class Operations {
                     run.release().movedTo(model.get().release(), now).forcing(last + 1), rule.fingerprint());
         }
         if (isSuspended(run)) {
-            parked.changed(run.id());
+            suspended.changed(run.id());
             out.event(new ShardEvent.Moved(run));
             // The read that brought the run may have been that of its timer.
             SuspendedRuns.timer(run, out);
-            runs.passes().remind(run.id(), out);
+            runs.passes().reloadIfDue(run.id(), out);
         } else {
             retry(new ActiveRun(run, active.message(), active.steps()), now, out);
         }
@@ -184,7 +184,7 @@ final class Operations {
     private static List<StepRecord> replaced(List<StepRecord> steps, List<StepRecord> by) {
         return steps.stream()
                 .map(step -> by.stream()
-                        .filter(one -> one.index() == step.index())
+                        .filter(other -> other.index() == step.index())
                         .findFirst()
                         .orElse(step))
                 .toList();
@@ -192,17 +192,17 @@ final class Operations {
 
     private void wake(ActiveRun active, Instant now, Out out) {
         if (active.run().state() == RunState.RETRYING) {
-            parked.tryAgain(active, active.run().attempts() + 1, out);
+            suspended.retry(active, active.run().attempts() + 1, out);
         } else {
-            parked.over(active, now, out);
+            suspended.endWait(active, now, out);
         }
     }
 
     // --- cancel
 
-    private void cancel(ActiveRun active, @Nullable LoadedRun one, OperationRecord operation, Out out) {
-        if (one != null) {
-            runs.cancel(one, operation, out);
+    private void cancel(ActiveRun active, @Nullable LoadedRun loaded, OperationRecord operation, Out out) {
+        if (loaded != null) {
+            runs.cancel(loaded, operation, out);
         } else if (active.run().state().ended()) {
             runs.dismiss(active.run(), operation.at(), out);
         } else {
@@ -216,7 +216,7 @@ final class Operations {
         for (var step : active.steps()) {
             if (step.outcome() == null && run.state() == RunState.WAITING) {
                 Runs.endWaits(run.id(), WaitKey.of(step), out);
-                runs.steps().cancel(run.id(), step.index(), run.cancelledBy(), now, out);
+                runs.eachSteps().cancel(run.id(), step.index(), run.cancelledBy(), now, out);
             }
         }
         var ending = new LoadedRun(run, active.message(), active.steps(), LoadedRun.Start.RETRY);

@@ -32,29 +32,29 @@ final class Outbox {
     private final Map<Integer, Deque<Outgoing>> waiting = new TreeMap<>();
     private final Map<Integer, Long> posted = new HashMap<>();
     private final Map<Integer, Long> sent = new HashMap<>();
-    private final Map<Integer, Long> taken = new HashMap<>();
+    private final Map<Integer, Long> watermarks = new HashMap<>();
     private final Map<Integer, Long> delivered = new TreeMap<>();
-    private final Map<Integer, Long> nudged = new HashMap<>();
+    private final Map<Integer, Long> oldestAtLastNudge = new HashMap<>();
     // Its timer may have been set twice: from the record that delayed it, and from the store.
-    private final Recent undelayed = new Recent();
+    private final RecentValues undelayed = new RecentValues();
     private final Set<String> backlogged = new HashSet<>();
     private final LogicalClock clock;
-    private Consumer<Taking> taker = _ -> {};
+    private Consumer<Arrival> receiver = _ -> {};
     private int size;
 
     /** An envelope that has come to its shard. */
-    record Taking(Envelope envelope, Instant now, Out out) {}
+    record Arrival(Envelope envelope, Instant now, Out out) {}
 
     Outbox(Settings settings, ShardSnapshot snapshot, LogicalClock clock) {
         this.clock = clock;
         this.settings = settings;
         posted.putAll(snapshot.posted());
-        taken.putAll(snapshot.taken());
+        watermarks.putAll(snapshot.taken());
         snapshot.outbox().forEach(this::add);
     }
 
-    void connect(Consumer<Taking> taker) {
-        this.taker = taker;
+    void connect(Consumer<Arrival> receiver) {
+        this.receiver = receiver;
     }
 
     private void add(Outgoing outgoing) {
@@ -111,7 +111,7 @@ final class Outbox {
     /** Puts an envelope on its way; one for this shard is taken in the same record. */
     void post(int to, Envelope envelope, Instant now, Out out) {
         if (to == settings.shard()) {
-            taker.accept(new Taking(envelope, now, out));
+            receiver.accept(new Arrival(envelope, now, out));
             return;
         }
         var outgoing = new Outgoing(to, posted.getOrDefault(to, 0L) + 1, envelope);
@@ -147,13 +147,13 @@ final class Outbox {
         }
         if (queue != null && queue.isEmpty()) {
             waiting.remove(by);
-            nudged.remove(by);
+            oldestAtLastNudge.remove(by);
         }
         pump(by, out);
     }
 
     /** Adds to a record that is written anyway what has been delivered meanwhile; it only saves a resend. */
-    void addPutOff(Out out) {
+    void addDeferred(Out out) {
         delivered.forEach((to, sequence) -> out.event(new ShardEvent.Delivered(to, sequence)));
         delivered.clear();
     }
@@ -163,12 +163,12 @@ final class Outbox {
         undelayed.nudge();
         waiting.forEach((to, queue) -> {
             var oldest = queue.getFirst().sequence();
-            if (oldest == nudged.getOrDefault(to, 0L)) {
+            if (oldest == oldestAtLastNudge.getOrDefault(to, 0L)) {
                 out.effect(new Effect.Post(to, queue.stream().limit(WINDOW).toList()));
             }
-            nudged.put(to, oldest);
+            oldestAtLastNudge.put(to, oldest);
         });
-        addPutOff(out);
+        addDeferred(out);
     }
 
     void resend(Out out) {
@@ -178,25 +178,25 @@ final class Outbox {
     // --- taking
 
     void deliver(int from, List<Outgoing> envelopes, Instant now, Out out) {
-        long mark = taken.getOrDefault(from, 0L);
+        long watermark = watermarks.getOrDefault(from, 0L);
         for (var outgoing : envelopes) {
-            if (outgoing.sequence() == mark + 1) {
-                mark = outgoing.sequence();
-                taker.accept(new Taking(outgoing.envelope(), now, out));
+            if (outgoing.sequence() == watermark + 1) {
+                watermark = outgoing.sequence();
+                receiver.accept(new Arrival(outgoing.envelope(), now, out));
                 if (out.isFull()) {
-                    advance(from, mark, out);
+                    advance(from, watermark, out);
                     out.boundary();
                 }
             }
         }
-        advance(from, mark, out);
-        out.effect(new Effect.Acknowledge(from, mark));
+        advance(from, watermark, out);
+        out.effect(new Effect.Acknowledge(from, watermark));
     }
 
-    private void advance(int from, long mark, Out out) {
-        if (mark > taken.getOrDefault(from, 0L)) {
-            taken.put(from, mark);
-            out.event(new ShardEvent.Taken(from, mark));
+    private void advance(int from, long watermark, Out out) {
+        if (watermark > watermarks.getOrDefault(from, 0L)) {
+            watermarks.put(from, watermark);
+            out.event(new ShardEvent.Taken(from, watermark));
         }
     }
 }

@@ -41,7 +41,7 @@ final class Passes {
     static final String TIMER = "flow control";
 
     /** So many decisions of gates follow one command; the rest follows the next ones. */
-    private static final int MOST_DECISIONS = 2_000;
+    private static final int MAX_DECISIONS = 2_000;
 
     private final Settings settings;
     private final Supplier<Model> model;
@@ -59,7 +59,7 @@ final class Passes {
         this.model = model;
         this.outbox = outbox;
         this.runs = runs;
-        this.admitted = new AdmittedRuns(runs.parked());
+        this.admitted = new AdmittedRuns(runs.suspended());
     }
 
     /** The shard begins to decide something at this time. */
@@ -84,18 +84,18 @@ final class Passes {
     }
 
     /** Whether a run may execute now. If not, it is queued, and is read again when it may. */
-    boolean admits(LoadedRun one, boolean isNew, Out out) {
-        var pass = passes.get(one.run.id());
-        var rule = model.get().rule(one.run.rule());
+    boolean admits(LoadedRun loaded, boolean isNew, Out out) {
+        var pass = passes.get(loaded.run.id());
+        var rule = model.get().rule(loaded.run.rule());
         var status = pass == null ? Status.SUSPENDED : pass.status();
         if (status == Status.EXECUTING || status == Status.QUEUED || status == Status.ENDING) {
             return status == Status.EXECUTING;
         }
         if (pass == null
                 || status != Status.ADMITTED
-                || (rule != null && !Routes.isCurrent(pass, model.get(), rule, one.run))) {
-            admitted.remove(one.run.id());
-            pass = advance(plan(one, pass, rule, isNew, out), out);
+                || (rule != null && !Routes.isCurrent(pass, model.get(), rule, loaded.run))) {
+            admitted.remove(loaded.run.id());
+            pass = advance(plan(loaded, pass, rule, isNew, out), out);
         }
         if (pass.status() != Status.ADMITTED) {
             return false;
@@ -106,30 +106,30 @@ final class Passes {
         return true;
     }
 
-    private Pass plan(LoadedRun one, @Nullable Pass before, @Nullable RuleModel rule, boolean isNew, Out out) {
-        var run = one.run;
+    private Pass plan(LoadedRun loaded, @Nullable Pass before, @Nullable RuleModel rule, boolean isNew, Out out) {
+        var run = loaded.run;
         var route = new ArrayList<Stage>();
         if (before != null) {
             route.addAll(before.holdsTurn() ? before.route().subList(0, 1) : List.of());
             release(before, route, false, out);
         }
         int held = route.size();
-        var throttled = isNew || one.start != Start.FIRST;
+        var throttled = isNew || loaded.start != Start.FIRST;
         if (before != null && before.status() == Status.ADMITTED) {
             throttled = before.terms().throttled();
         }
         var exclusive = rule == null
                 ? before != null && before.terms().exclusive()
                 : rule.flow().exclusive();
-        var terms = new Pass.Terms("", 0, null, one.start.name(), throttled, exclusive);
+        var terms = new Pass.Terms("", 0, null, loaded.start.name(), throttled, exclusive);
         if (rule == null) {
             return new Pass(run.id(), run.rule(), route, held, Status.QUEUED, terms, null);
         }
         RunKeys keys;
         try {
             keys = isNew
-                    ? RunKeys.of(model.get(), rule, one.message)
-                    : RunKeys.orDefault(model.get(), rule, one.message);
+                    ? RunKeys.of(model.get(), rule, loaded.message)
+                    : RunKeys.orDefault(model.get(), rule, loaded.message);
         } catch (RuntimeException | LinkageError e) {
             return new Pass(run.id(), run.rule(), List.of(), 0, Status.ENDING, terms, noKey(e));
         }
@@ -138,7 +138,7 @@ final class Passes {
         }
         var limits = Routes.limits(model.get(), rule, keys, throttled);
         route.addAll(limits);
-        var item = isNew && run.row() == null ? Routes.item(rule, one.message) : null;
+        var item = isNew && run.row() == null ? Routes.item(rule, loaded.message) : null;
         terms = new Pass.Terms(Routes.lane(limits, run), keys.priority(), item, terms.start(), throttled, exclusive);
         return new Pass(run.id(), run.rule(), List.copyOf(route), held, Status.QUEUED, terms, null);
     }
@@ -163,7 +163,7 @@ final class Passes {
         while (pass.held() < pass.route().size()) {
             var request = pass.request(settings.shard());
             int owner = request.stage().gate().shard(settings.shards());
-            if (owner != settings.shard() || !gates.tryEnter(request, model.get(), now, new Link(out))) {
+            if (owner != settings.shard() || !gates.tryEnter(request, model.get(), now, new GateHost(out))) {
                 save(pass, out);
                 send(owner, new GateSignal.Enter(request), out);
                 return pass;
@@ -185,8 +185,8 @@ final class Passes {
         var run = active.run();
         var pass = passes.isEmpty() ? null : passes.get(run.id());
         if (pass != null && pass.status() == Status.ADMITTED) {
-            runs.parked()
-                    .goOn(
+            runs.suspended()
+                    .resume(
                             active,
                             run.starting(run.attempts(), run.fingerprint()),
                             Start.valueOf(pass.terms().start()),
@@ -194,20 +194,20 @@ final class Passes {
             return true;
         }
         if (pass != null && pass.status() == Status.ENDING) {
-            var one = new LoadedRun(run, active.message(), active.steps(), Start.FIRST);
+            var loaded = new LoadedRun(run, active.message(), active.steps(), Start.FIRST);
             var error = pass.end() instanceof Outcome.Refused refused ? refused : null;
             var value = pass.end() instanceof Outcome.Done(var done) ? done : null;
-            runs.end(one, error == null ? RunState.COMPLETED : RunState.FAILED, error, value, now, out);
+            runs.end(loaded, error == null ? RunState.COMPLETED : RunState.FAILED, error, value, now, out);
             return true;
         }
         return false;
     }
 
     /** Reads a run again whose read was used up by an operation. */
-    void remind(String run, Out out) {
+    void reloadIfDue(String run, Out out) {
         var pass = passes.get(run);
         if (pass != null && (pass.status() == Status.ADMITTED || pass.status() == Status.ENDING)) {
-            runs.parked().load(run, out);
+            runs.suspended().load(run, out);
         }
     }
 
@@ -273,8 +273,8 @@ final class Passes {
 
     void receive(GateSignal signal, Out out) {
         switch (signal) {
-            case GateSignal.Enter(var request) -> gates.enter(request, now, new Link(out));
-            case GateSignal.Leave leave -> gates.leave(leave, now, new Link(out));
+            case GateSignal.Enter(var request) -> gates.enter(request, now, new GateHost(out));
+            case GateSignal.Leave leave -> gates.leave(leave, now, new GateHost(out));
             case GateSignal.Admit admit -> admit(admit, out);
             case GateSignal.Absorb(var run, var by, var batched) -> {
                 var pass = queuedPass(run);
@@ -304,7 +304,7 @@ final class Passes {
         var pass = queuedPass(admit.run());
         if (pass != null && !admit.batch().isEmpty()) {
             out.event(new ShardEvent.Stepped(pass.run(), List.of(BatchSteps.members(admit.batch(), now))));
-            runs.parked().changed(pass.run());
+            runs.suspended().changed(pass.run());
         }
         admit.batch().stream()
                 .skip(1)
@@ -326,10 +326,10 @@ final class Passes {
         }
     }
 
-    private final class Link implements Gates.Host {
+    private final class GateHost implements Gates.Host {
         private final Out out;
 
-        Link(Out out) {
+        GateHost(Out out) {
             this.out = out;
         }
 
@@ -374,7 +374,7 @@ final class Passes {
         }
     }
 
-    void timerRang() {
+    void timerFired() {
         timer = null;
     }
 
@@ -383,8 +383,8 @@ final class Passes {
         if (gates.isEmpty() && passes.isEmpty()) {
             return;
         }
-        var link = new Link(out);
-        for (int i = 0; i < MOST_DECISIONS && gates.step(model.get(), now, link); i++) {
+        var host = new GateHost(out);
+        for (int i = 0; i < MAX_DECISIONS && gates.step(model.get(), now, host); i++) {
             out.boundary();
         }
         var due = gates.nextDue();
@@ -408,7 +408,7 @@ final class Passes {
 
     FlowFigures figures() {
         var rules = queued.entrySet().stream()
-                .map(one -> new FlowFigures.RuleCount(one.getKey(), one.getValue()))
+                .map(entry -> new FlowFigures.RuleCount(entry.getKey(), entry.getValue()))
                 .toList();
         return new FlowFigures(gates.figures(), rules, true);
     }

@@ -32,24 +32,24 @@ final class Runs {
     private final Settings settings;
     private final Supplier<Model> model;
     private final Outbox outbox;
-    private final Waiters waiters;
+    private final RunWaiters waiters;
     private final Ticks ticks;
-    private final Endings endings;
-    private final SuspendedRuns parked;
+    private final RunCompletion completion;
+    private final SuspendedRuns suspended;
     private final Passes passes;
     private final Turns turns = new Turns();
-    private final Map<String, LoadedRun> live = new HashMap<>();
+    private final Map<String, LoadedRun> loadedRuns = new HashMap<>();
     private final Backlog backlog;
-    private final Pages pages = new Pages();
+    private final OpenPages pages = new OpenPages();
     private @Nullable EachSteps each;
     private long tokens;
-    private int atWork;
+    private int executing;
 
     Runs(
             Settings settings,
             Supplier<Model> model,
             Outbox outbox,
-            Waiters waiters,
+            RunWaiters waiters,
             Ticks ticks,
             Backlog backlog,
             DoubleSupplier jitter) {
@@ -59,8 +59,8 @@ final class Runs {
         this.outbox = outbox;
         this.waiters = waiters;
         this.ticks = ticks;
-        this.endings = new Endings(model, jitter, this);
-        this.parked = new SuspendedRuns(model, this, waiters, backlog);
+        this.completion = new RunCompletion(model, jitter, this);
+        this.suspended = new SuspendedRuns(model, this, waiters, backlog);
         this.passes = new Passes(settings, model, outbox, this);
     }
 
@@ -69,20 +69,20 @@ final class Runs {
     }
 
     int size() {
-        return live.size();
+        return loadedRuns.size();
     }
 
     /** How many runs have a thread; the others in memory wait for their turn. */
-    int atWork() {
-        return atWork;
+    int executing() {
+        return executing;
     }
 
-    boolean isLive(String run) {
-        return live.containsKey(run);
+    boolean isLoaded(String run) {
+        return loadedRuns.containsKey(run);
     }
 
-    SuspendedRuns parked() {
-        return parked;
+    SuspendedRuns suspended() {
+        return suspended;
     }
 
     Passes passes() {
@@ -98,30 +98,31 @@ final class Runs {
     /** A run that has just been accepted. */
     void begin(RunRecord run, Message message, Instant now, Out out) {
         if (run.state() == RunState.BLOCKED) {
-            parked.blocked(run.id());
+            suspended.blocked(run.id());
         } else {
             enter(new LoadedRun(run, message, List.of(), LoadedRun.Start.FIRST), true, out);
         }
     }
 
     /** A run comes into memory: it is started when its turn comes. */
-    void enter(LoadedRun one, Out out) {
-        enter(one, false, out);
+    void enter(LoadedRun loaded, Out out) {
+        enter(loaded, false, out);
     }
 
-    private void enter(LoadedRun one, boolean isNew, Out out) {
-        parked.changed(one.run.id());
-        var rule = model.get().ruleOf(one.run);
+    private void enter(LoadedRun loaded, boolean isNew, Out out) {
+        suspended.changed(loaded.run.id());
+        var rule = model.get().ruleOf(loaded.run);
         // A run that kept its turn before its rule had gates passes none: runs with permits may be waiting for it.
-        var gated = passes.has(one.run.id()) || (passes.controls(one.run, rule) && !turns.isKept(one.run.id()));
-        if (gated && !passes.admits(one, isNew, out)) {
-            park(one, RunState.WAITING, null, out);
+        var gated =
+                passes.has(loaded.run.id()) || (passes.controls(loaded.run, rule) && !turns.isKept(loaded.run.id()));
+        if (gated && !passes.admits(loaded, isNew, out)) {
+            suspendAs(loaded, RunState.WAITING, null, out);
             return;
         }
-        live.put(one.run.id(), one);
-        var parallel = rule == null || rule.options().parallel() || one.run.row() != null;
-        if (parallel || turns.take(key(one.run), one.run.id())) {
-            start(one, out);
+        loadedRuns.put(loaded.run.id(), loaded);
+        var parallel = rule == null || rule.options().parallel() || loaded.run.row() != null;
+        if (parallel || turns.take(key(loaded.run), loaded.run.id())) {
+            start(loaded, out);
         }
     }
 
@@ -129,42 +130,42 @@ final class Runs {
         return model.get().firstNameOf(run.rule()) + "\u0000" + run.subject();
     }
 
-    private void start(LoadedRun one, Out out) {
-        one.token = ++tokens;
-        atWork++;
-        out.effect(new Effect.Start(one.ticket(), one.token));
+    private void start(LoadedRun loaded, Out out) {
+        loaded.token = ++tokens;
+        executing++;
+        out.effect(new Effect.Start(loaded.ticket(), loaded.token));
     }
 
     // --- going on
 
     private @Nullable LoadedRun current(String run, long token) {
-        var one = live.get(run);
-        return one != null && one.token == token ? one : null;
+        var loaded = loadedRuns.get(run);
+        return loaded != null && loaded.token == token ? loaded : null;
     }
 
-    private void keep(LoadedRun one, Progress progress, Instant now, Out out) {
-        parked.changed(one.run.id());
+    private void saveProgress(LoadedRun loaded, Progress progress, Instant now, Out out) {
+        suspended.changed(loaded.run.id());
         var choice = progress.choice();
         if (choice != null) {
-            one.run = one.run.following(choice.release(), choice.fingerprint());
-            out.event(new ShardEvent.Moved(one.run));
+            loaded.run = loaded.run.following(choice.release(), choice.fingerprint());
+            out.event(new ShardEvent.Moved(loaded.run));
         }
         if (!progress.steps().isEmpty()) {
-            out.event(new ShardEvent.Stepped(one.run.id(), progress.steps()));
-            progress.steps().forEach(one::note);
+            out.event(new ShardEvent.Stepped(loaded.run.id(), progress.steps()));
+            progress.steps().forEach(loaded::note);
         }
         progress.sends().forEach(send -> outbox.send(send, now, out));
     }
 
     void record(String run, long token, Progress progress, Instant now, Out out) {
-        var one = current(run, token);
-        if (one == null) {
+        var loaded = current(run, token);
+        if (loaded == null) {
             out.effect(new Effect.Abandon(run, token));
             return;
         }
-        keep(one, progress, now, out);
-        if (one.run.isCancelling()) {
-            end(one, RunState.CANCELLED, null, null, now, out);
+        saveProgress(loaded, progress, now, out);
+        if (loaded.run.isCancelling()) {
+            end(loaded, RunState.CANCELLED, null, null, now, out);
             out.effect(new Effect.Abandon(run, token));
         } else {
             out.effect(new Effect.Recorded(run, token));
@@ -172,101 +173,101 @@ final class Runs {
     }
 
     void suspend(String run, long token, Progress progress, Suspension reason, Instant now, Out out) {
-        var one = current(run, token);
-        if (one == null) {
+        var loaded = current(run, token);
+        if (loaded == null) {
             return;
         }
-        keep(one, progress, now, out);
-        if (one.run.isCancelling()) {
-            end(one, RunState.CANCELLED, null, null, now, out);
+        saveProgress(loaded, progress, now, out);
+        if (loaded.run.isCancelling()) {
+            end(loaded, RunState.CANCELLED, null, null, now, out);
             return;
         }
         switch (reason) {
-            case Suspension.Sleep(var until) -> park(one, RunState.SLEEPING, until, out);
-            case Suspension.Next next -> await(one, List.of(next), out);
-            case Suspension.AnyOf(var waits) -> await(one, waits, out);
+            case Suspension.Sleep(var until) -> suspendAs(loaded, RunState.SLEEPING, until, out);
+            case Suspension.Next next -> await(loaded, List.of(next), out);
+            case Suspension.AnyOf(var waits) -> await(loaded, waits, out);
             case Suspension.Reply(var step) -> {
-                if (one.isOpen(step)) {
-                    park(one, RunState.WAITING, null, out);
+                if (loaded.isOpen(step)) {
+                    suspendAs(loaded, RunState.WAITING, null, out);
                 } else {
                     // The answer has overtaken the suspension.
-                    parked.answered(run);
+                    suspended.answered(run);
                 }
             }
             case Suspension.Each(var step, var noun, var where) -> {
-                park(one, RunState.WAITING, null, out);
-                steps().open(run, step, noun, where, now, out);
+                suspendAs(loaded, RunState.WAITING, null, out);
+                eachSteps().open(run, step, noun, where, now, out);
             }
         }
-        leave(one, out);
+        leave(loaded, out);
     }
 
-    private void await(LoadedRun one, List<Suspension.Next> waits, Out out) {
-        park(one, RunState.WAITING, waits.getFirst().until(), out);
+    private void await(LoadedRun loaded, List<Suspension.Next> waits, Out out) {
+        suspendAs(loaded, RunState.WAITING, waits.getFirst().until(), out);
         for (int i = 0; i < waits.size(); i++) {
             var next = waits.get(i);
             int key = new WaitKey(next.step(), i, waits.size()).number();
-            out.event(new ShardEvent.Awaiting(one.run.id(), key, next.type(), next.equals(), next.since()));
+            out.event(new ShardEvent.Awaiting(loaded.run.id(), key, next.type(), next.equals(), next.since()));
             out.effect(new Effect.Search(
-                    new Waiting(one.run.id(), key, settings.shard(), next.equals(), next.since(), next.type())));
+                    new Waiting(loaded.run.id(), key, settings.shard(), next.equals(), next.since(), next.type())));
         }
     }
 
     /** Ends all waits of a step. */
     static void endWaits(String run, WaitKey key, Out out) {
-        key.all().forEach(one -> out.event(new ShardEvent.AwaitingOver(run, one)));
+        key.all().forEach(wait -> out.event(new ShardEvent.AwaitingOver(run, wait)));
     }
 
-    EachSteps steps() {
+    EachSteps eachSteps() {
         if (each == null) {
             throw new IllegalStateException("the machine's parts are connected when it is made");
         }
         return each;
     }
 
-    private void park(LoadedRun one, RunState state, @Nullable Instant wakeAt, Out out) {
-        var run = one.run.with(state, null, wakeAt, one.run.error(), null);
-        moved(one, run, null, out);
+    private void suspendAs(LoadedRun loaded, RunState state, @Nullable Instant wakeAt, Out out) {
+        var run = loaded.run.with(state, null, wakeAt, loaded.run.error(), null);
+        moved(loaded, run, null, out);
         SuspendedRuns.timer(run, out);
     }
 
-    private void moved(LoadedRun one, RunRecord run, @Nullable Outcome outcome, Out out) {
-        one.run = run;
-        parked.changed(run.id());
+    private void moved(LoadedRun loaded, RunRecord run, @Nullable Outcome outcome, Out out) {
+        loaded.run = run;
+        suspended.changed(run.id());
 
         out.event(new ShardEvent.Moved(run));
         waiters.moved(run, outcome, out);
     }
 
     // The run is not in memory any more; the next of its turn begins.
-    private void leave(LoadedRun one, Out out) {
-        unload(one);
-        passes.left(one.run, out);
-        var next = turns.leave(key(one.run), one.run.id());
-        var following = next == null ? null : live.get(next);
+    private void leave(LoadedRun loaded, Out out) {
+        unload(loaded);
+        passes.left(loaded.run, out);
+        var next = turns.leave(key(loaded.run), loaded.run.id());
+        var following = next == null ? null : loadedRuns.get(next);
         if (following != null) {
             start(following, out);
         }
     }
 
-    private void unload(LoadedRun one) {
-        live.remove(one.run.id());
-        backlog.finished(one.run.id());
-        if (one.token > 0) {
-            atWork--;
+    private void unload(LoadedRun loaded) {
+        loadedRuns.remove(loaded.run.id());
+        backlog.finished(loaded.run.id());
+        if (loaded.token > 0) {
+            executing--;
         }
     }
 
     void replied(String run, int step, Outcome outcome, Instant now, Out out) {
-        parked.changed(run);
+        suspended.changed(run);
 
         out.event(new ShardEvent.Answered(run, step, outcome, now));
-        var one = live.get(run);
-        if (one != null) {
-            one.known(step);
+        var loaded = loadedRuns.get(run);
+        if (loaded != null) {
+            loaded.answered(step);
             out.effect(new Effect.Replied(run, step, outcome));
         } else {
-            parked.answered(run);
+            suspended.answered(run);
         }
     }
 
@@ -274,43 +275,43 @@ final class Runs {
         var key = WaitKey.of(wait);
         out.event(new ShardEvent.Answered(run, key.step(), new Done(key.outcome(message)), now));
         endWaits(run, key, out);
-        parked.answered(run);
+        suspended.answered(run);
     }
 
     // --- ending
 
     void finish(String run, long token, Progress progress, End end, Instant now, Out out) {
-        var one = current(run, token);
-        if (one == null) {
+        var loaded = current(run, token);
+        if (loaded == null) {
             return;
         }
-        keep(one, progress, now, out);
+        saveProgress(loaded, progress, now, out);
         // Whoever cancelled it was told so, even where nothing but its end was left.
-        if (one.run.isCancelling()) {
-            end(one, RunState.CANCELLED, null, null, now, out);
+        if (loaded.run.isCancelling()) {
+            end(loaded, RunState.CANCELLED, null, null, now, out);
             return;
         }
-        endings.ended(one, end, now, out);
+        completion.ended(loaded, end, now, out);
     }
 
     /** Lets a run try again at a time. */
-    void retry(LoadedRun one, RunRecord run, Refused error, Instant at, Out out) {
+    void retry(LoadedRun loaded, RunRecord run, Refused error, Instant at, Out out) {
         var next = run.with(RunState.RETRYING, null, at, error, null);
-        moved(one, next, null, out);
+        moved(loaded, next, null, out);
         SuspendedRuns.timer(next, out);
         if (isInOrder(next)) {
-            unload(one);
+            unload(loaded);
             turns.keep(next.id());
         } else {
-            leave(one, out);
+            leave(loaded, out);
         }
     }
 
     /** No code can go on with a run. */
-    void block(LoadedRun one, Refused error, Out out) {
-        moved(one, one.run.with(RunState.BLOCKED, null, null, error, null), null, out);
-        parked.blocked(one.run.id());
-        leave(one, out);
+    void block(LoadedRun loaded, Refused error, Out out) {
+        moved(loaded, loaded.run.with(RunState.BLOCKED, null, null, error, null), null, out);
+        suspended.blocked(loaded.run.id());
+        leave(loaded, out);
     }
 
     private boolean isInOrder(RunRecord run) {
@@ -319,7 +320,7 @@ final class Runs {
     }
 
     /** A run that is tried again later has its turn back after a crash. */
-    void takeBack(RunRecord run) {
+    void restoreTurn(RunRecord run) {
         if (isInOrder(run)) {
             turns.take(key(run), run.id());
             turns.keep(run.id());
@@ -327,28 +328,29 @@ final class Runs {
     }
 
     void cancelled(String run, long token, Progress progress, Instant now, Out out) {
-        var one = current(run, token);
-        if (one != null) {
-            keep(one, progress, now, out);
-            end(one, RunState.CANCELLED, null, null, now, out);
+        var loaded = current(run, token);
+        if (loaded != null) {
+            saveProgress(loaded, progress, now, out);
+            end(loaded, RunState.CANCELLED, null, null, now, out);
         }
     }
 
     /** A run has ended for good. */
-    void end(LoadedRun one, RunState state, @Nullable Refused error, @Nullable JsonNode value, Instant now, Out out) {
-        var rule = model.get().ruleOf(one.run);
-        var shown = value == null ? null : withoutSecrets(one.message, rule, value);
+    void end(
+            LoadedRun loaded, RunState state, @Nullable Refused error, @Nullable JsonNode value, Instant now, Out out) {
+        var rule = model.get().ruleOf(loaded.run);
+        var shown = value == null ? null : withoutSecrets(loaded.message, rule, value);
         var outcome = outcome(state, error, value);
-        moved(one, one.run.with(state, now, null, error, shown), outcome, out);
-        out.over(one.run, one.message);
-        var replyTo = one.message.replyTo();
+        moved(loaded, loaded.run.with(state, now, null, error, shown), outcome, out);
+        out.over(loaded.run, loaded.message);
+        var replyTo = loaded.message.replyTo();
         if (replyTo != null && rule != null && rule.answers()) {
             var answer = shown == null ? outcome : new Done(shown);
             outbox.post(replyTo.shard(), new Envelope.Reply(replyTo.run(), replyTo.step(), answer), now, out);
         }
-        leave(one, out);
-        pageGoesOn(one.run, now, out);
-        ticks.ended(one.run, now, out);
+        leave(loaded, out);
+        reportToPage(loaded.run, now, out);
+        ticks.ended(loaded.run, now, out);
     }
 
     private JsonNode withoutSecrets(Message message, @Nullable RuleModel rule, JsonNode value) {
@@ -363,7 +365,7 @@ final class Runs {
         return error != null ? error : new Done(value == null ? Json.of(null) : value);
     }
 
-    private void pageGoesOn(RunRecord run, Instant now, Out out) {
+    private void reportToPage(RunRecord run, Instant now, Out out) {
         var finished = pages.ended(run);
         if (finished != null) {
             outbox.post(finished.shard(), finished.done(), now, out);
@@ -373,20 +375,20 @@ final class Runs {
     // --- cancelling
 
     /** Cancels a run in memory: at its next step, or now when it only waits for its turn. */
-    void cancel(LoadedRun one, OperationRecord operation, Out out) {
-        one.run = one.run.operated(operation);
-        if (one.token > 0) {
-            out.event(new ShardEvent.Moved(one.run));
-            out.effect(new Effect.RequestCancel(one.run.id()));
+    void cancel(LoadedRun loaded, OperationRecord operation, Out out) {
+        loaded.run = loaded.run.operated(operation);
+        if (loaded.token > 0) {
+            out.event(new ShardEvent.Moved(loaded.run));
+            out.effect(new Effect.RequestCancel(loaded.run.id()));
         } else {
-            end(one, RunState.CANCELLED, null, null, operation.at(), out);
+            end(loaded, RunState.CANCELLED, null, null, operation.at(), out);
         }
     }
 
     /** A run that has failed is nobody's business any more; its error stays to be read. */
     void dismiss(RunRecord run, Instant now, Out out) {
         var dismissed = run.with(RunState.CANCELLED, now, null, run.error(), run.result());
-        parked.changed(run.id());
+        suspended.changed(run.id());
         out.event(new ShardEvent.Moved(dismissed));
     }
 
@@ -394,13 +396,13 @@ final class Runs {
     void cancelPage(Envelope.PageCancelled cancelled, Instant now, Out out) {
         var operation = new OperationRecord(Operation.CANCEL, cancelled.by(), now);
         for (var run : pages.runs(cancelled)) {
-            var one = live.get(run);
-            if (one != null) {
-                cancel(one, operation, out);
+            var loaded = loadedRuns.get(run);
+            if (loaded != null) {
+                cancel(loaded, operation, out);
             } else {
                 out.event(new ShardEvent.Cancelling(run, operation));
-                parked.changed(run);
-                parked.load(run, out);
+                suspended.changed(run);
+                suspended.load(run, out);
             }
         }
     }
@@ -410,6 +412,6 @@ final class Runs {
     /** A run in memory, null when it is not. */
     @Nullable
     LoadedRun find(String run) {
-        return live.get(run);
+        return loadedRuns.get(run);
     }
 }

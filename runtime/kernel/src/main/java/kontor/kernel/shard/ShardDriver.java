@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ShardDriver {
     /** Past this many full records that wait, messages from outside are refused. */
-    private static final int MOST_WAITING = 64;
+    private static final int MAX_WAITING_RECORDS = 64;
 
     /** Past this many full records that wait, runs wait for the store, too. */
-    private static final int MOST_AHEAD = 1;
+    private static final int MAX_RECORDS_AHEAD = 1;
 
     /** So many events do not wait for more. */
-    private static final int ENOUGH_EVENTS = 128;
+    private static final int FLUSH_EVENTS = 128;
 
     private final int shard;
     private final long epoch;
@@ -124,7 +124,7 @@ public final class ShardDriver {
         if (full != null && full.code().equals(Store.DISK_FULL)) {
             return full;
         }
-        return full != null || decided.fullRecords() > MOST_WAITING
+        return full != null || decided.fullRecords() > MAX_WAITING_RECORDS
                 ? new KontorException(
                         "KON-1503", "too many writes of shard " + shard + " wait for the store; try again in a moment")
                 : null;
@@ -142,9 +142,9 @@ public final class ShardDriver {
      * @return whether decisions were kept back: then the host calls {@link #flush} within some milliseconds
      */
     public boolean proceed() {
-        if (!machine.hasRunsAtWork()
+        if (!machine.hasExecutingRuns()
                 || decided.fullRecords() > 0
-                || decided.events().size() >= ENOUGH_EVENTS) {
+                || decided.events().size() >= FLUSH_EVENTS) {
             decided.urgency().now();
         }
         advance();
@@ -163,7 +163,7 @@ public final class ShardDriver {
         }
         if (stopping && phase instanceof Phase.Idle) {
             abort();
-        } else if (!stopping && !isFull() && decided.fullRecords() <= MOST_AHEAD) {
+        } else if (!stopping && !isFull() && decided.fullRecords() <= MAX_RECORDS_AHEAD) {
             releaseInside();
         }
     }
@@ -176,7 +176,7 @@ public final class ShardDriver {
         if (decisions.events().isEmpty()) {
             release(decisions);
         } else {
-            machine.addPutOff(decisions);
+            machine.addDeferred(decisions);
             var record = new ShardRecord(shard, ++sequence, epoch, decisions.events());
             phase = new Phase.Writing(record, decisions, null);
             host.write(record);

@@ -25,7 +25,7 @@ public final class ShardMachine {
     private final Runs runs;
     private final EachSteps each;
     private final Ticks ticks;
-    private final Waiters waiters;
+    private final RunWaiters waiters;
     private final Backlog backlog;
     private final LogicalClock clock;
     private Model model;
@@ -48,7 +48,7 @@ public final class ShardMachine {
         this.clock = clock;
         this.model = model;
         backlog = new Backlog(settings.wakeWindow());
-        waiters = new Waiters(this::model);
+        waiters = new RunWaiters(this::model);
         outbox = new Outbox(settings, snapshot, clock);
         ticks = new Ticks(settings, model, snapshot);
         runs = new Runs(settings, this::model, outbox, waiters, ticks, backlog, jitter);
@@ -56,7 +56,7 @@ public final class ShardMachine {
         each = new EachSteps(settings, outbox, runs, snapshot);
         runs.connect(each);
         ticks.connect(inbox);
-        outbox.connect(envelope -> take(envelope.envelope(), envelope.now(), envelope.out()));
+        outbox.connect(arrival -> receive(arrival.envelope(), arrival.now(), arrival.out()));
     }
 
     /**
@@ -88,7 +88,7 @@ public final class ShardMachine {
         snapshot.waiting().forEach(waiting -> clock.observe(waiting.since()));
         for (var run : snapshot.active()) {
             clock.observe(run.message().accepted());
-            runs.parked().recover(run, now, out);
+            runs.suspended().recover(run, now, out);
             out.boundary();
         }
         snapshot.sleepers().forEach(due -> out.effect(new Effect.Timer(due)));
@@ -112,7 +112,7 @@ public final class ShardMachine {
         runs.passes().at(now);
         runs.passes().review(out);
         ticks.deploy(next, now, out);
-        runs.parked().unblock();
+        runs.suspended().unblock();
         beginDue(now, out);
     }
 
@@ -138,15 +138,16 @@ public final class ShardMachine {
                 runs.cancelled(run, token, progress, now, out);
             case ShardCommand.Woken(var due) -> woken(due);
             case ShardCommand.Loaded(var run) -> loaded(run, now, out);
-            case ShardCommand.NotLoaded(var run, var missing) -> runs.parked().notLoaded(run, missing, out);
+            case ShardCommand.NotLoaded(var run, var missing) ->
+                runs.suspended().notLoaded(run, missing, out);
             case ShardCommand.PageRead(var parent, var step, var ids) -> each.read(parent, step, ids, now, out);
             case ShardCommand.Matched(var run, var step, var message) -> runs.matched(run, step, message, now, out);
             case ShardCommand.Operate(var run, var operation, var by, var waiter) ->
                 handle(new ShardCommand.OperateRun(run.run().id(), operation, by, waiter), now, out);
             case ShardCommand.OperateRun(var run, var operation, var by, var waiter) ->
-                runs.parked().operations().operate(run, new OperationRecord(operation, by, now), waiter, out);
+                runs.suspended().operations().operate(run, new OperationRecord(operation, by, now), waiter, out);
             case ShardCommand.TickDue(var rule)
-            when rule.equals(Passes.TIMER) -> runs.passes().timerRang();
+            when rule.equals(Passes.TIMER) -> runs.passes().timerFired();
             case ShardCommand.TickDue(var rule) -> ticks.due(rule, now, out);
             case ShardCommand.TickFound(var asked, var found) -> ticks.found(asked, found, now, out);
             case ShardCommand.TickNow(var rule, var by, var waiter) -> inbox.tickNow(rule, by, waiter, now, out);
@@ -159,15 +160,15 @@ public final class ShardMachine {
     private void nudge(Instant now, Out out) {
         inbox.nudge();
         outbox.nudge(out);
-        runs.parked().reads().retry(out);
+        runs.suspended().reads().retry(out);
         backlog.nudge();
         ticks.nudge(now, out);
     }
 
     private void watch(String run, Object waiter, Out out) {
         waiters.watch(run, waiter);
-        if (!runs.isLive(run)) {
-            runs.parked().load(run, out);
+        if (!runs.isLoaded(run)) {
+            runs.suspended().load(run, out);
         }
     }
 
@@ -184,8 +185,8 @@ public final class ShardMachine {
             if (due.message() != null) {
                 outbox.undelay(due.message(), now, out);
                 out.boundary();
-            } else if (due.run() != null && !runs.isLive(due.run())) {
-                runs.parked().load(due.run(), out);
+            } else if (due.run() != null && !runs.isLoaded(due.run())) {
+                runs.suspended().load(due.run(), out);
             }
         }
         // A delayed message may have queued its runs.
@@ -193,17 +194,17 @@ public final class ShardMachine {
     }
 
     private int load() {
-        return runs.atWork() + outbox.size();
+        return runs.executing() + outbox.size();
     }
 
     private void loaded(@Nullable ActiveRun run, Instant now, Out out) {
         if (run != null) {
             clock.observe(run.message().accepted());
-            runs.parked().loaded(run, now, out);
+            runs.suspended().loaded(run, now, out);
         }
     }
 
-    private void take(Envelope envelope, Instant now, Out out) {
+    private void receive(Envelope envelope, Instant now, Out out) {
         switch (envelope) {
             case Envelope.Sent(var message, var stamp) -> inbox.accept(message, stamp, now, out);
             case Envelope.Reply(var run, var step, var outcome) -> runs.replied(run, step, outcome, now, out);
@@ -214,12 +215,18 @@ public final class ShardMachine {
     }
 
     /** Adds to a record that is written anyway what was put off. */
-    public void addPutOff(Out out) {
-        outbox.addPutOff(out);
+    public void addDeferred(Out out) {
+        outbox.addDeferred(out);
     }
 
-    boolean hasRunsAtWork() {
-        return runs.atWork() > 0;
+    /** @deprecated Use {@link #addDeferred}. */
+    @Deprecated
+    public void addPutOff(Out out) {
+        addDeferred(out);
+    }
+
+    boolean hasExecutingRuns() {
+        return runs.executing() > 0;
     }
 
     /** How many runs are in memory. */
@@ -239,7 +246,7 @@ public final class ShardMachine {
 
     /** Whether a run is at work, for tests. */
     public boolean isLive(String run) {
-        return runs.isLive(run);
+        return runs.isLoaded(run);
     }
 
     /** How many runs and delayed messages are due and have not begun. */
@@ -266,7 +273,7 @@ public final class ShardMachine {
     public boolean needsNudge() {
         return outbox.size() > 0
                 || backlog.size() > 0
-                || runs.parked().reads().anyFailed()
+                || runs.suspended().reads().anyFailed()
                 || runs.passes().needsNudge();
     }
 

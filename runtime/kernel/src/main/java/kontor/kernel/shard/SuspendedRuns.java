@@ -23,12 +23,12 @@ final class SuspendedRuns {
     private final Supplier<Model> model;
     private final Runs runs;
     private final Operations operations;
-    private final Waiters waiters;
+    private final RunWaiters waiters;
     private final Backlog backlog;
     private final PendingReads reads = new PendingReads();
     private final Set<String> blocked = new LinkedHashSet<>();
 
-    SuspendedRuns(Supplier<Model> model, Runs runs, Waiters waiters, Backlog backlog) {
+    SuspendedRuns(Supplier<Model> model, Runs runs, RunWaiters waiters, Backlog backlog) {
         this.waiters = waiters;
         this.backlog = backlog;
         this.model = model;
@@ -48,10 +48,10 @@ final class SuspendedRuns {
             return;
         }
         switch (run.state()) {
-            case RUNNING -> goOn(active, run, Start.INTERRUPTED, out);
-            case BLOCKED -> tryAgain(active, run.attempts(), out);
+            case RUNNING -> resume(active, run, Start.INTERRUPTED, out);
+            case BLOCKED -> retry(active, run.attempts(), out);
             case RETRYING -> {
-                runs.takeBack(run);
+                runs.restoreTurn(run);
                 timer(run, out);
             }
             case SLEEPING, WAITING -> timer(run, out);
@@ -82,7 +82,7 @@ final class SuspendedRuns {
         }
     }
 
-    void goOn(ActiveRun active, RunRecord run, Start start, Out out) {
+    void resume(ActiveRun active, RunRecord run, Start start, Out out) {
         if (model.get().ruleOf(run) == null) {
             if (active.run().state() != RunState.BLOCKED) {
                 var error = Resumption.blocked(start == Start.INTERRUPTED, "the rule is gone", Resumption.notKept(run));
@@ -100,8 +100,8 @@ final class SuspendedRuns {
     }
 
     /** Lets a run begin another try. */
-    void tryAgain(ActiveRun active, int attempt, Out out) {
-        goOn(
+    void retry(ActiveRun active, int attempt, Out out) {
+        resume(
                 active,
                 starting(active.run(), attempt),
                 active.run().wasInterrupted() ? Start.INTERRUPTED : Start.RETRY,
@@ -130,7 +130,7 @@ final class SuspendedRuns {
     void loaded(ActiveRun active, Instant now, Out out) {
         var run = active.run().id();
         if (!reads.isCurrent(run, out)) {
-            operations.ifInMemory(run, out);
+            operations.applyIfLoaded(run, out);
             return;
         }
         if (active.run().state().ended()) {
@@ -139,7 +139,7 @@ final class SuspendedRuns {
         if (!operations.loaded(active, out)) {
             wake(active, now, out);
         }
-        if (!runs.isLive(run)) {
+        if (!runs.isLoaded(run)) {
             backlog.finished(run);
         }
     }
@@ -168,7 +168,7 @@ final class SuspendedRuns {
     // Goes on with a run whose time has come, or whose answer is there.
     private void wake(ActiveRun active, Instant now, Out out) {
         var run = active.run();
-        if (runs.isLive(run.id())) {
+        if (runs.isLoaded(run.id())) {
             return;
         }
         if (run.isCancelling()) {
@@ -183,16 +183,16 @@ final class SuspendedRuns {
                 if (run.wakeAt() == null || run.wakeAt().isAfter(now)) {
                     timer(run, out);
                 } else if (run.state() == RunState.RETRYING) {
-                    tryAgain(active, run.attempts() + 1, out);
+                    retry(active, run.attempts() + 1, out);
                 } else {
-                    over(active, now, out);
+                    endWait(active, now, out);
                 }
             }
             // Its answer is recorded already: nothing past it can have been tried.
-            case RUNNING -> goOn(active, starting(run, run.attempts()), Start.FIRST, out);
+            case RUNNING -> resume(active, starting(run, run.attempts()), Start.FIRST, out);
             case BLOCKED -> {
                 if (!blocked.contains(run.id())) {
-                    tryAgain(active, run.attempts(), out);
+                    retry(active, run.attempts(), out);
                 }
             }
             case COMPLETED, FAILED, REFUSED, CANCELLED -> {
@@ -202,7 +202,7 @@ final class SuspendedRuns {
     }
 
     /** The sleep or wait is over because its time has come, or because somebody says so. */
-    void over(ActiveRun active, Instant now, Out out) {
+    void endWait(ActiveRun active, Instant now, Out out) {
         var run = active.run();
         var steps = new ArrayList<>(active.steps());
         // The last one: what failed before it was undone may have left others open.
@@ -217,6 +217,6 @@ final class SuspendedRuns {
                 break;
             }
         }
-        goOn(new ActiveRun(run, active.message(), steps), starting(run, run.attempts()), Start.FIRST, out);
+        resume(new ActiveRun(run, active.message(), steps), starting(run, run.attempts()), Start.FIRST, out);
     }
 }

@@ -25,9 +25,9 @@ final class Ticks {
     /** The type of a tick's message. */
     static final String TYPE = "kontor.tick";
     /** The most ticks that begin at once, where they may overlap. */
-    private static final int MOST_AT_ONCE = 1_000;
+    private static final int MAX_AT_ONCE = 1_000;
     /** The pause before further ticks that are owed begin. */
-    private static final Duration BREATH = Duration.ofSeconds(1);
+    private static final Duration CATCH_UP_PAUSE = Duration.ofSeconds(1);
 
     /** A tick that is later than this was missed: the process stood still, or the clock jumped. */
     private static final Duration LATE = Duration.ofMinutes(1);
@@ -43,7 +43,7 @@ final class Ticks {
     private Model model;
     private @Nullable Inbox inbox;
     private boolean recovered;
-    private long questions;
+    private long lookups;
 
     private static final class Schedule {
         /** The rule's first name. */
@@ -76,7 +76,7 @@ final class Ticks {
         Instant planned = Instant.MIN;
 
         /** The question whether a tick has run before, while it is under way. */
-        Effect.@Nullable FindTick finding;
+        Effect.@Nullable FindTick lookup;
 
         Schedule(String rule, Listens.Ticks ticks) {
             this.rule = rule;
@@ -238,7 +238,7 @@ final class Ticks {
                 && schedule.ticks.overlap()
                 && !schedule.paused
                 && schedule.owed(now).isPresent()) {
-            out.effect(new Effect.TickTimer(schedule.rule, now.plus(BREATH)));
+            out.effect(new Effect.TickTimer(schedule.rule, now.plus(CATCH_UP_PAUSE)));
             return;
         }
         schedule.ticks.cron().next(now).ifPresent(tick -> {
@@ -266,8 +266,8 @@ final class Ticks {
             var last = schedule.last;
             if (!schedule.next.isAfter(last) && !schedule.next.isAfter(now) && schedule.planned.isBefore(last)) {
                 // The clock went back, or was ahead and has passed this tick over: the store knows which.
-                schedule.finding = new Effect.FindTick(rule, schedule.next, ++questions);
-                out.effect(schedule.finding);
+                schedule.lookup = new Effect.FindTick(rule, schedule.next, ++lookups);
+                out.effect(schedule.lookup);
             }
             runOwed(schedule, last, now, out);
         }
@@ -278,9 +278,9 @@ final class Ticks {
         var after = schedule.waiting != null && schedule.waiting.isAfter(last) ? schedule.waiting : last;
         var cron = schedule.ticks.cron();
         var owed = cron.between(after, now, (int) OVERTAKEN.toSeconds() + 1);
-        var patience = owed.size() > 1 ? OVERTAKEN : LATE;
+        var tolerance = owed.size() > 1 ? OVERTAKEN : LATE;
         var late = cron.next(after)
-                .filter(first -> first.plus(patience).isBefore(now))
+                .filter(first -> first.plus(tolerance).isBefore(now))
                 .isPresent();
         if (late || schedule.ticks.missed() == Missed.ALL) {
             missed(schedule, now, out);
@@ -291,8 +291,8 @@ final class Ticks {
 
     void found(Effect.FindTick asked, boolean found, Instant now, Out out) {
         var schedule = schedules.get(asked.rule());
-        if (schedule != null && asked.equals(schedule.finding)) {
-            schedule.finding = null;
+        if (schedule != null && asked.equals(schedule.lookup)) {
+            schedule.lookup = null;
             if (!found && !schedule.paused) {
                 tick(schedule, asked.tick(), now, out);
             }
@@ -301,8 +301,8 @@ final class Ticks {
 
     /** Runs the ticks that are owed, from the oldest: one after the other, or many at once where they may overlap. */
     private void catchUp(Schedule schedule, Instant now, Out out) {
-        int most = schedule.ticks.overlap() ? MOST_AT_ONCE : schedule.open == null ? 1 : 0;
-        for (int i = 0; i < most; i++) {
+        int max = schedule.ticks.overlap() ? MAX_AT_ONCE : schedule.open == null ? 1 : 0;
+        for (int i = 0; i < max; i++) {
             var tick = schedule.owed(now);
             if (tick.isEmpty()) {
                 return;
@@ -330,8 +330,8 @@ final class Ticks {
         }
         var run = inbox.tick(schedule.rule, tick, now, out);
         schedule.reach(tick);
-        if (schedule.finding != null && schedule.finding.tick().equals(tick)) {
-            schedule.finding = null;
+        if (schedule.lookup != null && schedule.lookup.tick().equals(tick)) {
+            schedule.lookup = null;
         }
         schedule.open = run.id();
         schedule.skipped = 0;

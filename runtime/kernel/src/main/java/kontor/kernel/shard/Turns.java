@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 /** Who is at work for a key, and who waits for their turn, in order. */
 final class Turns {
     private final Map<String, Deque<String>> queues = new HashMap<>();
-    private final Set<String> away = new HashSet<>();
+    private final Set<String> suspended = new HashSet<>();
 
     /** Takes the turn, or a place in the queue for it; whether it is one's turn now. */
     boolean take(String key, String run) {
         var queue = queues.computeIfAbsent(key, _ -> new ArrayDeque<>(2));
-        if (!away.remove(run)) {
+        if (!suspended.remove(run)) {
             queue.add(run);
         }
         return run.equals(queue.peek());
@@ -24,18 +24,18 @@ final class Turns {
 
     /** Goes away for a while, and keeps the turn or the place. */
     void keep(String run) {
-        away.add(run);
+        suspended.add(run);
     }
 
     /** Whether a run is away, and has kept its turn or place. */
     boolean isKept(String run) {
-        return away.contains(run);
+        return suspended.contains(run);
     }
 
     /** Leaves the turn or the queue; who is next, null when nobody is or somebody else is still at work. */
     @Nullable
     String leave(String key, String run) {
-        away.remove(run);
+        suspended.remove(run);
         var queue = queues.get(key);
         if (queue == null) {
             return null;

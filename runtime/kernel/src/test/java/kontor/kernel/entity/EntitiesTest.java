@@ -15,39 +15,49 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class EntitiesTest {
-    private static Life fresh() {
-        return new Life();
+    private static EntityFixture fresh() {
+        return new EntityFixture();
     }
 
-    private static Life there() {
-        return Life.with("{'stock':5}");
+    private static EntityFixture there() {
+        return EntityFixture.with("{'stock':5}");
     }
 
-    private static Life gone() {
+    private static EntityFixture gone() {
         var life = there();
-        life.tell(Life.delete());
+        life.tell(EntityFixture.delete());
         return life;
     }
 
     static Stream<Arguments> decisions() {
-        var create = Life.create("{'stock':7}");
-        var same = Life.put("{'stock':5}");
-        var other = Life.put("{'stock':7}");
-        var update = Life.update("add stock 2");
-        var upsert = Life.upsert("set name 'bag'", "add stock 2");
+        var create = EntityFixture.create("{'stock':7}");
+        var same = EntityFixture.put("{'stock':5}");
+        var other = EntityFixture.put("{'stock':7}");
+        var update = EntityFixture.update("add stock 2");
+        var upsert = EntityFixture.upsert("set name 'bag'", "add stock 2");
         return Stream.of(
                 Arguments.of("create", create, "created 1", "KON-2409", "created 3"),
                 Arguments.of("put the same", same, "created 1", "unchanged 1", "created 3"),
                 Arguments.of("put another", other, "created 1", "updated 2", "created 3"),
                 Arguments.of("update", update, "KON-2404", "updated 2", "KON-2410"),
-                Arguments.of("update to the same", Life.update("set stock 5"), "KON-2404", "unchanged 1", "KON-2410"),
-                Arguments.of("upsert", upsert, "created 1", "updated 2", "created 3"),
-                Arguments.of("delete", Life.delete(), "KON-2404", "deleted 2", "KON-2410"),
-                Arguments.of("if at 1, update", Life.ifVersion(1, update), "KON-2412", "updated 2", "KON-2412"),
-                Arguments.of("if at 2, update", Life.ifVersion(2, update), "KON-2412", "KON-2412", "KON-2412"),
                 Arguments.of(
-                        "if there, delete", Life.ifVersion(-1, Life.delete()), "KON-2412", "deleted 2", "KON-2412"),
-                Arguments.of("if at 1, put", Life.ifVersion(1, other), "KON-2412", "updated 2", "KON-2412"));
+                        "update to the same",
+                        EntityFixture.update("set stock 5"),
+                        "KON-2404",
+                        "unchanged 1",
+                        "KON-2410"),
+                Arguments.of("upsert", upsert, "created 1", "updated 2", "created 3"),
+                Arguments.of("delete", EntityFixture.delete(), "KON-2404", "deleted 2", "KON-2410"),
+                Arguments.of(
+                        "if at 1, update", EntityFixture.ifVersion(1, update), "KON-2412", "updated 2", "KON-2412"),
+                Arguments.of("if at 2, update", EntityFixture.ifVersion(2, update), "KON-2412", "KON-2412", "KON-2412"),
+                Arguments.of(
+                        "if there, delete",
+                        EntityFixture.ifVersion(-1, EntityFixture.delete()),
+                        "KON-2412",
+                        "deleted 2",
+                        "KON-2412"),
+                Arguments.of("if at 1, put", EntityFixture.ifVersion(1, other), "KON-2412", "updated 2", "KON-2412"));
     }
 
     @ParameterizedTest(name = "{0}: {2} where there is none, {3} where it is there, {4} where it was deleted")
@@ -58,7 +68,7 @@ class EntitiesTest {
                 .containsExactly(never, exists, deleted);
     }
 
-    private static String brief(Life life, EntityCommand command) {
+    private static String brief(EntityFixture life, EntityCommand command) {
         return switch (life.tell(command)) {
             case Decision.Happens(var event, var _) -> event.kind().word() + " " + event.version();
             case Decision.Unchanged(var _, var version) -> "unchanged " + version;
@@ -70,8 +80,8 @@ class EntitiesTest {
     void versionsGoOnAcrossADeleteAndACreation() {
         var life = gone();
         life.now = life.now.plusSeconds(60);
-        life.tell(Life.create("{'stock':1}"));
-        life.tell(Life.update("add stock 1"));
+        life.tell(EntityFixture.create("{'stock':1}"));
+        life.tell(EntityFixture.update("add stock 1"));
 
         assertThat(life.events).extracting(EntityEvent::version).containsExactly(1L, 2L, 3L, 4L);
         assertThat(life.state.createdAt()).isEqualTo(life.now);
@@ -90,7 +100,7 @@ class EntitiesTest {
     @Test
     void anUpdatesEventHasOnlyWhatChanged() {
         var life = there();
-        life.tell(Life.update("set name 'box'", "add stock 1", "set color 'red'"));
+        life.tell(EntityFixture.update("set name 'box'", "add stock 1", "set color 'red'"));
 
         assertThat(life.change()).isEqualTo("{\"stock\":6,\"color\":\"red\"}");
     }
@@ -98,8 +108,8 @@ class EntitiesTest {
     @Test
     void numbersAreAddedExactly() {
         var life = there();
-        life.tell(Life.update("add price 0.1", "add weight 0.25"));
-        life.tell(Life.update("add price 0.2", "add stock -7.0", "add weight -1"));
+        life.tell(EntityFixture.update("add price 0.1", "add weight 0.25"));
+        life.tell(EntityFixture.update("add price 0.2", "add stock -7.0", "add weight -1"));
 
         assertThat(life.field("price").decimalValue()).isEqualByComparingTo("0.3");
         assertThat(life.field("stock").decimalValue()).isEqualByComparingTo("-2");
@@ -109,18 +119,18 @@ class EntitiesTest {
     @Test
     void elementsAreAppendedAndAllEqualOnesRemoved() {
         var life = there();
-        life.tell(Life.update("append tags 'a'", "append tags 'b'", "append tags 'a'"));
+        life.tell(EntityFixture.update("append tags 'a'", "append tags 'b'", "append tags 'a'"));
         assertThat(life.field("tags").toString()).isEqualTo("[\"a\",\"b\",\"a\"]");
 
-        life.tell(Life.update("remove tags 'a'"));
+        life.tell(EntityFixture.update("remove tags 'a'"));
         assertThat(life.field("tags").toString()).isEqualTo("[\"b\"]");
-        assertThat(life.tell(Life.update("remove tags 'z'"))).isInstanceOf(Decision.Unchanged.class);
+        assertThat(life.tell(EntityFixture.update("remove tags 'z'"))).isInstanceOf(Decision.Unchanged.class);
     }
 
     @Test
     void changesOfOneUpdateBuildOnOneAnother() {
         var life = there();
-        life.tell(Life.update("set stock 10", "add stock 1", "add stock 1"));
+        life.tell(EntityFixture.update("set stock 10", "add stock 1", "add stock 1"));
 
         assertThat(life.field("stock").asInt()).isEqualTo(12);
     }
@@ -142,9 +152,9 @@ class EntitiesTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("misfits")
     void whatDoesNotFitIsRefusedWithItsPlaceAndChangesNothing(String change, String pointer, String detail) {
-        var life = Life.with("{'stock':5,'tags':['a']}");
+        var life = EntityFixture.with("{'stock':5,'tags':['a']}");
 
-        assertThat(life.tell(Life.update("set color 'red'", change)))
+        assertThat(life.tell(EntityFixture.update("set color 'red'", change)))
                 .isInstanceOfSatisfying(Decision.Refused.class, refused -> {
                     assertThat(refused.code()).isEqualTo("KON-2422");
                     assertThat(refused.problems()).singleElement().satisfies(problem -> {
@@ -158,13 +168,13 @@ class EntitiesTest {
     @Test
     void anUpsertOfACounterStartsFromNothingButNeedsTheOtherRequiredFields() {
         var life = fresh();
-        assertThat(life.tell(Life.upsert("add stock 2")))
+        assertThat(life.tell(EntityFixture.upsert("add stock 2")))
                 .isInstanceOfSatisfying(
                         Decision.Refused.class,
                         refused -> assertThat(refused.problems().getFirst().pointer())
                                 .isEqualTo("/name"));
 
-        life.tell(Life.upsert("set name 'bag'", "add stock 2"));
+        life.tell(EntityFixture.upsert("set name 'bag'", "add stock 2"));
         assertThat(Json.text(life.state.state()))
                 .startsWith("{\"id\":\"i1\",\"name\":\"bag\",\"stock\":2,")
                 .contains("\"tags\":[]", "\"price\":null");
@@ -175,23 +185,23 @@ class EntitiesTest {
         var life = there();
         var created = life.state.updatedAt();
         life.now = Instant.parse("2026-10-01T00:00:00Z");
-        life.tell(Life.update("add stock 1"));
+        life.tell(EntityFixture.update("add stock 1"));
 
         assertThat(life.events.getLast().time()).isEqualTo(created);
     }
 
     @Test
     void theSameAmountWrittenOtherwiseIsNoChange() {
-        var life = Life.with("{'price':1.0}");
+        var life = EntityFixture.with("{'price':1.0}");
 
-        assertThat(life.tell(Life.update("set price 1.00"))).isInstanceOf(Decision.Unchanged.class);
+        assertThat(life.tell(EntityFixture.update("set price 1.00"))).isInstanceOf(Decision.Unchanged.class);
     }
 
     @Test
     void aHistoryFoldsToTheLastStateFromAnywhere() {
         var life = gone();
-        life.tell(Life.create("{'stock':1,'place':{'shelf':'A'}}"));
-        life.tell(Life.update("append tags 'x'", "clear place"));
+        life.tell(EntityFixture.create("{'stock':1,'place':{'shelf':'A'}}"));
+        life.tell(EntityFixture.update("append tags 'x'", "clear place"));
 
         assertThat(Entities.fold(Warehouse.ITEM, EntityState.NONE, life.events)).isEqualTo(life.state);
         var middle = Entities.fold(Warehouse.ITEM, EntityState.NONE, life.events.subList(0, 2));
@@ -232,8 +242,8 @@ class EntitiesTest {
     @Test
     void everyEventIsChainedToTheOneBeforeIt() {
         var life = there();
-        life.tell(Life.update("add stock 1"));
-        life.tell(Life.delete());
+        life.tell(EntityFixture.update("add stock 1"));
+        life.tell(EntityFixture.delete());
 
         assertThat(chained(life.events)).isTrue();
         assertThat(chained(life.events.subList(1, 3))).isFalse();
@@ -262,7 +272,7 @@ class EntitiesTest {
     @MethodSource("tamperings")
     void aChangedEventBreaksTheChain(UnaryOperator<EntityEvent> tamper) {
         var life = there();
-        life.tell(Life.update("add stock 1"));
+        life.tell(EntityFixture.update("add stock 1"));
 
         assertThat(chained(List.of(life.events.get(0), tamper.apply(life.events.get(1)))))
                 .isFalse();

@@ -21,14 +21,14 @@ import org.junit.jupiter.api.Test;
 class TriggersTest {
     /** Which of these values of a field, written one after the other, fire: by their place, the first one creates. */
     private static List<Integer> fires(Trigger<Item> trigger, String field, String... values) {
-        var life = new Life();
+        var life = new EntityFixture();
         var fired = new ArrayList<Integer>();
         for (int i = 0; i < values.length; i++) {
             var before = life.state;
             life.tell(
                     i == 0
-                            ? Life.create("{'" + field + "':" + values[i] + "}")
-                            : Life.update(
+                            ? EntityFixture.create("{'" + field + "':" + values[i] + "}")
+                            : EntityFixture.update(
                                     values[i].equals("null") ? "clear " + field : "set " + field + " " + values[i]));
             if (Triggers.fires(trigger, before.state(), life.state.state())) {
                 fired.add(i);
@@ -124,7 +124,7 @@ class TriggersTest {
         final Rule updated = on($.Item.updated, item -> {});
     }
 
-    private static List<String> caused(Model model, String noun, Life life, EntityState before) {
+    private static List<String> caused(Model model, String noun, EntityFixture life, EntityState before) {
         NounModel known = Objects.requireNonNull(model.noun(noun));
         return Triggers.caused(model, known, "i1", before, life.events.getLast(), life.state, 3).stream()
                 .map(TriggersTest::brief)
@@ -137,31 +137,31 @@ class TriggersTest {
 
     @Test
     void creationsAndDeletionsAreAlwaysLoggedUpdatesOnlyWhenHeard() {
-        var life = Life.with("{'stock':1}");
+        var life = EntityFixture.with("{'stock':1}");
         assertThat(caused(Warehouse.EMPTY, "Item", life, EntityState.NONE)).containsExactly("Item.created/i1/1");
 
         var before = life.state;
-        life.tell(Life.update("add stock 1"));
+        life.tell(EntityFixture.update("add stock 1"));
         assertThat(caused(Warehouse.EMPTY, "Item", life, before)).isEmpty();
         assertThat(caused(Warehouse.model(Listening.class), "Item", life, before))
                 .containsExactly("Item.updated/i1/2 pending");
 
         before = life.state;
-        life.tell(Life.delete());
+        life.tell(EntityFixture.delete());
         assertThat(caused(Warehouse.EMPTY, "Item", life, before)).containsExactly("Item.deleted/i1/3");
     }
 
     @Test
     void factsAreNotLoggedWhenNobodyListens() {
-        assertThat(caused(Warehouse.EMPTY, "Scan", Life.with("{}"), EntityState.NONE))
+        assertThat(caused(Warehouse.EMPTY, "Scan", EntityFixture.with("{}"), EntityState.NONE))
                 .isEmpty();
     }
 
     @Test
     void oneWriteMayCrossSeveralEdges() {
-        var life = Life.with("{'stock':9}");
+        var life = EntityFixture.with("{'stock':9}");
         var before = life.state;
-        life.tell(Life.update("add stock 3"));
+        life.tell(EntityFixture.update("add stock 3"));
 
         assertThat(caused(Warehouse.model(Watching.class), "Item", life, before))
                 .containsExactly("Item.stock.reaches(10)/i1/2 pending", "Item.stock.rises/i1/2 pending");
@@ -169,9 +169,9 @@ class TriggersTest {
 
     @Test
     void aDeletionCrossesNoEdge() {
-        var life = Life.with("{'stock':9}");
+        var life = EntityFixture.with("{'stock':9}");
         var before = life.state;
-        life.tell(Life.delete());
+        life.tell(EntityFixture.delete());
 
         assertThat(caused(Warehouse.model(Watching.class), "Item", life, before))
                 .containsExactly("Item.deleted/i1/2");
@@ -179,10 +179,10 @@ class TriggersTest {
 
     @Test
     void aReCreatedEntityStartsFromNothingAgain() {
-        var life = Life.with("{'stock':12}");
-        life.tell(Life.delete());
+        var life = EntityFixture.with("{'stock':12}");
+        life.tell(EntityFixture.delete());
         var before = life.state;
-        life.tell(Life.create("{'stock':12}"));
+        life.tell(EntityFixture.create("{'stock':12}"));
 
         assertThat(caused(Warehouse.model(Watching.class), "Item", life, before))
                 .containsExactly("Item.created/i1/3", "Item.stock.reaches(10)/i1/3 pending");
@@ -190,7 +190,7 @@ class TriggersTest {
 
     @Test
     void aCausedMessageTellsTheEntityAfterTheWriteAndHowDeepItIs() {
-        var life = Life.with("{'stock':12}");
+        var life = EntityFixture.with("{'stock':12}");
         var message = Triggers.caused(
                         Warehouse.model(Watching.class),
                         Warehouse.ITEM,

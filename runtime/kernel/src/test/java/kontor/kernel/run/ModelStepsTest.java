@@ -156,7 +156,7 @@ class ModelStepsTest {
         host.items.put("i1", Warehouse.item("{'name':'" + name + "'}"));
         host.connectorAnswers = Warehouse.json("{'embedding':[0.6,-0.8]}");
         host.storeAnswers.put("embed", CompletableFuture.completedFuture(null));
-        return host.attempt(() -> seen.add(Json.text(((KernelRun) Run.current()).keepMeaning(SEARCHABLE, "i1"))));
+        return host.attempt(() -> seen.add(Json.text(((KernelRun) Run.current()).storeEmbedding(SEARCHABLE, "i1"))));
     }
 
     @Test

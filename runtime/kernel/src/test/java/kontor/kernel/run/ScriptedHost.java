@@ -37,7 +37,7 @@ final class ScriptedHost implements RunHost {
     static final Instant BEGAN = Instant.parse("2026-11-01T10:00:00Z");
 
     /** Unwinds a try that is over; the real host abandons the thread. */
-    private static final class Over extends Error {
+    private static final class AttemptEnded extends Error {
         private static final long serialVersionUID = 1L;
     }
 
@@ -125,7 +125,7 @@ final class ScriptedHost implements RunHost {
         var rule = new RuleModel("Shop.quote", "Shop", listens, options, "1", given -> true, all);
         try {
             KernelRun.execute(new Ticket(run, message, List.copyOf(kept.values()), true), rule, this);
-        } catch (Over e) {
+        } catch (AttemptEnded e) {
             return List.copyOf(lines);
         }
         throw new AssertionError("a try neither ended nor was suspended");
@@ -243,7 +243,7 @@ final class ScriptedHost implements RunHost {
         lines.add("record " + keep(progress));
         if (dieAfterRecord) {
             over();
-            throw new Over();
+            throw new AttemptEnded();
         }
     }
 
@@ -252,7 +252,7 @@ final class ScriptedHost implements RunHost {
         over();
         suspension = reason;
         lines.add("suspend " + keep(progress));
-        throw new Over();
+        throw new AttemptEnded();
     }
 
     @Override
@@ -260,13 +260,13 @@ final class ScriptedHost implements RunHost {
         over();
         this.end = end;
         lines.add("finish " + keep(progress));
-        throw new Over();
+        throw new AttemptEnded();
     }
 
     // Unwinding meets the kernel's own handler of what bodies throw, which finishes once more.
     private void over() {
         if (over) {
-            throw new Over();
+            throw new AttemptEnded();
         }
         over = true;
     }

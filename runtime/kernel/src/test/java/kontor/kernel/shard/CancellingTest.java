@@ -31,18 +31,18 @@ class CancellingTest {
     private static final Model MODEL = Warehouse.model(Shop.class);
 
     /** One shard, so that the pages of an each come back to it. */
-    private final Front front = new Front(new Settings(0, 1, 9, 3, 2), MODEL, ShardSnapshot.empty(0));
+    private final ShardFixture fixture = new ShardFixture(new Settings(0, 1, 9, 3, 2), MODEL, ShardSnapshot.empty(0));
 
     private String run() {
-        front.submit(Front.seen("m1", "i1"));
-        return front.runIds().getFirst();
+        fixture.submit(ShardFixture.seen("m1", "i1"));
+        return fixture.runIds().getFirst();
     }
 
     private void operate(String run, Operation operation) {
-        front.tell(new ShardCommand.Operate(front.active(run), operation, "ada", "waiter"));
+        fixture.tell(new ShardCommand.Operate(fixture.active(run), operation, "ada", "waiter"));
     }
 
-    private static Front after(ActiveRun run) {
+    private static ShardFixture after(ActiveRun run) {
         var none = ShardSnapshot.empty(0);
         var snapshot = new ShardSnapshot(
                 0,
@@ -57,19 +57,19 @@ class CancellingTest {
                 none.schedules(),
                 none.waiting(),
                 none.pages());
-        return new Front(new Settings(0, 1, 9, 3, 2), MODEL, snapshot);
+        return new ShardFixture(new Settings(0, 1, 9, 3, 2), MODEL, snapshot);
     }
 
     @Test
     void aRunAtWorkIsCancelledAlthoughTheNodeDiesBeforeItsNextStep() {
         var run = run();
         operate(run, Operation.CANCEL);
-        assertThat(front.effects(Effect.Operated.class)).singleElement();
-        assertThat(front.run(run).operations())
+        assertThat(fixture.effects(Effect.Operated.class)).singleElement();
+        assertThat(fixture.run(run).operations())
                 .as("durable before the answer")
-                .containsExactly(new OperationRecord(Operation.CANCEL, "ada", front.now));
+                .containsExactly(new OperationRecord(Operation.CANCEL, "ada", fixture.now));
 
-        var then = after(front.active(run));
+        var then = after(fixture.active(run));
         assertThat(then.state(run)).isEqualTo(RunState.CANCELLED);
         assertThat(then.effects(Effect.Start.class)).isEmpty();
     }
@@ -77,53 +77,54 @@ class CancellingTest {
     @Test
     void aFailedRunIsDismissedAndItsErrorStays() {
         var run = run();
-        front.finish(run, new End.Stopped("KON-5104", "too many steps"));
+        fixture.finish(run, new End.Stopped("KON-5104", "too many steps"));
         operate(run, Operation.CANCEL);
-        assertThat(front.effects(Effect.Operated.class))
+        assertThat(fixture.effects(Effect.Operated.class))
                 .containsExactly(new Effect.Operated("waiter", RunState.CANCELLED, null));
-        assertThat(front.run(run))
+        assertThat(fixture.run(run))
                 .extracting(RunRecord::state, RunRecord::error)
                 .containsExactly(RunState.CANCELLED, new Refused("KON-5104", "too many steps"));
         operate(run, Operation.RETRY);
-        assertThat(front.state(run)).isEqualTo(RunState.CANCELLED);
+        assertThat(fixture.state(run)).isEqualTo(RunState.CANCELLED);
     }
 
     private String parent() {
         var parent = run();
-        front.suspend(parent, new Suspension.Each(0, "Item", Json.object()), Front.open(0, "each", "Item"));
-        front.tell(new ShardCommand.PageRead(front.active(parent), 0, List.of("a", "b", "c")));
-        assertThat(front.runIds()).hasSize(4);
+        fixture.suspend(parent, new Suspension.Each(0, "Item", Json.object()), ShardFixture.open(0, "each", "Item"));
+        fixture.tell(new ShardCommand.PageRead(fixture.active(parent), 0, List.of("a", "b", "c")));
+        assertThat(fixture.runIds()).hasSize(4);
         return parent;
     }
 
     @Test
     void theRowsOfACancelledEachAreCancelledWhereverTheyAre() {
         var parent = parent();
-        var rows = front.runIds().subList(1, 4);
-        front.finish(rows.get(0), new End.Returned(Json.of(null)));
-        front.suspend(rows.get(1), new Suspension.Sleep(front.now.plusSeconds(60)), Front.open(1, "sleep", null));
+        var rows = fixture.runIds().subList(1, 4);
+        fixture.finish(rows.get(0), new End.Returned(Json.of(null)));
+        fixture.suspend(
+                rows.get(1), new Suspension.Sleep(fixture.now.plusSeconds(60)), ShardFixture.open(1, "sleep", null));
 
         operate(parent, Operation.CANCEL);
-        assertThat(front.state(parent)).isEqualTo(RunState.CANCELLED);
-        assertThat(front.events(ShardEvent.Cancelling.class))
+        assertThat(fixture.state(parent)).isEqualTo(RunState.CANCELLED);
+        assertThat(fixture.events(ShardEvent.Cancelling.class))
                 .as("a row that is not in memory is cancelled even after a crash")
                 .extracting(ShardEvent.Cancelling::run)
                 .containsExactly(rows.get(0), rows.get(1));
-        front.tell(new ShardCommand.Loaded(front.active(rows.get(0))));
-        front.tell(new ShardCommand.Loaded(front.active(rows.get(1))));
-        front.tell(new ShardCommand.Record(rows.get(2), front.token(rows.get(2)), Front.NOTHING));
+        fixture.tell(new ShardCommand.Loaded(fixture.active(rows.get(0))));
+        fixture.tell(new ShardCommand.Loaded(fixture.active(rows.get(1))));
+        fixture.tell(new ShardCommand.Record(rows.get(2), fixture.token(rows.get(2)), ShardFixture.NOTHING));
 
         assertThat(rows)
-                .extracting(front::state)
+                .extracting(fixture::state)
                 .containsExactly(RunState.COMPLETED, RunState.CANCELLED, RunState.CANCELLED);
     }
 
     @Test
     void whenPagesAreOnOtherShardsTheyAreToldOfTheCancellation() {
-        var apart = new Front(MODEL, 0);
-        apart.submit(Front.seen("m2", "i1"));
+        var apart = new ShardFixture(MODEL, 0);
+        apart.submit(ShardFixture.seen("m2", "i1"));
         var parent = apart.runIds().getFirst();
-        apart.suspend(parent, new Suspension.Each(0, "Item", Json.object()), Front.open(0, "each", "Item"));
+        apart.suspend(parent, new Suspension.Each(0, "Item", Json.object()), ShardFixture.open(0, "each", "Item"));
         apart.tell(new ShardCommand.PageRead(apart.active(parent), 0, List.of("a", "b", "c")));
         apart.tell(new ShardCommand.Operate(apart.active(parent), Operation.CANCEL, "ada", "waiter"));
         assertThat(apart.events(ShardEvent.Posted.class))
@@ -134,16 +135,16 @@ class CancellingTest {
     @Test
     void aRunWhoseRowsFailedTellsWhichOnes() {
         var parent = parent();
-        var rows = front.runIds().subList(1, 4);
-        front.finish(rows.get(0), new End.Returned(Json.of(null)));
-        front.finish(rows.get(1), new End.Stopped("KON-2500", "no"));
-        front.finish(rows.get(2), new End.Returned(Json.of(null)));
-        front.tell(new ShardCommand.PageRead(front.active(parent), 0, List.of()));
-        front.tell(new ShardCommand.Loaded(front.active(parent)));
-        front.finish(parent, new End.Returned(Json.of(null)));
+        var rows = fixture.runIds().subList(1, 4);
+        fixture.finish(rows.get(0), new End.Returned(Json.of(null)));
+        fixture.finish(rows.get(1), new End.Stopped("KON-2500", "no"));
+        fixture.finish(rows.get(2), new End.Returned(Json.of(null)));
+        fixture.tell(new ShardCommand.PageRead(fixture.active(parent), 0, List.of()));
+        fixture.tell(new ShardCommand.Loaded(fixture.active(parent)));
+        fixture.finish(parent, new End.Returned(Json.of(null)));
 
-        assertThat(front.state(parent)).isEqualTo(RunState.FAILED);
-        assertThat(front.run(parent).error()).isNotNull().satisfies(error -> {
+        assertThat(fixture.state(parent)).isEqualTo(RunState.FAILED);
+        assertThat(fixture.run(parent).error()).isNotNull().satisfies(error -> {
             assertThat(error.code()).isEqualTo("KON-5150");
             assertThat(error.detail()).contains("1 of 3 rows", "'b' with KON-2500 in run " + rows.get(1));
         });

@@ -29,34 +29,34 @@ class EachTest {
         final Rule sweep = on($.Item.seen, seen -> {}).retry(Retry.never());
     }
 
-    private final Front front = new Front(Warehouse.model(Shop.class), 0);
+    private final ShardFixture fixture = new ShardFixture(Warehouse.model(Shop.class), 0);
 
     // --- the shard that has the each
 
     private String opened() {
-        front.submit(Front.seen("m1", "i1"));
-        var run = front.runIds().getFirst();
-        front.suspend(run, new Suspension.Each(0, "Item", Json.object()), Front.open(0, "each", "Item"));
+        fixture.submit(ShardFixture.seen("m1", "i1"));
+        var run = fixture.runIds().getFirst();
+        fixture.suspend(run, new Suspension.Each(0, "Item", Json.object()), ShardFixture.open(0, "each", "Item"));
         return run;
     }
 
     private List<Effect.ReadPage> reads() {
-        return front.effects(Effect.ReadPage.class).toList();
+        return fixture.effects(Effect.ReadPage.class).toList();
     }
 
     /** The next rows have been read: so many, of three that were asked for. */
     private void read(String run, int rows) {
         var ids = IntStream.range(0, rows).mapToObj(i -> "row" + i).toList();
-        front.tell(new ShardCommand.PageRead(front.active(run), 0, ids));
+        fixture.tell(new ShardCommand.PageRead(fixture.active(run), 0, ids));
     }
 
     private void done(String run, int page, int completed, int failed) {
         var envelope = new Envelope.PageDone(run, 0, page, completed, failed);
-        front.tell(new ShardCommand.Deliver(10 + page, List.of(new Outgoing(0, 1, envelope))));
+        fixture.tell(new ShardCommand.Deliver(10 + page, List.of(new Outgoing(0, 1, envelope))));
     }
 
     private List<String> answers() {
-        return front.events(ShardEvent.Answered.class)
+        return fixture.events(ShardEvent.Answered.class)
                 .map(answered -> answered.outcome() instanceof Outcome.Done(var value) ? Json.text(value) : "refused")
                 .toList();
     }
@@ -84,13 +84,13 @@ class EachTest {
         read(run, 3);
         read(run, 1);
         done(run, 1, 1, 0);
-        assertThat(front.events(ShardEvent.Answered.class)).isEmpty();
+        assertThat(fixture.events(ShardEvent.Answered.class)).isEmpty();
         assertThat(reads()).isEmpty();
         done(run, 0, 2, 1);
 
         assertThat(answers()).containsExactly("{\"completed\":3,\"failed\":1}");
-        front.tell(new ShardCommand.Loaded(front.active(run)));
-        assertThat(front.started()).containsExactly("m1");
+        fixture.tell(new ShardCommand.Loaded(fixture.active(run)));
+        assertThat(fixture.started()).containsExactly("m1");
     }
 
     @Test
@@ -108,46 +108,48 @@ class EachTest {
         read(run, 3);
         done(run, 0, 3, 0);
         var envelope = new Envelope.PageDone(run, 0, 0, 3, 0);
-        front.tell(new ShardCommand.Deliver(40, List.of(new Outgoing(0, 1, envelope))));
+        fixture.tell(new ShardCommand.Deliver(40, List.of(new Outgoing(0, 1, envelope))));
 
-        assertThat(front.events(ShardEvent.EachMoved.class)).isEmpty();
+        assertThat(fixture.events(ShardEvent.EachMoved.class)).isEmpty();
     }
 
     @Test
     void aCancelledRunHandsOutNoMorePages() {
         var run = opened();
-        front.tell(new ShardCommand.Operate(front.active(run), kontor.kernel.port.Gateway.Operation.CANCEL, "waiter"));
-        assertThat(front.events(ShardEvent.EachMoved.class))
+        fixture.tell(
+                new ShardCommand.Operate(fixture.active(run), kontor.kernel.port.Gateway.Operation.CANCEL, "waiter"));
+        assertThat(fixture.events(ShardEvent.EachMoved.class))
                 .singleElement()
                 .satisfies(moved -> assertThat(moved.state()).isNull());
 
         read(run, 3);
-        assertThat(front.last.events()).isEmpty();
+        assertThat(fixture.last.events()).isEmpty();
         assertThat(reads()).isEmpty();
     }
 
     // --- a shard that has a page
 
     private void page(String... rows) {
-        var parent = Front.seen("m1", "i1");
-        var page = new EachPage("r0", 5, 0, 7, "Shop.sweep", parent, List.of(), Front.START, null, null, List.of(rows));
+        var parent = ShardFixture.seen("m1", "i1");
+        var page = new EachPage(
+                "r0", 5, 0, 7, "Shop.sweep", parent, List.of(), ShardFixture.START, null, null, List.of(rows));
         var message = new Message(
                 "r0.0.7",
                 Message.RUNS,
                 EachPage.TYPE,
                 "r0.0.7",
-                Front.START,
-                Front.START,
+                ShardFixture.START,
+                ShardFixture.START,
                 Wire.tree(page),
                 "h",
                 null,
                 1,
                 null);
-        front.tell(new ShardCommand.Deliver(5, List.of(new Outgoing(0, 1, new Envelope.Sent(message)))));
+        fixture.tell(new ShardCommand.Deliver(5, List.of(new Outgoing(0, 1, new Envelope.Sent(message)))));
     }
 
     private List<Envelope> posted() {
-        return front.events(ShardEvent.Posted.class)
+        return fixture.events(ShardEvent.Posted.class)
                 .<Envelope>map(ShardEvent.Posted::envelope)
                 .toList();
     }
@@ -156,9 +158,9 @@ class EachTest {
     void everyRowOfAPageIsARunOfItsOwnAndAllBeginAtOnce() {
         page("a", "b", "c");
 
-        assertThat(front.runs.values()).extracting(RunRecord::row).containsExactly("a", "b", "c");
-        assertThat(front.effects(Effect.Start.class)).hasSize(3);
-        assertThat(front.effects(Effect.Announce.class))
+        assertThat(fixture.runs.values()).extracting(RunRecord::row).containsExactly("a", "b", "c");
+        assertThat(fixture.effects(Effect.Start.class)).hasSize(3);
+        assertThat(fixture.effects(Effect.Announce.class))
                 .as("a page is nobody else's business")
                 .isEmpty();
     }
@@ -166,12 +168,12 @@ class EachTest {
     @Test
     void aPageIsReportedOnceAllItsRowsHaveEndedWithHowManyFailed() {
         page("a", "b", "c");
-        front.finish(front.runIds().get(0), new End.Returned(Json.of(null)));
-        front.finish(front.runIds().get(1), new End.Threw("KON-5001", "oh"));
+        fixture.finish(fixture.runIds().get(0), new End.Returned(Json.of(null)));
+        fixture.finish(fixture.runIds().get(1), new End.Threw("KON-5001", "oh"));
         assertThat(posted()).isEmpty();
-        assertThat(front.state(front.runIds().get(1))).isEqualTo(RunState.FAILED);
+        assertThat(fixture.state(fixture.runIds().get(1))).isEqualTo(RunState.FAILED);
 
-        front.finish(front.runIds().get(2), new End.Returned(Json.of(null)));
+        fixture.finish(fixture.runIds().get(2), new End.Returned(Json.of(null)));
         assertThat(posted())
                 .containsExactly(new Envelope.PageDone(
                         "r0",
@@ -179,16 +181,16 @@ class EachTest {
                         7,
                         2,
                         1,
-                        List.of(new RowFailure("b", front.runIds().get(1), "KON-5001"))));
+                        List.of(new RowFailure("b", fixture.runIds().get(1), "KON-5001"))));
     }
 
     @Test
     void aPageThatIsTakenUpAfterACrashKnowsWhatWasDone() {
         page("a", "b");
-        var message = front.active(front.runIds().getFirst()).message();
-        var rest = front.active(front.runIds().getLast());
+        var message = fixture.active(fixture.runIds().getFirst()).message();
+        var rest = fixture.active(fixture.runIds().getLast());
         var none = ShardSnapshot.empty(0);
-        var after = new Front(
+        var after = new ShardFixture(
                 new ShardMachine.Settings(0, 8, 5, 3, 2),
                 Warehouse.model(Shop.class),
                 new ShardSnapshot(

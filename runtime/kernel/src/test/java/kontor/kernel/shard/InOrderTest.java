@@ -30,35 +30,35 @@ class InOrderTest {
     private static final End THREW = new End.Threw("KON-5002", "503");
     private static final End DONE = new End.Returned(Json.of(null));
 
-    private Front front = new Front(MODEL, 0);
+    private ShardFixture fixture = new ShardFixture(MODEL, 0);
 
     private String run(int number) {
-        return front.runIds().get(number);
+        return fixture.runIds().get(number);
     }
 
     private void twoOfOneSubject() {
-        front.submit(Front.seen("m1", "i1"), Front.seen("m2", "i1"), Front.seen("m3", "i2"));
-        assertThat(front.started()).containsExactly("m1", "m3");
-        front.finish(run(0), THREW);
-        assertThat(front.state(run(0))).isEqualTo(RunState.RETRYING);
-        assertThat(front.started()).isEmpty();
+        fixture.submit(ShardFixture.seen("m1", "i1"), ShardFixture.seen("m2", "i1"), ShardFixture.seen("m3", "i2"));
+        assertThat(fixture.started()).containsExactly("m1", "m3");
+        fixture.finish(run(0), THREW);
+        assertThat(fixture.state(run(0))).isEqualTo(RunState.RETRYING);
+        assertThat(fixture.started()).isEmpty();
     }
 
     @Test
     void othersOfItsSubjectWaitUntilARunThatIsTriedAgainHasEnded() {
         twoOfOneSubject();
-        front.wake(run(0), Duration.ofMinutes(30));
-        assertThat(front.started()).containsExactly("m1");
-        front.finish(run(0), DONE);
-        assertThat(front.started()).containsExactly("m2");
+        fixture.wake(run(0), Duration.ofMinutes(30));
+        assertThat(fixture.started()).containsExactly("m1");
+        fixture.finish(run(0), DONE);
+        assertThat(fixture.started()).containsExactly("m2");
     }
 
     @Test
     void theTurnIsKeptOverACrash() {
         twoOfOneSubject();
-        var active = List.of(front.active(run(0)), front.active(run(1)));
+        var active = List.of(fixture.active(run(0)), fixture.active(run(1)));
         var none = ShardSnapshot.empty(0);
-        front = new Front(
+        fixture = new ShardFixture(
                 new Settings(0, 8, 5, 3, 2),
                 MODEL,
                 new ShardSnapshot(
@@ -74,18 +74,18 @@ class InOrderTest {
                         none.schedules(),
                         none.waiting(),
                         none.pages()));
-        assertThat(front.started()).isEmpty();
-        front.wake(run(0), Duration.ofMinutes(30));
-        assertThat(front.started()).containsExactly("m1");
-        front.finish(run(0), DONE);
-        assertThat(front.started()).containsExactly("m2");
+        assertThat(fixture.started()).isEmpty();
+        fixture.wake(run(0), Duration.ofMinutes(30));
+        assertThat(fixture.started()).containsExactly("m1");
+        fixture.finish(run(0), DONE);
+        assertThat(fixture.started()).containsExactly("m2");
     }
 
     @Test
     void theNextOneBeginsWhenTheOneThatIsTriedAgainIsCancelled() {
         twoOfOneSubject();
-        front.tell(new ShardCommand.Operate(front.active(run(0)), Operation.CANCEL, "waiter"));
-        assertThat(front.state(run(0))).isEqualTo(RunState.CANCELLED);
-        assertThat(front.started()).containsExactly("m2");
+        fixture.tell(new ShardCommand.Operate(fixture.active(run(0)), Operation.CANCEL, "waiter"));
+        assertThat(fixture.state(run(0))).isEqualTo(RunState.CANCELLED);
+        assertThat(fixture.started()).containsExactly("m2");
     }
 }

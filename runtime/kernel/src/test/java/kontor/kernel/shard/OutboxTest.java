@@ -38,7 +38,8 @@ class OutboxTest {
     private static final String HERE = itemOn(0);
     private static final String THERE = itemOn(1);
 
-    private final Front front = new Front(new Settings(0, 8, 1_000, 3, 2), MODEL, ShardSnapshot.empty(0));
+    private final ShardFixture fixture =
+            new ShardFixture(new Settings(0, 8, 1_000, 3, 2), MODEL, ShardSnapshot.empty(0));
 
     private static String itemOn(int shard) {
         return IntStream.iterate(0, i -> i + 1)
@@ -55,7 +56,7 @@ class OutboxTest {
     }
 
     private static Message sent(String id, String item) {
-        var seen = Front.seen(id, item);
+        var seen = ShardFixture.seen(id, item);
         return new Message(
                 id,
                 Message.RUNS,
@@ -71,16 +72,19 @@ class OutboxTest {
     }
 
     private long deliver(long... sequences) {
-        front.tell(new ShardCommand.Deliver(
+        fixture.tell(new ShardCommand.Deliver(
                 5, Arrays.stream(sequences).mapToObj(OutboxTest::envelope).toList()));
-        return front.effects(Effect.Acknowledge.class).findFirst().orElseThrow().sequence();
+        return fixture.effects(Effect.Acknowledge.class)
+                .findFirst()
+                .orElseThrow()
+                .sequence();
     }
 
     @Test
     void envelopesAreTakenInOrderAndAcknowledgedUpToTheLast() {
         assertThat(deliver(1, 2, 3)).isEqualTo(3);
-        assertThat(front.started()).containsExactly("s1", "s2", "s3");
-        assertThat(front.events(ShardEvent.Taken.class)).containsExactly(new ShardEvent.Taken(5, 3));
+        assertThat(fixture.started()).containsExactly("s1", "s2", "s3");
+        assertThat(fixture.events(ShardEvent.Taken.class)).containsExactly(new ShardEvent.Taken(5, 3));
     }
 
     @Test
@@ -88,10 +92,10 @@ class OutboxTest {
         deliver(1, 2);
 
         assertThat(deliver(1, 2)).isEqualTo(2);
-        assertThat(front.started()).isEmpty();
-        assertThat(front.last.events()).isEmpty();
+        assertThat(fixture.started()).isEmpty();
+        assertThat(fixture.last.events()).isEmpty();
         assertThat(deliver(2, 3)).isEqualTo(3);
-        assertThat(front.started()).containsExactly("s3");
+        assertThat(fixture.started()).containsExactly("s3");
     }
 
     @Test
@@ -99,16 +103,16 @@ class OutboxTest {
         deliver(1);
 
         assertThat(deliver(3, 4)).isEqualTo(1);
-        assertThat(front.started()).isEmpty();
+        assertThat(fixture.started()).isEmpty();
         assertThat(deliver(2, 3, 4)).isEqualTo(4);
-        assertThat(front.started()).containsExactly("s2", "s3", "s4");
+        assertThat(fixture.started()).containsExactly("s2", "s3", "s4");
     }
 
     @Test
     void eachShardHasAWatermarkOfItsOwnThatOutlivesACrash() {
         deliver(1, 2);
         var none = ShardSnapshot.empty(0);
-        var after = new Front(
+        var after = new ShardFixture(
                 new Settings(0, 8, 1_000, 3, 2),
                 MODEL,
                 new ShardSnapshot(
@@ -142,7 +146,7 @@ class OutboxTest {
             mark = deliver(IntStream.range(0, random.nextInt(1, 6))
                     .mapToLong(n -> from + n)
                     .toArray());
-            taken.addAll(front.started());
+            taken.addAll(fixture.started());
         }
         var inOrder =
                 IntStream.rangeClosed(1, (int) mark).mapToObj(n -> "s" + n).toList();
@@ -152,16 +156,16 @@ class OutboxTest {
     // --- sending
 
     private void send(String item, @Nullable Instant due, String... ids) {
-        front.submit(Front.seen("m" + front.runs.size(), HERE));
-        var run = front.runIds().getLast();
+        fixture.submit(ShardFixture.seen("m" + fixture.runs.size(), HERE));
+        var run = fixture.runIds().getLast();
         var sends = Arrays.stream(ids)
                 .map(id -> new RunHost.Outgoing(sent(id, item), false, due))
                 .toList();
-        front.tell(new ShardCommand.Record(run, front.token(run), new Progress(List.of(), sends)));
+        fixture.tell(new ShardCommand.Record(run, fixture.token(run), new Progress(List.of(), sends)));
     }
 
     private List<Long> posted() {
-        return front.effects(Effect.Post.class)
+        return fixture.effects(Effect.Post.class)
                 .flatMap(post -> post.envelopes().stream())
                 .map(Outgoing::sequence)
                 .toList();
@@ -171,36 +175,36 @@ class OutboxTest {
     void whatIsForThisShardIsAcceptedInTheSameRecord() {
         send(HERE, null, "s1");
 
-        assertThat(front.events(ShardEvent.Accepted.class)).hasSize(1);
-        assertThat(front.started()).containsExactly("s1");
-        assertThat(front.machine.outgoing()).isZero();
+        assertThat(fixture.events(ShardEvent.Accepted.class)).hasSize(1);
+        assertThat(fixture.started()).containsExactly("s1");
+        assertThat(fixture.machine.outgoing()).isZero();
     }
 
     @Test
     void whatIsForAnotherShardWaitsInTheOutboxUntilItIsAcknowledged() {
         send(THERE, null, "s1", "s2");
-        assertThat(front.events(ShardEvent.Posted.class))
+        assertThat(fixture.events(ShardEvent.Posted.class))
                 .extracting(ShardEvent.Posted::sequence)
                 .containsExactly(1L, 2L);
         assertThat(posted()).containsExactly(1L, 2L);
 
-        front.tell(new ShardCommand.Acknowledged(1, 1));
-        assertThat(front.machine.outgoing()).isEqualTo(1);
-        front.tell(new ShardCommand.Acknowledged(1, 2));
-        assertThat(front.machine.outgoing()).isZero();
+        fixture.tell(new ShardCommand.Acknowledged(1, 1));
+        assertThat(fixture.machine.outgoing()).isEqualTo(1);
+        fixture.tell(new ShardCommand.Acknowledged(1, 2));
+        assertThat(fixture.machine.outgoing()).isZero();
     }
 
     @Test
     void whatStandsUnacknowledgedOverTwoNudgesIsSentAgainFromTheOldest() {
         send(THERE, null, "s1", "s2");
-        front.tell(new ShardCommand.Nudge());
+        fixture.tell(new ShardCommand.Nudge());
         assertThat(posted()).as("it may be on its way").isEmpty();
-        front.tell(new ShardCommand.Nudge());
+        fixture.tell(new ShardCommand.Nudge());
         assertThat(posted()).containsExactly(1L, 2L);
 
-        front.tell(new ShardCommand.Acknowledged(1, 1));
-        front.tell(new ShardCommand.Nudge());
-        front.tell(new ShardCommand.Nudge());
+        fixture.tell(new ShardCommand.Acknowledged(1, 1));
+        fixture.tell(new ShardCommand.Nudge());
+        fixture.tell(new ShardCommand.Nudge());
         assertThat(posted()).containsExactly(2L);
     }
 
@@ -209,25 +213,25 @@ class OutboxTest {
         send(THERE, null, IntStream.rangeClosed(1, 300).mapToObj(n -> "s" + n).toArray(String[]::new));
         assertThat(posted()).hasSize(Outbox.WINDOW).startsWith(1L).endsWith(256L);
 
-        front.tell(new ShardCommand.Acknowledged(1, 100));
+        fixture.tell(new ShardCommand.Acknowledged(1, 100));
         assertThat(posted()).hasSize(44).startsWith(257L).endsWith(300L);
     }
 
     @Test
     void deliveryIsPutDownWithTheNextRecordOrNudge() {
         send(THERE, null, "s1");
-        front.tell(new ShardCommand.Acknowledged(1, 1));
-        assertThat(front.last.events()).isEmpty();
+        fixture.tell(new ShardCommand.Acknowledged(1, 1));
+        assertThat(fixture.last.events()).isEmpty();
 
-        front.tell(new ShardCommand.Nudge());
-        assertThat(front.events(ShardEvent.Delivered.class)).containsExactly(new ShardEvent.Delivered(1, 1));
+        fixture.tell(new ShardCommand.Nudge());
+        assertThat(fixture.events(ShardEvent.Delivered.class)).containsExactly(new ShardEvent.Delivered(1, 1));
     }
 
     @Test
     void theOutboxIsSentAgainAfterACrashAndGoesOnCounting() {
         var none = ShardSnapshot.empty(0);
         var waiting = new Outgoing(1, 7, new Envelope.Sent(sent("s7", THERE)));
-        var after = new Front(
+        var after = new ShardFixture(
                 new Settings(0, 8, 1_000, 3, 2),
                 MODEL,
                 new ShardSnapshot(
@@ -245,7 +249,7 @@ class OutboxTest {
                         none.pages()));
 
         assertThat(after.effects(Effect.Post.class)).containsExactly(new Effect.Post(1, List.of(waiting)));
-        after.submit(Front.seen("m1", HERE));
+        after.submit(ShardFixture.seen("m1", HERE));
         var run = after.runIds().getFirst();
         var more = new RunHost.Outgoing(sent("s8", THERE), false, null);
         after.tell(new ShardCommand.Record(run, after.token(run), new Progress(List.of(), List.of(more))));
@@ -256,16 +260,16 @@ class OutboxTest {
 
     @Test
     void whatIsToBeSentLaterIsSentWhenItsTimeHasCome() {
-        var due = Front.START.plus(Duration.ofHours(1));
+        var due = ShardFixture.START.plus(Duration.ofHours(1));
         send(THERE, due, "s1");
         assertThat(posted()).isEmpty();
-        assertThat(front.effects(Effect.Timer.class))
+        assertThat(fixture.effects(Effect.Timer.class))
                 .extracting(timer -> timer.due().at())
                 .containsExactly(due);
 
-        front.now = due;
-        front.tell(new ShardCommand.Woken(new Due(due, null, sent("s1", THERE))));
-        assertThat(front.events(ShardEvent.Undelayed.class)).containsExactly(new ShardEvent.Undelayed("s1"));
+        fixture.now = due;
+        fixture.tell(new ShardCommand.Woken(new Due(due, null, sent("s1", THERE))));
+        assertThat(fixture.events(ShardEvent.Undelayed.class)).containsExactly(new ShardEvent.Undelayed("s1"));
         assertThat(posted()).containsExactly(1L);
     }
 
@@ -276,14 +280,14 @@ class OutboxTest {
                 Message.RUNS,
                 "Item.quote",
                 HERE,
-                Front.START,
-                Front.START,
+                ShardFixture.START,
+                ShardFixture.START,
                 Json.object(),
                 "h",
                 null,
                 1,
                 new Message.ReplyTo(3, "r9", 4, List.of()));
-        var quoting = new Front(Warehouse.model(Quoting.class), 0);
+        var quoting = new ShardFixture(Warehouse.model(Quoting.class), 0);
         quoting.tell(new ShardCommand.Deliver(3, List.of(new Outgoing(0, 1, new Envelope.Sent(asked)))));
         var run = quoting.runIds().getFirst();
 

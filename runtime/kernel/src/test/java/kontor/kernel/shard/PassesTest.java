@@ -36,24 +36,25 @@ class PassesTest {
                 Warehouse.model(One.Shop.class),
                 ShardSnapshot.empty(0),
                 () -> 0);
-        var messages = List.of(Desk.seen("m1", "i1"), Desk.seen("m2", "i2"), Desk.seen("m3", "i3"));
-        machine.handle(new ShardCommand.Submit(messages, false, "waiter"), Desk.AT, new Out());
+        var messages =
+                List.of(ShardHarness.seen("m1", "i1"), ShardHarness.seen("m2", "i2"), ShardHarness.seen("m3", "i3"));
+        machine.handle(new ShardCommand.Submit(messages, false, "waiter"), ShardHarness.AT, new Out());
         assertThat(machine.queued()).isEqualTo(Map.of("Shop.sync", 2L));
 
         var out = new Out();
-        machine.deploy(Warehouse.model(Two.Shop.class), Desk.AT, out);
+        machine.deploy(Warehouse.model(Two.Shop.class), ShardHarness.AT, out);
         assertThat(machine.queued()).isEqualTo(Map.of("Shop.sync", 1L));
         assertThat(out.effects()).filteredOn(Effect.Load.class::isInstance).hasSize(1);
     }
 
     @Test
     void aBatchThatReachesACancelledRunSendsItsOtherRunsBackToTheGate() {
-        var desk = Desk.of(Warehouse.EMPTY, 2);
+        var harness = ShardHarness.of(Warehouse.EMPTY, 2);
         var batch = List.of(new Member("cancelled", 0, "/events", "m1"), new Member("other", 1, "/events", "m2"));
         var admit =
                 new Envelope.Flow(new GateSignal.Admit(new GateId("Shop.sync", GateId.TURN, ""), "cancelled", batch));
-        desk.tell(new ShardCommand.Deliver(1, List.of(new ShardSnapshot.Outgoing(0, 1, admit))));
-        assertThat(desk.events(ShardEvent.Posted.class))
+        harness.tell(new ShardCommand.Deliver(1, List.of(new ShardSnapshot.Outgoing(0, 1, admit))));
+        assertThat(harness.events(ShardEvent.Posted.class))
                 .containsExactly(new ShardEvent.Posted(1, 1, new Envelope.Flow(new GateSignal.Requeue("other"))));
     }
 }

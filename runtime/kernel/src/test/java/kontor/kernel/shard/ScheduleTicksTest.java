@@ -42,53 +42,53 @@ class ScheduleTicksTest {
     }
 
     /** A shard that is taken up again at 10:30, when this rule had last ticked at 07:00. */
-    private static Desk afterAGap(String rule) {
+    private static ShardHarness afterAGap(String rule) {
         var state = new ScheduleState("Clock." + rule, at("07:00"), false, null);
-        return new Desk(MODEL, 1, Desk.with(state), at("10:30"));
+        return new ShardHarness(MODEL, 1, ShardHarness.with(state), at("10:30"));
     }
 
-    private static void due(Desk desk, String rule, String time) {
-        desk.now = at(time);
-        desk.tell(new ShardCommand.TickDue("Clock." + rule));
+    private static void due(ShardHarness harness, String rule, String time) {
+        harness.now = at(time);
+        harness.tell(new ShardCommand.TickDue("Clock." + rule));
     }
 
-    private static void pause(Desk desk, String rule, boolean paused, String time) {
-        desk.now = at(time);
-        desk.tell(new ShardCommand.Pause("Clock." + rule, paused, "waiter"));
+    private static void pause(ShardHarness harness, String rule, boolean paused, String time) {
+        harness.now = at(time);
+        harness.tell(new ShardCommand.Pause("Clock." + rule, paused, "waiter"));
     }
 
     /** The ticks that were run, in order. */
-    private static List<String> ticks(Desk desk) {
-        return desk.runs().stream()
-                .map(desk::record)
+    private static List<String> ticks(ShardHarness harness) {
+        return harness.runs().stream()
+                .map(harness::record)
                 .map(RunRecord::message)
                 .map(id -> id.substring(id.indexOf('T') + 1, id.length() - 4))
                 .toList();
     }
 
-    private static void returns(Desk desk) {
-        desk.returns(desk.runs().getLast());
+    private static void returns(ShardHarness harness) {
+        harness.returns(harness.runs().getLast());
     }
 
     @Test
     void afterAGapTheLatestTickIsRun() {
-        var desk = afterAGap("latest");
+        var harness = afterAGap("latest");
 
-        assertThat(ticks(desk)).containsExactly("10:00");
-        assertThat(desk.effects(Effect.TickTimer.class)).contains(new Effect.TickTimer("Clock.latest", at("11:00")));
+        assertThat(ticks(harness)).containsExactly("10:00");
+        assertThat(harness.effects(Effect.TickTimer.class)).contains(new Effect.TickTimer("Clock.latest", at("11:00")));
     }
 
     @Test
     void afterAGapAllTicksAreRunOneAfterTheOther() {
-        var desk = afterAGap("all");
+        var harness = afterAGap("all");
 
-        assertThat(ticks(desk)).containsExactly("08:00");
-        returns(desk);
-        assertThat(ticks(desk)).containsExactly("08:00", "09:00");
-        returns(desk);
-        assertThat(ticks(desk)).containsExactly("08:00", "09:00", "10:00");
-        returns(desk);
-        assertThat(ticks(desk)).hasSize(3);
+        assertThat(ticks(harness)).containsExactly("08:00");
+        returns(harness);
+        assertThat(ticks(harness)).containsExactly("08:00", "09:00");
+        returns(harness);
+        assertThat(ticks(harness)).containsExactly("08:00", "09:00", "10:00");
+        returns(harness);
+        assertThat(ticks(harness)).hasSize(3);
     }
 
     @Test
@@ -98,17 +98,20 @@ class ScheduleTicksTest {
 
     @Test
     void afterAGapNoTickIsRunWhereNoneIsWanted() {
-        var desk = afterAGap("none");
+        var harness = afterAGap("none");
 
-        assertThat(ticks(desk)).isEmpty();
-        due(desk, "none", "11:00");
-        assertThat(ticks(desk)).containsExactly("11:00");
+        assertThat(ticks(harness)).isEmpty();
+        due(harness, "none", "11:00");
+        assertThat(ticks(harness)).containsExactly("11:00");
     }
 
     /** A shard whose rule had other times when it last ticked at 07:00. */
-    private static Desk changed(String rule, String times) {
-        return new Desk(
-                MODEL, 1, Desk.with(new ScheduleState("Clock." + rule, at("07:00"), false, null, times)), at("10:30"));
+    private static ShardHarness changed(String rule, String times) {
+        return new ShardHarness(
+                MODEL,
+                1,
+                ShardHarness.with(new ScheduleState("Clock." + rule, at("07:00"), false, null, times)),
+                at("10:30"));
     }
 
     @ParameterizedTest
@@ -116,32 +119,32 @@ class ScheduleTicksTest {
     void aNewTimeIsNotAMissedOne(String rule) {
         for (var times :
                 List.of("0 7 * * * UTC", "15 * * * * UTC", "30 12 * * * Asia/Kolkata", "", "0 * * * * Moon/Base")) {
-            var desk = changed(rule, times);
+            var harness = changed(rule, times);
 
-            assertThat(ticks(desk)).isEmpty();
-            assertThat(desk.events(ShardEvent.Scheduled.class))
+            assertThat(ticks(harness)).isEmpty();
+            assertThat(harness.events(ShardEvent.Scheduled.class))
                     .contains(new ShardEvent.Scheduled("Clock." + rule, "0 * * * * UTC", at("10:30")));
-            due(desk, rule, "11:00");
-            assertThat(ticks(desk)).containsExactly("11:00");
+            due(harness, rule, "11:00");
+            assertThat(ticks(harness)).containsExactly("11:00");
         }
     }
 
     @ParameterizedTest
     @CsvSource({"latest, 09:00", "all, 09:00", "overlapping, 09:00", "none,"})
     void whatTheRuleHadBeforeAndHasNowMayHaveBeenMissed(String rule, @Nullable String missed) {
-        var desk = changed(rule, "*/20 8,9 * * * UTC");
+        var harness = changed(rule, "*/20 8,9 * * * UTC");
 
-        assertThat(ticks(desk)).isEqualTo(missed == null ? List.of() : List.of(missed));
-        desk.runs().forEach(desk::returns);
-        due(desk, rule, "11:00");
-        assertThat(ticks(desk)).hasSize(missed == null ? 1 : 2).endsWith("11:00");
+        assertThat(ticks(harness)).isEqualTo(missed == null ? List.of() : List.of(missed));
+        harness.runs().forEach(harness::returns);
+        due(harness, rule, "11:00");
+        assertThat(ticks(harness)).hasSize(missed == null ? 1 : 2).endsWith("11:00");
     }
 
     @Test
     void aRuleThatWasNotLoadedHasMissedNothing() {
         var gone = new ScheduleState("Clock.renamed", at("07:00"), false, null, "0 * * * * UTC");
 
-        assertThat(new Desk(MODEL, 1, Desk.with(gone), at("10:30")).events(ShardEvent.Scheduled.class))
+        assertThat(new ShardHarness(MODEL, 1, ShardHarness.with(gone), at("10:30")).events(ShardEvent.Scheduled.class))
                 .contains(new ShardEvent.Scheduled("Clock.renamed", "", null));
     }
 
@@ -151,8 +154,9 @@ class ScheduleTicksTest {
         var last = at("10:00");
         var now = last.plus(Duration.ofDays(2)).plusSeconds(10);
 
-        var one = new Desk(model, 1, Desk.with(new ScheduleState("Often.all", last, false, null)), now);
-        var many = new Desk(model, 1, Desk.with(new ScheduleState("Often.overlapping", last, false, null)), now);
+        var one = new ShardHarness(model, 1, ShardHarness.with(new ScheduleState("Often.all", last, false, null)), now);
+        var many = new ShardHarness(
+                model, 1, ShardHarness.with(new ScheduleState("Often.overlapping", last, false, null)), now);
         for (int i = 1; i < 2_880; i++) {
             assertThat(one.runs()).hasSize(i);
             returns(one);
@@ -170,78 +174,79 @@ class ScheduleTicksTest {
 
     @Test
     void aScheduleThatNeverTickedBeginsNow() {
-        var desk = new Desk(MODEL, 1, ShardSnapshot.empty(0), at("10:30"));
+        var harness = new ShardHarness(MODEL, 1, ShardSnapshot.empty(0), at("10:30"));
 
-        assertThat(ticks(desk)).isEmpty();
-        due(desk, "all", "11:00");
-        assertThat(ticks(desk)).containsExactly("11:00");
+        assertThat(ticks(harness)).isEmpty();
+        due(harness, "all", "11:00");
+        assertThat(ticks(harness)).containsExactly("11:00");
     }
 
     @Test
     void aTickIsRunOnceHoweverOftenItIsDue() {
-        var desk = afterAGap("none");
-        due(desk, "none", "11:00");
-        returns(desk);
+        var harness = afterAGap("none");
+        due(harness, "none", "11:00");
+        returns(harness);
 
-        due(desk, "none", "11:00");
+        due(harness, "none", "11:00");
 
-        assertThat(ticks(desk)).containsExactly("11:00");
+        assertThat(ticks(harness)).containsExactly("11:00");
     }
 
     @Test
     void everyTickBeginsATraceThatIsKeptWithIt() {
-        var desk = afterAGap("overlapping");
-        var traces = desk.events(ShardEvent.Accepted.class).stream()
+        var harness = afterAGap("overlapping");
+        var traces = harness.events(ShardEvent.Accepted.class).stream()
                 .map(accepted ->
                         Objects.requireNonNull(accepted.message().cause()).traceparent())
                 .toList();
         assertThat(traces).hasSize(3).doesNotHaveDuplicates().doesNotContainNull();
-        assertThat(desk.events(ShardEvent.Accepted.class).stream()
+        assertThat(harness.events(ShardEvent.Accepted.class).stream()
                         .map(accepted -> TraceContext.above(accepted.message(), _ -> true)))
                 .allSatisfy(begun -> assertThat(begun.isRoot()).isTrue());
     }
 
     @Test
     void aTickWaitsForTheRunOfTheOneBefore() {
-        var desk = afterAGap("latest");
+        var harness = afterAGap("latest");
 
-        due(desk, "latest", "11:00");
-        assertThat(desk.events(ShardEvent.Skipped.class)).isEmpty();
-        due(desk, "latest", "12:00");
-        assertThat(ticks(desk)).containsExactly("10:00");
-        assertThat(desk.events(ShardEvent.Skipped.class))
+        due(harness, "latest", "11:00");
+        assertThat(harness.events(ShardEvent.Skipped.class)).isEmpty();
+        due(harness, "latest", "12:00");
+        assertThat(ticks(harness)).containsExactly("10:00");
+        assertThat(harness.events(ShardEvent.Skipped.class))
                 .containsExactly(new ShardEvent.Skipped("Clock.latest", at("11:00"), 1));
 
-        returns(desk);
-        assertThat(ticks(desk)).containsExactly("10:00", "12:00");
-        returns(desk);
-        assertThat(ticks(desk)).hasSize(2);
+        returns(harness);
+        assertThat(ticks(harness)).containsExactly("10:00", "12:00");
+        returns(harness);
+        assertThat(ticks(harness)).hasSize(2);
     }
 
     @Test
     void whatPassesWhileAScheduleIsPausedIsNotMadeUpFor() {
-        var desk = afterAGap("none");
+        var harness = afterAGap("none");
 
-        pause(desk, "none", true, "10:40");
-        assertThat(desk.events(ShardEvent.Paused.class))
-                .containsExactly(new ShardEvent.Paused("Clock.none", true, new ScheduleChange(true, null, desk.now)));
-        due(desk, "none", "11:00");
-        assertThat(ticks(desk)).isEmpty();
+        pause(harness, "none", true, "10:40");
+        assertThat(harness.events(ShardEvent.Paused.class))
+                .containsExactly(
+                        new ShardEvent.Paused("Clock.none", true, new ScheduleChange(true, null, harness.now)));
+        due(harness, "none", "11:00");
+        assertThat(ticks(harness)).isEmpty();
 
-        pause(desk, "none", false, "12:30");
-        assertThat(desk.effects(Effect.TickTimer.class))
+        pause(harness, "none", false, "12:30");
+        assertThat(harness.effects(Effect.TickTimer.class))
                 .containsExactly(new Effect.TickTimer("Clock.none", at("13:00")));
-        due(desk, "none", "13:00");
-        assertThat(ticks(desk)).containsExactly("13:00");
+        due(harness, "none", "13:00");
+        assertThat(ticks(harness)).containsExactly("13:00");
     }
 
     @Test
     void aScheduleThatIsNotThereCannotBePaused() {
-        var desk = afterAGap("none");
+        var harness = afterAGap("none");
 
-        pause(desk, "nightly", true, "10:40");
+        pause(harness, "nightly", true, "10:40");
 
-        assertThat(desk.effects(Effect.Operated.class))
+        assertThat(harness.effects(Effect.Operated.class))
                 .singleElement()
                 .satisfies(answer -> assertThat(answer.refused())
                         .hasMessageContaining("no rule named 'Clock.nightly' runs by a schedule"));

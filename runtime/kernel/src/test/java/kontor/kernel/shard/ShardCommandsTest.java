@@ -35,18 +35,18 @@ class ShardCommandsTest {
     private static final Model MODEL = Warehouse.model(Shop.class);
     private static final End THREW = new End.Threw("KON-5001", "oh");
 
-    private final Desk desk = Desk.of(MODEL, 1);
+    private final ShardHarness harness = ShardHarness.of(MODEL, 1);
 
     private List<Result> results() {
-        return desk.effects(Effect.Submitted.class).getFirst().results();
+        return harness.effects(Effect.Submitted.class).getFirst().results();
     }
 
     private String greet(String message) {
-        return desk.run("Shop.greet", message);
+        return harness.run("Shop.greet", message);
     }
 
     private String greeting() {
-        desk.submit(Desk.seen("m1", "i1"));
+        harness.submit(ShardHarness.seen("m1", "i1"));
         return greet("m1");
     }
 
@@ -54,77 +54,77 @@ class ShardCommandsTest {
 
     @Test
     void aMessageStartsOneRunOfEachRuleThatListens() {
-        desk.submit(Desk.seen("m1", "i1"));
+        harness.submit(ShardHarness.seen("m1", "i1"));
 
-        assertThat(desk.events(ShardEvent.Accepted.class)).hasSize(1);
-        assertThat(desk.started()).containsExactly(greet("m1"), desk.run("Shop.count", "m1"));
+        assertThat(harness.events(ShardEvent.Accepted.class)).hasSize(1);
+        assertThat(harness.started()).containsExactly(greet("m1"), harness.run("Shop.count", "m1"));
         assertThat(results()).singleElement().isInstanceOf(Result.Taken.class);
     }
 
     @Test
     void theSameMessageAgainIsADuplicateAndAnotherUnderItsIdAConflict() {
-        desk.submit(Desk.seen("m1", "i1"));
+        harness.submit(ShardHarness.seen("m1", "i1"));
 
-        desk.submit(Desk.seen("m1", "i1"), Desk.seen("m1", "i2"), Desk.seen("m2", "i2"));
+        harness.submit(ShardHarness.seen("m1", "i1"), ShardHarness.seen("m1", "i2"), ShardHarness.seen("m2", "i2"));
 
         assertThat(results())
                 .hasExactlyElementsOfTypes(Result.Duplicate.class, Result.Conflict.class, Result.Taken.class);
-        assertThat(desk.started()).hasSize(4);
+        assertThat(harness.started()).hasSize(4);
     }
 
     @Test
     void aSerialRulesRunsForOneSubjectTakeTurns() {
-        desk.submit(Desk.seen("m1", "i1"), Desk.seen("m2", "i1"), Desk.seen("m3", "i2"));
+        harness.submit(ShardHarness.seen("m1", "i1"), ShardHarness.seen("m2", "i1"), ShardHarness.seen("m3", "i2"));
 
-        assertThat(desk.started()).contains(greet("m1"), greet("m3")).doesNotContain(greet("m2"));
-        assertThat(desk.started()).contains(desk.run("Shop.count", "m1"), desk.run("Shop.count", "m2"));
-        desk.returns(greet("m3"));
-        assertThat(desk.started()).doesNotContain(greet("m2"));
-        desk.returns(greet("m1"));
-        assertThat(desk.started()).last().isEqualTo(greet("m2"));
+        assertThat(harness.started()).contains(greet("m1"), greet("m3")).doesNotContain(greet("m2"));
+        assertThat(harness.started()).contains(harness.run("Shop.count", "m1"), harness.run("Shop.count", "m2"));
+        harness.returns(greet("m3"));
+        assertThat(harness.started()).doesNotContain(greet("m2"));
+        harness.returns(greet("m1"));
+        assertThat(harness.started()).last().isEqualTo(greet("m2"));
     }
 
     private void delivered(long... sequences) {
         var envelopes = new ArrayList<Outgoing>();
         for (var sequence : sequences) {
-            var message = Desk.seen("r9." + sequence, "i" + sequence);
+            var message = ShardHarness.seen("r9." + sequence, "i" + sequence);
             envelopes.add(new Outgoing(0, sequence, new Envelope.Sent(message)));
         }
-        desk.tell(new ShardCommand.Deliver(2, envelopes));
+        harness.tell(new ShardCommand.Deliver(2, envelopes));
     }
 
     private void acknowledges(long sequence) {
-        assertThat(desk.effects(Effect.Acknowledge.class)).containsExactly(new Effect.Acknowledge(2, sequence));
+        assertThat(harness.effects(Effect.Acknowledge.class)).containsExactly(new Effect.Acknowledge(2, sequence));
     }
 
     @Test
     void anEnvelopeThatComesTwiceIsTakenOnce() {
         delivered(1, 2);
-        assertThat(desk.events(ShardEvent.Accepted.class)).hasSize(2);
-        assertThat(desk.events(ShardEvent.Taken.class)).containsExactly(new ShardEvent.Taken(2, 2));
+        assertThat(harness.events(ShardEvent.Accepted.class)).hasSize(2);
+        assertThat(harness.events(ShardEvent.Taken.class)).containsExactly(new ShardEvent.Taken(2, 2));
         acknowledges(2);
 
         delivered(1, 2);
-        assertThat(desk.events(ShardEvent.class)).isEmpty();
+        assertThat(harness.events(ShardEvent.class)).isEmpty();
         acknowledges(2);
     }
 
     @Test
     void anEnvelopeAfterAGapIsNotTakenBeforeTheGapIsFilled() {
         delivered(1, 3);
-        assertThat(desk.events(ShardEvent.Accepted.class)).hasSize(1);
+        assertThat(harness.events(ShardEvent.Accepted.class)).hasSize(1);
         acknowledges(1);
 
         delivered(2, 3);
-        assertThat(desk.events(ShardEvent.Accepted.class)).hasSize(2);
+        assertThat(harness.events(ShardEvent.Accepted.class)).hasSize(2);
         acknowledges(3);
     }
 
     @Test
     void theAnswerToACommandIsPostedToTheShardThatAsks() {
-        var away = Desk.of(MODEL, 4);
+        var away = ShardHarness.of(MODEL, 4);
         var replyTo = new Message.ReplyTo(3, "r9", 5, List.of());
-        away.submit(Desk.message("m1", "Item.quote", "i1", replyTo));
+        away.submit(ShardHarness.message("m1", "Item.quote", "i1", replyTo));
 
         var value = Warehouse.json("{'total':7,'code':null}");
         away.ends(away.run("Shop.quote", "m1"), new End.Returned(value));
@@ -141,31 +141,31 @@ class ShardCommandsTest {
     void aRunThatThrewIsTriedAgainAfterAPauseAndFailsAfterItsLastAttempt() {
         var run = greeting();
 
-        desk.ends(run, THREW);
-        var wakeAt = desk.now.plus(Retry.times(2).pause(1));
-        assertThat(desk.state(run)).isEqualTo(RunState.RETRYING);
-        assertThat(desk.record(run).wakeAt()).isEqualTo(wakeAt);
-        assertThat(desk.record(run).error()).isEqualTo(new Outcome.Refused("KON-5001", "oh"));
-        assertThat(desk.effects(Effect.Timer.class)).containsExactly(new Effect.Timer(new Due(wakeAt, run, null)));
+        harness.ends(run, THREW);
+        var wakeAt = harness.now.plus(Retry.times(2).pause(1));
+        assertThat(harness.state(run)).isEqualTo(RunState.RETRYING);
+        assertThat(harness.record(run).wakeAt()).isEqualTo(wakeAt);
+        assertThat(harness.record(run).error()).isEqualTo(new Outcome.Refused("KON-5001", "oh"));
+        assertThat(harness.effects(Effect.Timer.class)).containsExactly(new Effect.Timer(new Due(wakeAt, run, null)));
 
-        desk.now = wakeAt;
-        desk.wakes(run);
-        assertThat(desk.state(run)).isEqualTo(RunState.RUNNING);
-        assertThat(desk.record(run).attempts()).isEqualTo(2);
+        harness.now = wakeAt;
+        harness.wakes(run);
+        assertThat(harness.state(run)).isEqualTo(RunState.RUNNING);
+        assertThat(harness.record(run).attempts()).isEqualTo(2);
 
-        desk.ends(run, THREW);
-        assertThat(desk.state(run)).isEqualTo(RunState.FAILED);
-        assertThat(desk.record(run).endedAt()).isEqualTo(wakeAt);
+        harness.ends(run, THREW);
+        assertThat(harness.state(run)).isEqualTo(RunState.FAILED);
+        assertThat(harness.record(run).endedAt()).isEqualTo(wakeAt);
     }
 
     @Test
     void aRunThatWasStoppedFailsAtOnce() {
         var run = greeting();
 
-        desk.ends(run, new End.Stopped("KON-5104", "no"));
+        harness.ends(run, new End.Stopped("KON-5104", "no"));
 
-        assertThat(desk.state(run)).isEqualTo(RunState.FAILED);
-        assertThat(desk.record(run).error()).isEqualTo(new Outcome.Refused("KON-5104", "no"));
+        assertThat(harness.state(run)).isEqualTo(RunState.FAILED);
+        assertThat(harness.record(run).error()).isEqualTo(new Outcome.Refused("KON-5104", "no"));
     }
 
     @Test
@@ -173,11 +173,11 @@ class ShardCommandsTest {
         var run = greeting();
 
         for (int i = 0; i < 5; i++) {
-            desk.ends(run, new End.Unreachable("the store"));
-            assertThat(desk.state(run)).isEqualTo(RunState.RETRYING);
-            desk.passes(seconds(2));
-            desk.wakes(run);
-            assertThat(desk.record(run).attempts()).isEqualTo(1);
+            harness.ends(run, new End.Unreachable("the store"));
+            assertThat(harness.state(run)).isEqualTo(RunState.RETRYING);
+            harness.passes(seconds(2));
+            harness.wakes(run);
+            assertThat(harness.record(run).attempts()).isEqualTo(1);
         }
     }
 
@@ -186,18 +186,18 @@ class ShardCommandsTest {
     @Test
     void aSleepingRunGoesOnWhenItsTimeHasCome() {
         var run = greeting();
-        var until = desk.now.plus(minutes(5));
+        var until = harness.now.plus(minutes(5));
 
-        desk.suspends(run, Desk.step(0, "sleep"), new Suspension.Sleep(until));
-        assertThat(desk.state(run)).isEqualTo(RunState.SLEEPING);
-        assertThat(desk.record(run).wakeAt()).isEqualTo(until);
+        harness.suspends(run, ShardHarness.step(0, "sleep"), new Suspension.Sleep(until));
+        assertThat(harness.state(run)).isEqualTo(RunState.SLEEPING);
+        assertThat(harness.record(run).wakeAt()).isEqualTo(until);
 
-        desk.wakes(run);
-        assertThat(desk.state(run)).as("too early").isEqualTo(RunState.SLEEPING);
-        desk.now = until;
-        desk.wakes(run);
-        assertThat(desk.state(run)).isEqualTo(RunState.RUNNING);
-        var ticket = desk.effects(Effect.Start.class).getFirst().ticket();
+        harness.wakes(run);
+        assertThat(harness.state(run)).as("too early").isEqualTo(RunState.SLEEPING);
+        harness.now = until;
+        harness.wakes(run);
+        assertThat(harness.state(run)).isEqualTo(RunState.RUNNING);
+        var ticket = harness.effects(Effect.Start.class).getFirst().ticket();
         assertThat(ticket.steps()).singleElement().satisfies(step -> {
             assertThat(step.outcome()).isEqualTo(Outcome.done());
             assertThat(step.endedAt()).isEqualTo(until);
@@ -206,10 +206,11 @@ class ShardCommandsTest {
 
     @Test
     void aSleepingRunLeavesItsTurnToTheNext() {
-        desk.submit(Desk.seen("m1", "i1"), Desk.seen("m2", "i1"));
+        harness.submit(ShardHarness.seen("m1", "i1"), ShardHarness.seen("m2", "i1"));
 
-        desk.suspends(greet("m1"), Desk.step(0, "sleep"), new Suspension.Sleep(desk.now.plus(minutes(5))));
+        harness.suspends(
+                greet("m1"), ShardHarness.step(0, "sleep"), new Suspension.Sleep(harness.now.plus(minutes(5))));
 
-        assertThat(desk.started()).last().isEqualTo(greet("m2"));
+        assertThat(harness.started()).last().isEqualTo(greet("m2"));
     }
 }

@@ -27,7 +27,7 @@ class ShardDriverTest implements ShardDriver.Host {
                     () -> 0),
             ShardSnapshot.empty(0),
             1,
-            Desk.AT,
+            ShardHarness.AT,
             this);
 
     public static final class Watching implements Business {
@@ -35,7 +35,7 @@ class ShardDriverTest implements ShardDriver.Host {
     }
 
     private void submit(String id) {
-        driver.handle(new ShardCommand.Submit(List.of(Desk.seen(id, "i1")), false, id), Desk.AT);
+        driver.handle(new ShardCommand.Submit(List.of(ShardHarness.seen(id, "i1")), false, id), ShardHarness.AT);
         driver.flush();
     }
 
@@ -53,8 +53,8 @@ class ShardDriverTest implements ShardDriver.Host {
     void aShardThatMovesWritesItsDecisionsAndTellsLaterCallersAtOnce() {
         submit("a");
         driver.stop();
-        driver.handle(new ShardCommand.Pause("rule", true, "pause"), Desk.AT);
-        driver.handle(new ShardCommand.TickNow("rule", "tick"), Desk.AT);
+        driver.handle(new ShardCommand.Pause("rule", true, "pause"), ShardHarness.AT);
+        driver.handle(new ShardCommand.TickNow("rule", "tick"), ShardHarness.AT);
         driver.written();
         assertThat(told).containsExactly("write 1", "unanswered pause", "unanswered tick", "accepted a", "stop");
     }
@@ -78,7 +78,7 @@ class ShardDriverTest implements ShardDriver.Host {
 
     @Test
     void aMessageItsRunAndItsAnswerAreOneRecord() {
-        driver.handle(new ShardCommand.Submit(List.of(Desk.seen("a", "i1")), false, "a"), Desk.AT);
+        driver.handle(new ShardCommand.Submit(List.of(ShardHarness.seen("a", "i1")), false, "a"), ShardHarness.AT);
         assertThat(driver.proceed()).as("kept back").isTrue();
         assertThat(told).isEmpty();
 
@@ -89,7 +89,7 @@ class ShardDriverTest implements ShardDriver.Host {
                             start.token(),
                             new Progress(List.of(), List.of()),
                             new End.Returned(Json.of(1))),
-                    Desk.AT);
+                    ShardHarness.AT);
         }
         assertThat(driver.proceed()).isFalse();
         driver.written();

@@ -46,18 +46,21 @@ class ShardMachineTest {
 
     private static Map<String, Consumer<Case>> commands() {
         var commands = new LinkedHashMap<String, Consumer<Case>>();
-        commands.put("record", one -> one.front.tell(new ShardCommand.Record(one.run, one.token(), Front.NOTHING)));
+        commands.put(
+                "record", one -> one.fixture.tell(new ShardCommand.Record(one.run, one.token(), ShardFixture.NOTHING)));
         commands.put("sleep", one -> one.sleep());
         commands.put("next", one -> one.next());
         commands.put("each", one -> one.each());
-        commands.put("return", one -> one.front.finish(one.run, new End.Returned(Json.of("done"))));
-        commands.put("throw", one -> one.front.finish(one.run, new End.Threw("KON-5001", "oh")));
-        commands.put("stop", one -> one.front.finish(one.run, new End.Stopped("KON-5104", "too many steps")));
-        commands.put("refuse", one -> one.front.finish(one.run, new End.Stopped("KON-2500", "no")));
-        commands.put("unreach", one -> one.front.finish(one.run, new End.Unreachable("gone")));
-        commands.put("stopped", one -> one.front.tell(new ShardCommand.Cancelled(one.run, one.token(), Front.NOTHING)));
-        commands.put("early", one -> one.front.wake(one.run, Duration.ofMillis(1)));
-        commands.put("due", one -> one.front.wake(one.run, NAP.multipliedBy(2)));
+        commands.put("return", one -> one.fixture.finish(one.run, new End.Returned(Json.of("done"))));
+        commands.put("throw", one -> one.fixture.finish(one.run, new End.Threw("KON-5001", "oh")));
+        commands.put("stop", one -> one.fixture.finish(one.run, new End.Stopped("KON-5104", "too many steps")));
+        commands.put("refuse", one -> one.fixture.finish(one.run, new End.Stopped("KON-2500", "no")));
+        commands.put("unreach", one -> one.fixture.finish(one.run, new End.Unreachable("gone")));
+        commands.put(
+                "stopped",
+                one -> one.fixture.tell(new ShardCommand.Cancelled(one.run, one.token(), ShardFixture.NOTHING)));
+        commands.put("early", one -> one.fixture.wake(one.run, Duration.ofMillis(1)));
+        commands.put("due", one -> one.fixture.wake(one.run, NAP.multipliedBy(2)));
         commands.put("match", one -> one.match());
         commands.put("retry", one -> one.operate(Operation.RETRY));
         commands.put("wake", one -> one.operate(Operation.WAKE));
@@ -100,9 +103,9 @@ class ShardMachineTest {
         var one = new Case(RunState.valueOf(state.toUpperCase(java.util.Locale.ROOT)));
         COMMANDS.get(command).accept(one);
 
-        assertThat(one.front.state(one.run).word()).isEqualTo(then);
+        assertThat(one.fixture.state(one.run).word()).isEqualTo(then);
         if (!state.equals("running")) {
-            assertThat(one.front.machine.isLive(one.run)).isEqualTo(then.equals("running"));
+            assertThat(one.fixture.machine.isLive(one.run)).isEqualTo(then.equals("running"));
         }
     }
 
@@ -149,60 +152,61 @@ class ShardMachineTest {
 
     /** A run that has come to a state. */
     private static final class Case {
-        Front front = new Front(MODEL, 0);
+        ShardFixture fixture = new ShardFixture(MODEL, 0);
         final String run;
 
         Case(RunState state) {
-            front.submit(Front.seen("m1", "i1"));
-            run = front.runIds().getFirst();
+            fixture.submit(ShardFixture.seen("m1", "i1"));
+            run = fixture.runIds().getFirst();
             switch (state) {
                 case RUNNING -> {
                     // It is.
                 }
                 case SLEEPING -> sleep();
                 case WAITING -> next();
-                case RETRYING -> front.finish(run, new End.Threw("KON-5001", "oh"));
-                case COMPLETED -> front.finish(run, new End.Returned(Json.of("done")));
-                case FAILED -> front.finish(run, new End.Stopped("KON-5104", "too many steps"));
-                case REFUSED -> front.finish(run, new End.Stopped("KON-2500", "no"));
-                case CANCELLED -> front.tell(new ShardCommand.Cancelled(run, token(), Front.NOTHING));
-                case BLOCKED -> front = new Front(settings(), Warehouse.EMPTY, snapshot(front.active(run)));
+                case RETRYING -> fixture.finish(run, new End.Threw("KON-5001", "oh"));
+                case COMPLETED -> fixture.finish(run, new End.Returned(Json.of("done")));
+                case FAILED -> fixture.finish(run, new End.Stopped("KON-5104", "too many steps"));
+                case REFUSED -> fixture.finish(run, new End.Stopped("KON-2500", "no"));
+                case CANCELLED -> fixture.tell(new ShardCommand.Cancelled(run, token(), ShardFixture.NOTHING));
+                case BLOCKED -> fixture = new ShardFixture(settings(), Warehouse.EMPTY, snapshot(fixture.active(run)));
             }
-            assertThat(front.state(run)).isEqualTo(state);
+            assertThat(fixture.state(run)).isEqualTo(state);
         }
 
         long token() {
-            return front.token(run);
+            return fixture.token(run);
         }
 
         void sleep() {
-            front.suspend(run, new Suspension.Sleep(front.now.plus(NAP)), Front.open(0, "sleep", null));
+            fixture.suspend(run, new Suspension.Sleep(fixture.now.plus(NAP)), ShardFixture.open(0, "sleep", null));
         }
 
         void next() {
-            var reason = new Suspension.Next(0, "Item.moved", Map.of("item", "\"i1\""), front.now, front.now.plus(NAP));
-            front.suspend(run, reason, Front.open(0, "next", "Item.moved"));
+            var reason =
+                    new Suspension.Next(0, "Item.moved", Map.of("item", "\"i1\""), fixture.now, fixture.now.plus(NAP));
+            fixture.suspend(run, reason, ShardFixture.open(0, "next", "Item.moved"));
         }
 
         void each() {
-            front.suspend(run, new Suspension.Each(0, "Item", Json.object()), Front.open(0, "each", "Item"));
+            fixture.suspend(run, new Suspension.Each(0, "Item", Json.object()), ShardFixture.open(0, "each", "Item"));
         }
 
         // A match is only ever made for a step that waits; what comes for another step is a late duplicate.
         void match() {
-            var waits = front.state(run) == RunState.WAITING;
-            front.tell(new ShardCommand.Matched(run, waits ? 0 : 9, Front.seen("m2", "i1")));
-            if (front.last.effects().contains(new Effect.Load(run))) {
-                front.tell(new ShardCommand.Loaded(front.active(run)));
+            var waits = fixture.state(run) == RunState.WAITING;
+            fixture.tell(new ShardCommand.Matched(run, waits ? 0 : 9, ShardFixture.seen("m2", "i1")));
+            if (fixture.last.effects().contains(new Effect.Load(run))) {
+                fixture.tell(new ShardCommand.Loaded(fixture.active(run)));
             }
         }
 
         void operate(Operation operation) {
-            front.tell(new ShardCommand.Operate(front.active(run), operation, "waiter"));
+            fixture.tell(new ShardCommand.Operate(fixture.active(run), operation, "waiter"));
         }
 
         void crash() {
-            front = new Front(settings(), MODEL, snapshot(front.active(run)));
+            fixture = new ShardFixture(settings(), MODEL, snapshot(fixture.active(run)));
         }
 
         private static Settings settings() {
@@ -231,7 +235,7 @@ class ShardMachineTest {
     @Test
     void aRunThatWasAtWorkStartsAsInterruptedWithItsOwnFingerprint() {
         var before = new Case(RunState.RUNNING);
-        var run = before.front.run(before.run);
+        var run = before.fixture.run(before.run);
         var old = new RunRecord(
                 run.id(),
                 run.shard(),
@@ -249,11 +253,11 @@ class ShardMachineTest {
                 null,
                 null,
                 null);
-        var active = new ActiveRun(old, before.front.active(run.id()).message(), List.of());
+        var active = new ActiveRun(old, before.fixture.active(run.id()).message(), List.of());
 
-        var front = new Front(Case.settings(), MODEL, Case.snapshot(active));
+        var fixture = new ShardFixture(Case.settings(), MODEL, Case.snapshot(active));
 
-        assertThat(front.effects(Effect.Start.class)).singleElement().satisfies(start -> {
+        assertThat(fixture.effects(Effect.Start.class)).singleElement().satisfies(start -> {
             assertThat(start.ticket().interrupted()).isTrue();
             assertThat(start.ticket().run().fingerprint()).isEqualTo("another");
         });
@@ -262,9 +266,9 @@ class ShardMachineTest {
     @Test
     void aRunThatWakesHasTriedNothingPastItsRecord() {
         var one = new Case(RunState.SLEEPING);
-        one.front.wake(one.run, NAP.plusSeconds(1));
+        one.fixture.wake(one.run, NAP.plusSeconds(1));
 
-        assertThat(one.front.effects(Effect.Start.class)).singleElement().satisfies(start -> {
+        assertThat(one.fixture.effects(Effect.Start.class)).singleElement().satisfies(start -> {
             assertThat(start.ticket().first())
                     .as("nothing past the record can have been tried")
                     .isTrue();
@@ -279,7 +283,7 @@ class ShardMachineTest {
         var one = new Case(RunState.RUNNING);
         one.crash();
 
-        assertThat(one.front.effects(Effect.Start.class))
+        assertThat(one.fixture.effects(Effect.Start.class))
                 .singleElement()
                 .satisfies(start -> assertThat(start.ticket().first()).isFalse());
     }
@@ -292,28 +296,30 @@ class ShardMachineTest {
             one.crash();
         }
 
-        assertThat(one.front.run(one.run).attempts()).isEqualTo(1);
+        assertThat(one.fixture.run(one.run).attempts()).isEqualTo(1);
     }
 
     @Test
     void aRunIsReadOnceAtATimeSoThatNothingStaleStartsItAgain() {
         var one = new Case(RunState.WAITING);
-        one.front.tell(new ShardCommand.Matched(one.run, 0, Front.seen("m2", "i1")));
-        var asItWasRead = one.front.active(one.run);
-        assertThat(one.front.effects(Effect.Load.class)).hasSize(1);
+        one.fixture.tell(new ShardCommand.Matched(one.run, 0, ShardFixture.seen("m2", "i1")));
+        var asItWasRead = one.fixture.active(one.run);
+        assertThat(one.fixture.effects(Effect.Load.class)).hasSize(1);
 
-        one.front.tell(new ShardCommand.Matched(one.run, 0, Front.seen("m2", "i1")));
-        assertThat(one.front.effects(Effect.Load.class)).as("it is being read").isEmpty();
-        one.front.tell(new ShardCommand.Loaded(asItWasRead));
-        assertThat(one.front.effects(Effect.Load.class))
+        one.fixture.tell(new ShardCommand.Matched(one.run, 0, ShardFixture.seen("m2", "i1")));
+        assertThat(one.fixture.effects(Effect.Load.class))
+                .as("it is being read")
+                .isEmpty();
+        one.fixture.tell(new ShardCommand.Loaded(asItWasRead));
+        assertThat(one.fixture.effects(Effect.Load.class))
                 .as("it may have changed meanwhile")
                 .hasSize(1);
-        one.front.tell(new ShardCommand.Loaded(one.front.active(one.run)));
-        assertThat(one.front.effects(Effect.Start.class)).hasSize(1);
+        one.fixture.tell(new ShardCommand.Loaded(one.fixture.active(one.run)));
+        assertThat(one.fixture.effects(Effect.Start.class)).hasSize(1);
 
-        one.front.finish(one.run, new End.Returned(Json.of("done")));
-        one.front.tell(new ShardCommand.Loaded(asItWasRead));
-        assertThat(one.front.effects(Effect.Start.class)).isEmpty();
-        assertThat(one.front.state(one.run)).isEqualTo(RunState.COMPLETED);
+        one.fixture.finish(one.run, new End.Returned(Json.of("done")));
+        one.fixture.tell(new ShardCommand.Loaded(asItWasRead));
+        assertThat(one.fixture.effects(Effect.Start.class)).isEmpty();
+        assertThat(one.fixture.state(one.run)).isEqualTo(RunState.COMPLETED);
     }
 }

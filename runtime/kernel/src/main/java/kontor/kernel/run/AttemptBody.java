@@ -10,7 +10,7 @@ import kontor.sdk.KontorException;
 
 /** The author's code, which may throw anything. */
 @FunctionalInterface
-interface Attempt {
+interface AttemptBody {
     JsonNode run() throws Exception;
 
     /** Runs it and says how it ended; {@code answers} tells whether anybody waits for what it answers. */
@@ -27,7 +27,7 @@ interface Attempt {
                     ? new End.Stopped(e.code(), detail(e))
                     : new End.Threw(e.code(), detail(e));
         } catch (Throwable e) {
-            return new End.Threw("KON-5001", Traces.brief(e));
+            return new End.Threw("KON-5001", Excerpts.brief(e));
         }
     }
 
@@ -36,7 +36,7 @@ interface Attempt {
                 ? returned(answer)
                 : new End.Stopped(
                         "KON-2401",
-                        "answered early with " + Traces.brief(Json.text(answer))
+                        "answered early with " + Excerpts.brief(Json.text(answer))
                                 + ", but nobody asked: only a rule that answers a command may do so, and not in each");
     }
 

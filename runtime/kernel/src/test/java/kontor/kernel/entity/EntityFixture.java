@@ -11,7 +11,7 @@ import kontor.kernel.words.Warehouse;
 import kontor.sdk.words.Change;
 
 /** An item that is told what to do, and remembers what happened to it. */
-final class Life {
+final class EntityFixture {
     private static final Map<String, Change.Kind> KINDS = Map.of(
             "set", Change.Kind.SET,
             "clear", Change.Kind.CLEAR,
@@ -35,8 +35,8 @@ final class Life {
     }
 
     /** An item that exists, with these fields. */
-    static Life with(String fields) {
-        var life = new Life();
+    static EntityFixture with(String fields) {
+        var life = new EntityFixture();
         life.tell(create(fields));
         return life;
     }

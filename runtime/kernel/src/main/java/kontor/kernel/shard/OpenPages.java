@@ -12,7 +12,7 @@ import kontor.kernel.run.RunState;
 import org.jspecify.annotations.Nullable;
 
 /** The pages of {@code each} steps whose rows are visited here, until the last of their runs has ended. */
-final class Pages {
+final class OpenPages {
     private final Map<String, Page> pages = new HashMap<>();
 
     private static final class Page {
@@ -35,7 +35,7 @@ final class Pages {
     }
 
     /** A page whose runs have all ended, and the shard that wants to know. */
-    record Finished(int shard, Envelope.PageDone done) {}
+    record Report(int shard, Envelope.PageDone done) {}
 
     void open(Message message, int open, int completed, int failed) {
         pages.put(message.id(), new Page(message, open, completed, failed));
@@ -53,7 +53,7 @@ final class Pages {
 
     /** A run has ended; its page where that was the last of it, else null. */
     @Nullable
-    Finished ended(RunRecord run) {
+    Report ended(RunRecord run) {
         var page = run.row() == null ? null : pages.get(run.message());
         if (page == null) {
             return null;
@@ -70,7 +70,7 @@ final class Pages {
         }
         pages.remove(run.message());
         var each = page.page;
-        return new Finished(
+        return new Report(
                 each.shard(),
                 new Envelope.PageDone(
                         each.parent(), each.step(), each.page(), page.completed, page.failed, page.failures));

@@ -16,28 +16,28 @@ import kontor.kernel.shard.Effect.Result;
 import org.jspecify.annotations.Nullable;
 
 /** Who waits for the runs of messages to end. Only in memory: after a crash the caller asks again. */
-final class Waiters {
+final class RunWaiters {
     private final Supplier<Model> model;
-    private final Map<Object, Waiting> byWaiter = new IdentityHashMap<>();
-    private final Map<String, Open> byRun = new HashMap<>();
+    private final Map<Object, Submission> byWaiter = new IdentityHashMap<>();
+    private final Map<String, OpenMessage> byRun = new HashMap<>();
 
     private final Map<String, List<Object>> watchers = new HashMap<>();
     private final Map<Object, String> watched = new IdentityHashMap<>();
 
     /** A submission whose runs are not all ended. */
-    private static final class Waiting {
+    private static final class Submission {
         final Object waiter;
         final List<Object> results = new ArrayList<>();
         int open;
 
-        Waiting(Object waiter) {
+        Submission(Object waiter) {
             this.waiter = waiter;
         }
     }
 
     /** A message whose runs are not all ended. */
-    private static final class Open {
-        final Waiting waiting;
+    private static final class OpenMessage {
+        final Submission waiting;
         final Message message;
         final Map<String, RunView> runs = new LinkedHashMap<>();
 
@@ -46,23 +46,23 @@ final class Waiters {
 
         int open;
 
-        Open(Waiting waiting, Message message) {
+        OpenMessage(Submission waiting, Message message) {
             this.waiting = waiting;
             this.message = message;
         }
     }
 
-    Waiters(Supplier<Model> model) {
+    RunWaiters(Supplier<Model> model) {
         this.model = model;
     }
 
     /** Collects the results of one submission. */
-    final class Collecting {
-        private final Waiting waiting;
+    final class ResultCollector {
+        private final Submission waiting;
         private final boolean wait;
 
-        private Collecting(Object waiter, boolean wait) {
-            this.waiting = new Waiting(waiter);
+        private ResultCollector(Object waiter, boolean wait) {
+            this.waiting = new Submission(waiter);
             this.wait = wait;
         }
 
@@ -71,7 +71,7 @@ final class Waiters {
         }
 
         void taken(Message message, List<RunRecord> runs) {
-            var open = new Open(waiting, message);
+            var open = new OpenMessage(waiting, message);
             for (var run : runs) {
                 open.runs.put(run.id(), view(run));
                 if (wait && !run.state().ended()) {
@@ -94,8 +94,8 @@ final class Waiters {
         }
     }
 
-    Collecting collect(Object waiter, boolean wait) {
-        return new Collecting(waiter, wait);
+    ResultCollector collect(Object waiter, boolean wait) {
+        return new ResultCollector(waiter, wait);
     }
 
     static RunView view(RunRecord run) {
@@ -150,14 +150,14 @@ final class Waiters {
         }
     }
 
-    private static void answer(Waiting waiting, Out out) {
+    private static void answer(Submission waiting, Out out) {
         var results = waiting.results.stream()
-                .map(one -> one instanceof Open open ? taken(open) : (Result) one)
+                .map(one -> one instanceof OpenMessage open ? taken(open) : (Result) one)
                 .toList();
         out.effect(new Effect.Submitted(waiting.waiter, results));
     }
 
-    private static Result taken(Open open) {
+    private static Result taken(OpenMessage open) {
         var runs = List.copyOf(open.runs.values());
         var done = runs.stream().allMatch(run -> run.state().ended());
         return new Result.Taken(open.message, done, runs, open.answer);

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Values that a shard remembers for longer than a read of the store can take. Their age is counted in nudges, so that a clock that
  * jumps neither drops nor keeps them.
  */
-final class Recent {
+final class RecentValues {
     /** Two minutes. */
     static final int NUDGES = 120;
 

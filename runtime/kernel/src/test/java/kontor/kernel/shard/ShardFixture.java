@@ -24,7 +24,7 @@ import kontor.kernel.words.Warehouse;
 import org.jspecify.annotations.Nullable;
 
 /** A shard's machine, one command at a time; keeps what it decided as the tables of a store would. */
-final class Front {
+final class ShardFixture {
     static final Instant START = Instant.parse("2026-11-01T10:00:00Z");
     static final Progress NOTHING = new Progress(List.of(), List.of());
 
@@ -38,11 +38,11 @@ final class Front {
     Out last = new Out();
 
     /** One of eight shards, with pages of three rows, of which two may be under way. */
-    Front(Model model, int shard) {
+    ShardFixture(Model model, int shard) {
         this(new Settings(shard, 8, 5, 3, 2), model, ShardSnapshot.empty(shard));
     }
 
-    Front(Settings settings, Model model, ShardSnapshot snapshot) {
+    ShardFixture(Settings settings, Model model, ShardSnapshot snapshot) {
         machine = new ShardMachine(settings, model, snapshot, () -> 0);
         snapshot.active().forEach(this::keep);
         machine.recover(snapshot, now, last);

@@ -29,7 +29,7 @@ import kontor.kernel.words.Warehouse;
 import org.jspecify.annotations.Nullable;
 
 /** A shard that is told what happens, keeps what it decided as a store would, and shows what it wants done. */
-final class Desk {
+final class ShardHarness {
     static final Progress NOTHING = new Progress(List.of(), List.of());
     static final Instant AT = Instant.parse("2026-11-01T10:00:00Z");
 
@@ -42,15 +42,15 @@ final class Desk {
     private final List<String> started = new ArrayList<>();
     private Out last = new Out();
 
-    Desk(Model model, int shards, ShardSnapshot snapshot, Instant now) {
+    ShardHarness(Model model, int shards, ShardSnapshot snapshot, Instant now) {
         this.now = now;
         machine = new ShardMachine(new Settings(0, shards, 100, 2, 2), model, snapshot, () -> 0);
         machine.recover(snapshot, now, last);
         keep();
     }
 
-    static Desk of(Model model, int shards) {
-        return new Desk(model, shards, ShardSnapshot.empty(0), Instant.parse("2026-11-01T10:00:00Z"));
+    static ShardHarness of(Model model, int shards) {
+        return new ShardHarness(model, shards, ShardSnapshot.empty(0), Instant.parse("2026-11-01T10:00:00Z"));
     }
 
     static ShardSnapshot with(ScheduleState... schedules) {

@@ -6,14 +6,14 @@ import kontor.sdk.Lambdas.Task;
 import org.jspecify.annotations.Nullable;
 
 /** What a try has learnt about undoing, and whether it is at it. */
-final class Undoing {
-    private final @Nullable StepRecord mark;
+final class Compensations {
+    private final @Nullable StepRecord marker;
     private final List<Task> registered = new ArrayList<>();
     private boolean begun;
 
     /** A try of a run with these steps of its own. */
-    Undoing(List<StepRecord> steps) {
-        mark = steps.stream()
+    Compensations(List<StepRecord> steps) {
+        marker = steps.stream()
                 .filter(step -> step.kind().equals(Undo.BEGUN))
                 .findFirst()
                 .orElse(null);
@@ -21,17 +21,17 @@ final class Undoing {
 
     /** Whether the body is only replayed to learn what is to be undone: no step is carried out. */
     boolean isReplaying() {
-        return mark != null && !begun;
+        return marker != null && !begun;
     }
 
     /** Whether undoing goes on. */
-    boolean isUndoing() {
+    boolean isCompensating() {
         return begun;
     }
 
     /** Whether a step of the body was not done when the run failed, whatever lies there by now. */
     boolean isBeyond(int step) {
-        return mark != null && !begun && step >= Undo.open(mark);
+        return marker != null && !begun && step >= Undo.open(marker);
     }
 
     void register(Task compensation) {
@@ -42,21 +42,21 @@ final class Undoing {
         return registered.size();
     }
 
-    StepRecord mark() {
-        if (mark == null) {
+    StepRecord marker() {
+        if (marker == null) {
             throw new IllegalStateException("the run is not to be undone");
         }
-        return mark;
+        return marker;
     }
 
     /** Begins; answers the first step's index. */
     int begin() {
         begun = true;
-        return mark().index() + 1;
+        return marker().index() + 1;
     }
 
     /** Carries out what was registered, the last first. */
-    void carryOut() throws Exception {
+    void runAll() throws Exception {
         for (var one : registered.reversed()) {
             one.run();
         }

@@ -21,25 +21,25 @@ import kontor.sdk.Rule;
 import org.junit.jupiter.api.Test;
 
 /** What whoever submitted messages is told, and when. */
-class WaitersTest {
+class RunWaitersTest {
     static final class Shop implements Business {
         final Rule quote = on($.Item.quote, asked -> new Quoted(1, null));
         final Rule hears = on($.Item.quote.accepted(), asked -> {});
         final Rule seen = on($.Item.seen, seen -> {});
     }
 
-    private final Front front = new Front(Warehouse.model(Shop.class), 0);
+    private final ShardFixture fixture = new ShardFixture(Warehouse.model(Shop.class), 0);
 
     private static Message quote(String id, String item) {
-        return Front.message(id, "Item.quote", item, Warehouse.json("{'item':'" + item + "','amount':1}"));
+        return ShardFixture.message(id, "Item.quote", item, Warehouse.json("{'item':'" + item + "','amount':1}"));
     }
 
     private void submitAndWait(Message... messages) {
-        front.tell(new ShardCommand.Submit(List.of(messages), true, "waiter"));
+        fixture.tell(new ShardCommand.Submit(List.of(messages), true, "waiter"));
     }
 
     private List<Result> told() {
-        return front.effects(Effect.Submitted.class)
+        return fixture.effects(Effect.Submitted.class)
                 .flatMap(submitted -> submitted.results().stream())
                 .toList();
     }
@@ -49,7 +49,7 @@ class WaitersTest {
     }
 
     private String run(String rule) {
-        return front.runs.values().stream()
+        return fixture.runs.values().stream()
                 .filter(run -> run.rule().equals("Shop." + rule))
                 .findFirst()
                 .orElseThrow()
@@ -57,12 +57,12 @@ class WaitersTest {
     }
 
     private void ends(String rule) {
-        front.finish(run(rule), new End.Returned(Warehouse.json("{'total':7,'code':'hush'}")));
+        fixture.finish(run(rule), new End.Returned(Warehouse.json("{'total':7,'code':'hush'}")));
     }
 
     @Test
     void withoutWaitingTheAnswerComesAtOnce() {
-        front.submit(quote("m1", "i1"));
+        fixture.submit(quote("m1", "i1"));
 
         assertThat(taken().done()).isFalse();
         assertThat(taken().answer()).isNull();
@@ -79,15 +79,15 @@ class WaitersTest {
 
         assertThat(taken().done()).isTrue();
         assertThat(taken().answer()).isEqualTo(new Outcome.Done(Warehouse.json("{'total':7,'code':'hush'}")));
-        assertThat(Json.text(Json.of(front.run(run("quote")).result()))).isEqualTo("{\"total\":7,\"code\":null}");
+        assertThat(Json.text(Json.of(fixture.run(run("quote")).result()))).isEqualTo("{\"total\":7,\"code\":null}");
     }
 
     @Test
     void whoWaitsForSeveralMessagesIsToldOnceInTheirOrder() {
-        submitAndWait(Front.seen("m1", "i1"), Front.seen("m2", "i2"));
-        front.finish(front.runIds().getLast(), new End.Returned(Json.of(null)));
+        submitAndWait(ShardFixture.seen("m1", "i1"), ShardFixture.seen("m2", "i2"));
+        fixture.finish(fixture.runIds().getLast(), new End.Returned(Json.of(null)));
         assertThat(told()).isEmpty();
-        front.finish(front.runIds().getFirst(), new End.Returned(Json.of(null)));
+        fixture.finish(fixture.runIds().getFirst(), new End.Returned(Json.of(null)));
 
         assertThat(told())
                 .extracting(result -> ((Result.Taken) result).message().id())
@@ -96,11 +96,11 @@ class WaitersTest {
 
     @Test
     void aRunThatIsTriedAgainIsWaitedForAndOneThatIsRefusedIsToldWithTheReason() {
-        submitAndWait(Front.seen("m1", "i1"));
-        front.finish(run("seen"), new End.Threw("KON-5001", "oh"));
+        submitAndWait(ShardFixture.seen("m1", "i1"));
+        fixture.finish(run("seen"), new End.Threw("KON-5001", "oh"));
         assertThat(told()).isEmpty();
-        front.wake(run("seen"), Duration.ofSeconds(1));
-        front.finish(run("seen"), new End.Stopped("KON-2500", "no"));
+        fixture.wake(run("seen"), Duration.ofSeconds(1));
+        fixture.finish(run("seen"), new End.Stopped("KON-2500", "no"));
 
         assertThat(taken().done()).isTrue();
         assertThat(taken().runs()).singleElement().satisfies(run -> {
@@ -111,22 +111,23 @@ class WaitersTest {
 
     @Test
     void whoStopsWaitingIsToldWhatIsKnownAndNothingMore() {
-        submitAndWait(Front.seen("m1", "i1"));
-        front.suspend(run("seen"), new Suspension.Sleep(front.now.plusSeconds(60)), Front.open(0, "sleep", null));
-        front.tell(new ShardCommand.StopWaiting("waiter"));
+        submitAndWait(ShardFixture.seen("m1", "i1"));
+        fixture.suspend(
+                run("seen"), new Suspension.Sleep(fixture.now.plusSeconds(60)), ShardFixture.open(0, "sleep", null));
+        fixture.tell(new ShardCommand.StopWaiting("waiter"));
 
         assertThat(taken().done()).isFalse();
         assertThat(taken().runs()).extracting(RunView::state).containsExactly(RunState.SLEEPING);
-        front.wake(run("seen"), Duration.ofSeconds(61));
-        front.finish(run("seen"), new End.Returned(Json.of(null)));
+        fixture.wake(run("seen"), Duration.ofSeconds(61));
+        fixture.finish(run("seen"), new End.Returned(Json.of(null)));
         assertThat(told()).isEmpty();
-        front.tell(new ShardCommand.StopWaiting("waiter"));
+        fixture.tell(new ShardCommand.StopWaiting("waiter"));
         assertThat(told()).isEmpty();
     }
 
     @Test
     void aMessageThatNobodyListensToIsDoneAtOnce() {
-        submitAndWait(Front.message("m1", "Item.moved", "i1", Warehouse.json("{'item':'i1','by':null}")));
+        submitAndWait(ShardFixture.message("m1", "Item.moved", "i1", Warehouse.json("{'item':'i1','by':null}")));
 
         assertThat(taken().done()).isTrue();
         assertThat(taken().runs()).isEmpty();
@@ -134,22 +135,22 @@ class WaitersTest {
 
     @Test
     void theSameIdIsADuplicateAndWithAnotherBodyAConflict() {
-        front.submit(Front.seen("m1", "i1"));
-        front.submit(Front.seen("m1", "i1"), Front.seen("m1", "i2"));
+        fixture.submit(ShardFixture.seen("m1", "i1"));
+        fixture.submit(ShardFixture.seen("m1", "i1"), ShardFixture.seen("m1", "i2"));
 
         assertThat(told().get(0)).isInstanceOf(Result.Duplicate.class);
         assertThat(told().get(1)).isInstanceOf(Result.Conflict.class);
-        assertThat(front.last.events()).isEmpty();
+        assertThat(fixture.last.events()).isEmpty();
     }
 
     @Test
     void aFullShardRefusesWhatComesFromOutside() {
         for (int i = 0; i < 5; i++) {
-            front.submit(Front.seen("m" + i, "i" + i));
+            fixture.submit(ShardFixture.seen("m" + i, "i" + i));
         }
-        front.submit(Front.seen("m9", "i9"));
+        fixture.submit(ShardFixture.seen("m9", "i9"));
 
         assertThat(told()).singleElement().isInstanceOf(Result.Full.class);
-        assertThat(front.last.events()).isEmpty();
+        assertThat(fixture.last.events()).isEmpty();
     }
 }

@@ -1,16 +1,16 @@
 package kontor.kernel.run;
 
 /** Texts that are kept of what went wrong. */
-final class Traces {
-    private static final int LONGEST = 2_000;
+final class Excerpts {
+    private static final int MAX_EXCEPTION = 2_000;
 
-    private static final int BRIEF = 300;
+    private static final int MAX_TEXT = 300;
 
-    private Traces() {}
+    private Excerpts() {}
 
     /** A text of at most 300 characters. */
     static String brief(String text) {
-        return text.length() <= BRIEF ? text : text.substring(0, BRIEF - 3) + "...";
+        return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT - 3) + "...";
     }
 
     /** Of an exception: its kind, what it says, and where in the author's code it was thrown. */
@@ -30,6 +30,6 @@ final class Traces {
                 break;
             }
         }
-        return text.length() <= LONGEST ? text.toString() : text.substring(0, LONGEST);
+        return text.length() <= MAX_EXCEPTION ? text.toString() : text.substring(0, MAX_EXCEPTION);
     }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * The record of one try: what is recorded answers, what is new waits to be recorded. No effect leaves before everything
  * the run has observed is durable.
  */
-final class Recording {
+final class RunJournal {
     /** The most steps of one run, and of its undoing. */
     static final int MAX_STEPS = 10_000;
 
@@ -35,11 +35,11 @@ final class Recording {
     private static final int CHANCES = 1 << 20;
 
     private final RunHost host;
-    private final Rows rows;
-    private final Undoing undoing;
+    private final EachLevels levels;
+    private final Compensations compensations;
     private final PersonalSteps personal;
     private final Map<Integer, StepRecord> recorded = new HashMap<>();
-    private final List<StepRecord> fresh = new ArrayList<>();
+    private final List<StepRecord> unrecordedSteps = new ArrayList<>();
     private final List<Outgoing> sends = new ArrayList<>();
     private final StepMatch match;
     private final int forced;
@@ -48,21 +48,21 @@ final class Recording {
     private @Nullable Trial trial;
 
     private boolean observed;
-    private long unrecorded;
+    private long unrecordedBytes;
     private int next;
     private int skipped;
     private int chance;
 
-    Recording(Ticket ticket, Rows rows, RunHost host, Model code, @Nullable Trial trial) {
+    RunJournal(Ticket ticket, EachLevels levels, RunHost host, Model code, @Nullable Trial trial) {
         this.match = new StepMatch(code);
         this.forced = ticket.run().release().forced();
         this.trial = trial;
         this.hasOwnCode = trial != null && code.keptRuleOf(ticket.run()) != null;
         this.host = host;
-        this.rows = rows;
-        this.undoing = new Undoing(ticket.steps());
-        this.personal = new PersonalSteps(ticket, rows, host);
-        rows.prefix().forEach(step -> recorded.put(step.index(), step));
+        this.levels = levels;
+        this.compensations = new Compensations(ticket.steps());
+        this.personal = new PersonalSteps(ticket, levels, host);
+        levels.prefix().forEach(step -> recorded.put(step.index(), step));
         ticket.steps().stream()
                 .filter(step -> !step.kind().equals(Rereading.FORGOTTEN))
                 .forEach(step -> recorded.put(step.index(), step));
@@ -76,11 +76,12 @@ final class Recording {
             return;
         }
         recorded.values().stream()
-                .filter(step -> step.kind().equals(Undo.DONE) && step.index() >= from && step.index() < rows.nextEach())
+                .filter(step ->
+                        step.kind().equals(Undo.DONE) && step.index() >= from && step.index() < levels.nextEach())
                 .sorted(Comparator.comparingInt(StepRecord::index))
-                .forEach(mark -> {
-                    skipped += Undo.next(mark) - next;
-                    next = Undo.next(mark);
+                .forEach(marker -> {
+                    skipped += Undo.next(marker) - next;
+                    next = Undo.next(marker);
                     chance += CHANCES;
                 });
     }
@@ -96,7 +97,7 @@ final class Recording {
 
     /** Goes from the {@code each} into its row; answers the row's id. */
     String enterRow() {
-        var id = rows.enter();
+        var id = levels.enter();
         beginAt(next + 1);
         return id;
     }
@@ -116,10 +117,10 @@ final class Recording {
                     "the run has " + MAX_STEPS
                             + " steps, the most there may be; split its work with each(...) or send"));
         }
-        if (unrecorded > Limits.PROGRESS) {
+        if (unrecordedBytes > Limits.PROGRESS) {
             flush();
         }
-        host.checkpoint(new Progress(List.copyOf(fresh), List.copyOf(sends)));
+        host.checkpoint(new Progress(List.copyOf(unrecordedSteps), List.copyOf(sends)));
         return next++;
     }
 
@@ -130,7 +131,7 @@ final class Recording {
     /** The step as it is recorded, null when it is done for the first time. Stops the run where it is another one. */
     @Nullable
     StepRecord recorded(int step, String kind, String target, String hash, JsonNode request) {
-        var before = undoing.isBeyond(step) ? null : recorded.get(step);
+        var before = compensations.isBeyond(step) ? null : recorded.get(step);
         if (before != null && !before.hash().equals(hash) && !isEquivalent(before, kind, target, request)) {
             differs(match.difference(before, kind, target, request));
             finish(
@@ -141,8 +142,8 @@ final class Recording {
                                     + ", now the code asks for " + brief(kind, target, request)
                                     + "; use the clock, chance and I/O only through steps. Retry with --newest, or cancel the run"));
         }
-        if (undoing.isReplaying() && (before == null || before.outcome() == null)) {
-            undoAll();
+        if (compensations.isReplaying() && (before == null || before.outcome() == null)) {
+            compensate();
         }
         if (before == null || before.outcome() == null) {
             endOfRecord();
@@ -155,7 +156,7 @@ final class Recording {
     }
 
     private static String brief(String kind, String target, JsonNode request) {
-        return Traces.brief(kind + " " + target + " " + Json.text(request));
+        return Excerpts.brief(kind + " " + target + " " + Json.text(request));
     }
 
     private boolean isEquivalent(StepRecord before, String kind, String target, JsonNode request) {
@@ -174,8 +175,8 @@ final class Recording {
     private void endOfRecord() {
         var over = trial;
         if (over != null) {
-            if (!rows.isOwn()) {
-                over.differs("step " + rows.nextEach() + " was the each(...) of this row");
+            if (!levels.isOwn()) {
+                over.differs("step " + levels.nextEach() + " was the each(...) of this row");
             }
             trial = null;
             over.fits();
@@ -186,7 +187,7 @@ final class Recording {
         if (trial == null) {
             return;
         }
-        var left = undoing.isBeyond(next) ? null : recorded.get(next);
+        var left = compensations.isBeyond(next) ? null : recorded.get(next);
         if (left != null) {
             differs("step " + next + " was " + StepMatch.brief(left.kind(), left.target()) + ", now the code "
                     + (end instanceof End.Returned ? "ends" : "fails") + " before it");
@@ -217,7 +218,7 @@ final class Recording {
     /** Whether the next step is recorded, and of another kind. */
     boolean continuesOtherThan(String kind) {
         var step = recorded.get(next);
-        return rows.isNext(next) || (step != null && !step.kind().equals(kind));
+        return levels.isNext(next) || (step != null && !step.kind().equals(kind));
     }
 
     /** When the next step was first asked for: now, unless it is recorded. */
@@ -240,8 +241,8 @@ final class Recording {
         if (bytes > Limits.VALUE && step.outcome() instanceof Done(var value)) {
             requireFits("the answer", step.index(), step.kind(), step.target(), value);
         }
-        unrecorded += bytes;
-        fresh.add(step);
+        unrecordedBytes += bytes;
+        unrecordedSteps.add(step);
         personal.see(step);
         host.stepped(step);
     }
@@ -269,38 +270,38 @@ final class Recording {
     }
 
     void outgoing(Outgoing send) {
-        unrecorded += WriteSizes.message(send.message());
+        unrecordedBytes += WriteSizes.message(send.message());
         sends.add(send);
     }
 
     private Progress take() {
-        var progress = new Progress(List.copyOf(fresh), List.copyOf(sends));
-        fresh.clear();
+        var progress = new Progress(List.copyOf(unrecordedSteps), List.copyOf(sends));
+        unrecordedSteps.clear();
         sends.clear();
         observed = false;
-        unrecorded = 0;
+        unrecordedBytes = 0;
         return progress;
     }
 
     // --- undoing
 
-    Undoing undoing() {
-        return undoing;
+    Compensations compensations() {
+        return compensations;
     }
 
     // Leaves the body where it stands, for nothing is thrown through the author's code. Never returns.
-    private void undoAll() {
-        next = undoing.begin();
+    private void compensate() {
+        next = compensations.begin();
         skipped = next;
         chance += CHANCES / 2;
-        Attempt all = () -> {
-            undoing.carryOut();
+        AttemptBody all = () -> {
+            compensations.runAll();
             return Json.of(null);
         };
         var end = all.ended(false);
         if (end instanceof End.Returned) {
-            fresh.add(Undo.done(undoing.mark(), undoing.count(), next, host.clock()));
-            finish(new End.Undone(Undo.error(undoing.mark())));
+            unrecordedSteps.add(Undo.done(compensations.marker(), compensations.count(), next, host.clock()));
+            finish(new End.Undone(Undo.error(compensations.marker())));
         }
         finish(end);
     }
@@ -315,9 +316,9 @@ final class Recording {
 
     /** The body has come to its end, or to its limit. Never returns. */
     void end(End end) {
-        if (undoing.isReplaying()) {
+        if (compensations.isReplaying()) {
             requireAllReplayed(end);
-            undoAll();
+            compensate();
         }
         finish(end);
     }
@@ -327,13 +328,14 @@ final class Recording {
         requireAllReplayed(end);
         endOfRecord();
         // What failed last is tried again, not replayed; what the author caught and went on after stays.
-        var failed =
-                end instanceof End.Threw && !fresh.isEmpty() && fresh.getLast().outcome() instanceof Refused;
+        var failed = end instanceof End.Threw
+                && !unrecordedSteps.isEmpty()
+                && unrecordedSteps.getLast().outcome() instanceof Refused;
         if (failed) {
-            fresh.removeLast();
+            unrecordedSteps.removeLast();
         }
         // The answer may need all the room that a record has left.
-        if (end instanceof End.Returned && unrecorded > Limits.PROGRESS) {
+        if (end instanceof End.Returned && unrecordedBytes > Limits.PROGRESS) {
             flush();
         }
         host.finish(take(), end);

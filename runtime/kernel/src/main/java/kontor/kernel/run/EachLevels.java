@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  * Where a run stands among nested {@code each}s. A run of its own has no levels. A child's body is the parent's, from
  * the top: its prefix is replayed under the parent's id, until the {@code each} is reached whose row it is.
  */
-final class Rows {
+final class EachLevels {
     private final Ticket ticket;
     private final List<EachPage> levels = new ArrayList<>();
     private int level;
 
-    Rows(Ticket ticket, RunHost host) {
+    EachLevels(Ticket ticket, RunHost host) {
         this.ticket = ticket;
         for (var page = withParent(ticket.message(), host); page != null; page = page.within()) {
             levels.addFirst(page);

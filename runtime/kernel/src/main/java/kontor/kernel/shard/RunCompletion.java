@@ -1,0 +1,105 @@
+package kontor.kernel.shard;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
+import kontor.kernel.message.Outcome.Refused;
+import kontor.kernel.model.Model;
+import kontor.kernel.run.Refusals;
+import kontor.kernel.run.RunHost.End;
+import kontor.kernel.run.RunState;
+import kontor.kernel.run.Undo;
+import kontor.sdk.Retry;
+
+/** How tries end: well, to be tried again, or for good; and then first with what makes up for what was done. */
+final class RunCompletion {
+    /** The longest pause of a run that keeps its turn: others wait for it, and a crash must not forget that they do. */
+    private static final Duration MAX_IN_ORDER_PAUSE = Duration.ofMinutes(30);
+
+    private static final Duration UNREACHABLE_PAUSE = Duration.ofSeconds(1);
+
+    private final Supplier<Model> model;
+    private final DoubleSupplier jitter;
+    private final Runs runs;
+
+    RunCompletion(Supplier<Model> model, DoubleSupplier jitter, Runs runs) {
+        this.model = model;
+        this.jitter = jitter;
+        this.runs = runs;
+    }
+
+    void ended(LoadedRun loaded, End end, Instant now, Out out) {
+        switch (end) {
+            case End.Returned(var value) -> {
+                // Whoever waits for an answer has it; else the run tells which rows are left.
+                var rows = answers(loaded) ? null : RowFailures.of(loaded.steps);
+                runs.end(loaded, rows == null ? RunState.COMPLETED : RunState.FAILED, rows, value, now, out);
+            }
+            case End.Stopped(var code, var detail) -> failed(loaded, new Refused(code, detail), now, out);
+            case End.Threw(var code, var detail) -> threw(loaded, new Refused(code, detail), now, out);
+            case End.Blocked(var code, var detail) -> runs.block(loaded, new Refused(code, detail), out);
+            case End.Undone(var error) -> runs.end(loaded, stateAfter(loaded, error), error, null, now, out);
+            case End.Unreachable(var detail) -> {
+                var uncounted = loaded.run.starting(loaded.run.attempts() - 1, loaded.run.fingerprint());
+                var pause = UNREACHABLE_PAUSE.plusMillis((long) (jitter.getAsDouble() * 1000));
+                runs.retry(loaded, uncounted, new Refused("KON-5003", detail), now.plus(pause), out);
+            }
+        }
+    }
+
+    private void threw(LoadedRun loaded, Refused error, Instant now, Out out) {
+        var rule = model.get().ruleOf(loaded.run);
+        var retry = rule == null ? Retry.DEFAULT : rule.options().retry();
+        // What undoes is tried again whatever it meets: nobody else makes up for what was done.
+        var isFinal = loaded.compensationMarker() == null && Refusals.areFinal(error.code(), answers(loaded));
+        if (isFinal || loaded.run.attempts() >= retry.attempts()) {
+            failed(loaded, error, now, out);
+            return;
+        }
+        var pause = retry.pause(loaded.run.attempts()).toMillis();
+        pause += (long) (pause * jitter.getAsDouble() / 2);
+        if (rule != null && rule.options().inOrder()) {
+            pause = Math.min(pause, MAX_IN_ORDER_PAUSE.toMillis());
+        }
+        runs.retry(loaded, loaded.run, error, now.plusMillis(pause), out);
+    }
+
+    /** A run has failed for good. */
+    private void failed(LoadedRun loaded, Refused error, Instant now, Out out) {
+        var marker = loaded.compensationMarker();
+        if (marker != null) {
+            runs.end(loaded, RunState.FAILED, compensationFailed(Undo.error(marker), error), null, now, out);
+        } else if (loaded.hasUndos() && Undo.follows(error)) {
+            beginCompensation(loaded, error, now, out);
+        } else {
+            runs.end(loaded, stateAfter(loaded, error), error, null, now, out);
+        }
+    }
+
+    private RunState stateAfter(LoadedRun loaded, Refused error) {
+        return Refusals.isAnswer(error.code(), answers(loaded)) ? RunState.REFUSED : RunState.FAILED;
+    }
+
+    // A row of an each answers nobody.
+    private boolean answers(LoadedRun loaded) {
+        var rule = model.get().ruleOf(loaded.run);
+        return rule != null && rule.answers() && loaded.run.row() == null;
+    }
+
+    private static Refused compensationFailed(Refused first, Refused then) {
+        return new Refused(
+                "KON-5107",
+                "the run failed with " + first.code() + " (" + first.detail()
+                        + ") and what it had done could not be undone: " + then.code() + " (" + then.detail()
+                        + "); mend that and retry the run, which then goes on with the undoing");
+    }
+
+    // The run is tried once more at once, with attempts of its own: the mark tells it to undo.
+    private void beginCompensation(LoadedRun loaded, Refused error, Instant now, Out out) {
+        var marker = Undo.begun(loaded.nextStep(), loaded.firstOpen(), error, now);
+        out.event(new ShardEvent.Stepped(loaded.run.id(), List.of(marker)));
+        runs.retry(loaded, loaded.run.starting(0, loaded.run.fingerprint()), error, now, out);
+    }
+}
