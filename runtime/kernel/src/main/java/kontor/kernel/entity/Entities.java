@@ -44,14 +44,10 @@ public final class Entities {
         return switch (command) {
             case Create(var fresh) -> create(noun, id, state, fresh, asked);
             case Put(var wanted) ->
-                state.exists()
-                        ? change(noun, state, wanted, asked)
-                        : happens(Kind.CREATED, noun, id, state, wanted, asked);
+                state.exists() ? change(noun, state, wanted, asked) : happens(Kind.CREATED, state, wanted, asked);
             case Update update -> update(noun, id, state, update, asked);
             case Delete _ ->
-                state.exists()
-                        ? happens(Kind.DELETED, noun, id, state, current(state), asked)
-                        : missing(noun, id, state);
+                state.exists() ? happens(Kind.DELETED, state, current(state), asked) : missing(noun, id, state);
             case IfVersion(var then, var version) ->
                 !state.exists() || (version >= 0 && version != state.version())
                         ? otherVersion(noun, id, state, version)
@@ -73,7 +69,7 @@ public final class Entities {
                     "KON-2409",
                     noun.name() + " '" + id + "' exists already; use another id, update, or upsert to make it equal");
         }
-        return happens(Kind.CREATED, noun, id, state, fresh, asked);
+        return happens(Kind.CREATED, state, fresh, asked);
     }
 
     private static Decision missing(NounModel noun, String id, EntityState state) {
@@ -96,7 +92,7 @@ public final class Entities {
         }
         var fit = problems.isEmpty() ? Fit.whole(wanted, noun.shape(), "") : new Fit.Result(wanted, problems);
         return fit.fits()
-                ? happens(Kind.CREATED, noun, id, state, (ObjectNode) fit.value(), asked)
+                ? happens(Kind.CREATED, state, (ObjectNode) fit.value(), asked)
                 : new Decision.Refused(
                         "KON-2422",
                         noun.name() + " '" + id + "': "
@@ -209,8 +205,7 @@ public final class Entities {
         return event(Kind.UPDATED, state, change, normal(noun, current(state)).setAll(change), asked);
     }
 
-    private static Decision happens(
-            Kind kind, NounModel noun, String id, EntityState state, ObjectNode wanted, Asked asked) {
+    private static Decision happens(Kind kind, EntityState state, ObjectNode wanted, Asked asked) {
         var change = switch (kind) {
             case DELETED -> Json.object();
             case CREATED, UPDATED -> wanted.deepCopy();

@@ -2,6 +2,7 @@ package kontor.kernel.flow;
 
 import java.util.List;
 import kontor.kernel.message.Outcome;
+import kontor.kernel.run.RunRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,11 @@ public record Pass(
             String start,
             boolean throttled,
             boolean exclusive) {}
+
+    /** Returns the pass of a run that has the first {@code held} permits of its route, and needs the others. */
+    public static Pass queued(RunRecord run, List<Stage> route, int held, Terms terms) {
+        return new Pass(run.id(), run.rule(), route, held, Status.QUEUED, terms, null);
+    }
 
     /** The name of a run's row. */
     public static String nameOf(String run) {

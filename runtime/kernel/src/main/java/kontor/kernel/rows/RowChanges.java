@@ -241,7 +241,7 @@ public final class RowChanges<X extends Exception> {
             changed.put(step.index(), step.ended(answered.outcome(), answered.at()));
             var run = run(answered.run());
             if (run.state() == RunState.WAITING) {
-                move(run.with(RunState.RUNNING, null, null, run.error(), run.result()));
+                move(run.in(RunState.RUNNING));
             }
         }
     }

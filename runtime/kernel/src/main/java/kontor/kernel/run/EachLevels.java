@@ -32,7 +32,7 @@ final class EachLevels {
         var parent = host.await(host.parent(page));
         if (parent.isEmpty()) {
             host.finish(
-                    new RunHost.Progress(List.of(), List.of()),
+                    RunHost.Progress.NONE,
                     new RunHost.End.Stopped(
                             "KON-5109",
                             "the run " + page.parent()

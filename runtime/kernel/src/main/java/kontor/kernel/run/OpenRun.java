@@ -26,7 +26,7 @@ public record OpenRun(RunRecord run, Message message, List<StepRecord> steps) {
     /** The run as it will be when its attempt has ended in order. */
     public OpenRun atRest() {
         return run.state() == RunState.RUNNING
-                ? new OpenRun(run.with(RunState.WAITING, null, null, null, null), message, steps)
+                ? new OpenRun(run.in(RunState.WAITING).withError(null), message, steps)
                 : this;
     }
 

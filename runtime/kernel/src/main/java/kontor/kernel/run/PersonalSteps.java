@@ -1,7 +1,6 @@
 package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
 import java.util.stream.Stream;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.message.Cause;
@@ -45,9 +44,7 @@ final class PersonalSteps {
                 // No code is to blame, so a deployment's check must not report it.
                 trial.fits();
             }
-            host.finish(
-                    new RunHost.Progress(List.of(), List.of()),
-                    new RunHost.End.Stopped(erasure.code(), erasure.detail()));
+            host.finish(RunHost.Progress.NONE, new RunHost.End.Stopped(erasure.code(), erasure.detail()));
         }
     }
 

@@ -124,7 +124,7 @@ public final class Resumption implements Trial {
     }
 
     private void end(End end) {
-        host.finish(new Progress(List.of(), List.of()), end);
+        host.finish(Progress.NONE, end);
     }
 
     /** Says that a run's own code is not in the store. */

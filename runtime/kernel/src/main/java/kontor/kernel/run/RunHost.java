@@ -108,6 +108,9 @@ public interface RunHost {
             List<StepRecord> steps,
             List<Outgoing> sends,
             @Nullable Choice choice) {
+        /** No steps and no sends. */
+        public static final Progress NONE = new Progress(List.of(), List.of());
+
         /** Steps of a run that goes on with its code. */
         public Progress(List<StepRecord> steps, List<Outgoing> sends) {
             this(steps, sends, null);

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.port.Gateway.Operation;
 import org.jspecify.annotations.Nullable;
@@ -135,84 +136,95 @@ public record RunRecord(
                 List.of());
     }
 
-    /** The same run, gone on to another state. */
+    /** Returns the run of a message that has just been accepted, at the start of its first attempt. */
+    public static RunRecord accepted(
+            String id,
+            int shard,
+            String rule,
+            Message message,
+            @Nullable String row,
+            String fingerprint,
+            Instant startedAt,
+            RunRelease release) {
+        return new RunRecord(
+                id,
+                shard,
+                rule,
+                message.source(),
+                message.id(),
+                message.type(),
+                message.subject(),
+                row,
+                RunState.RUNNING,
+                1,
+                fingerprint,
+                startedAt,
+                null,
+                null,
+                null,
+                null,
+                List.of(),
+                release);
+    }
+
+    /** Returns a copy in another state, with these times, error and result. */
     public RunRecord with(
             RunState next,
             @Nullable Instant endedAt,
             @Nullable Instant wakeAt,
             @Nullable Refused error,
             @Nullable JsonNode result) {
-        return new RunRecord(
-                id,
-                shard,
-                rule,
-                source,
-                message,
-                type,
-                subject,
-                row,
-                next,
-                attempts,
-                fingerprint,
-                startedAt,
-                endedAt,
-                wakeAt,
-                error,
-                result,
-                operations,
-                release);
+        return copy(next, attempts, fingerprint, endedAt, wakeAt, error, result, operations, release);
     }
 
-    /** The same run at the start of another try. */
+    /** Returns a copy in a state that has no end time and no timer. */
+    public RunRecord in(RunState next) {
+        return until(next, null);
+    }
+
+    /** Returns a copy that stays in a state until {@code wakeAt}; null sets no timer. */
+    public RunRecord until(RunState next, @Nullable Instant wakeAt) {
+        return with(next, null, wakeAt, error, result);
+    }
+
+    /** Returns a copy that has ended in this state. */
+    public RunRecord ended(RunState next, Instant at, @Nullable Refused error, @Nullable JsonNode result) {
+        return with(next, at, null, error, result);
+    }
+
+    /** Returns a copy with another last error. */
+    public RunRecord withError(@Nullable Refused error) {
+        return with(state, endedAt, wakeAt, error, result);
+    }
+
+    /** Returns a copy at the start of an attempt. */
     public RunRecord starting(int attempts, String fingerprint) {
-        return new RunRecord(
-                id,
-                shard,
-                rule,
-                source,
-                message,
-                type,
-                subject,
-                row,
-                RunState.RUNNING,
-                attempts,
-                fingerprint,
-                startedAt,
-                null,
-                null,
-                error,
-                null,
-                operations,
-                release);
+        return copy(RunState.RUNNING, attempts, fingerprint, null, null, error, null, operations, release);
     }
 
-    /** The same run, after somebody did something with it. */
+    /** Returns a copy with one more manual operation. */
     public RunRecord operated(OperationRecord operation) {
         var more = new ArrayList<>(operations);
         more.add(operation);
-        return new RunRecord(
-                id,
-                shard,
-                rule,
-                source,
-                message,
-                type,
-                subject,
-                row,
-                state,
-                attempts,
-                fingerprint,
-                startedAt,
-                endedAt,
-                wakeAt,
-                error,
-                result,
-                more,
-                release);
+        return copy(state, attempts, fingerprint, endedAt, wakeAt, error, result, more, release);
     }
 
-    /** The same run with other code. */
+    /** Returns a copy that follows other code. */
     public RunRecord following(RunRelease release, String fingerprint) {
+        return copy(state, attempts, fingerprint, endedAt, wakeAt, error, result, operations, release);
+    }
+
+    /** Takes the components that can change during a run's life, and keeps the others. */
+    private RunRecord copy(
+            RunState state,
+            int attempts,
+            String fingerprint,
+            @Nullable Instant endedAt,
+            @Nullable Instant wakeAt,
+            @Nullable Refused error,
+            @Nullable JsonNode result,
+            List<OperationRecord> operations,
+            RunRelease release) {
         return new RunRecord(
                 id,
                 shard,

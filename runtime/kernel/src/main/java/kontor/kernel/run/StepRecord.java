@@ -28,6 +28,12 @@ public record StepRecord(
         Instant startedAt,
         @Nullable Instant endedAt,
         int attempts) {
+    /** Returns a step that is under way: it has no outcome yet. */
+    static StepRecord open(
+            int index, String kind, String target, String hash, JsonNode request, Instant startedAt, int attempts) {
+        return new StepRecord(index, kind, target, hash, request, null, startedAt, null, attempts);
+    }
+
     /** The same step, with its outcome known. */
     public StepRecord ended(Outcome known, Instant at) {
         return new StepRecord(index, kind, target, hash, request, known, startedAt, at, attempts);

@@ -227,7 +227,7 @@ final class Steps {
         }
         if (before == null) {
             action.accept(step);
-            journal.add(new StepRecord(step, kind, target, hash, request, null, host.clock(), null, 1));
+            journal.add(StepRecord.open(step, kind, target, hash, request, host.clock(), 1));
             journal.flush();
         }
         // Suspension would give up the turn of a rule in order, and start a timeout again.
@@ -309,7 +309,7 @@ final class Steps {
         }
         var reason = suspension.get();
         if (before == null) {
-            journal.add(new StepRecord(step, kind, target, hash, request, null, host.clock(), null, 1));
+            journal.add(StepRecord.open(step, kind, target, hash, request, host.clock(), 1));
         }
         journal.suspend(reason);
         throw new IllegalStateException("a suspended run went on");
@@ -369,7 +369,7 @@ final class Steps {
         var attempts = before == null ? 1 : before.attempts() + 1;
         var started = before == null ? host.clock() : before.startedAt();
         if (!host.reads(connector, operation)) {
-            journal.add(new StepRecord(step, "call", target, hash, request, null, started, null, attempts));
+            journal.add(StepRecord.open(step, "call", target, hash, request, started, attempts));
             journal.flush();
         }
         var outcome = check.apply(called(step, connector, operation, request));

@@ -7,6 +7,7 @@ import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
 import kontor.kernel.run.RunHost;
+import kontor.kernel.run.RunTrace;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,18 @@ public record EachPage(
             @Nullable String row,
             List<String> ids) {
         this(parent, shard, step, page, rule, message, prefix, startedAt, within, row, ids, null);
+    }
+
+    /** Returns a page that only names its parent, and carries neither the parent's data nor its steps. */
+    static EachPage naming(ActiveRun parent, int step, int page, List<String> ids) {
+        var run = parent.run();
+        var began = parent.message().source().equals(Message.SCHEDULES)
+                ? parent.message().time()
+                : run.startedAt();
+        var message = RunTrace.root(parent.message()).withoutData();
+        var code = new RunHost.Choice(run.release().inherited(), run.fingerprint());
+        return new EachPage(
+                run.id(), run.shard(), step, page, run.rule(), message, null, began, null, run.row(), ids, code);
     }
 
     /** The id of the message that carries a page. */

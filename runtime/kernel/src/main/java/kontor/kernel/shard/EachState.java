@@ -2,7 +2,9 @@ package kontor.kernel.shard;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import java.util.List;
+import kontor.kernel.message.Envelope;
 import kontor.kernel.message.RowFailure;
 import org.jspecify.annotations.Nullable;
 
@@ -45,5 +47,48 @@ public record EachState(
             long completed,
             long failed) {
         this(noun, where, after, exhausted, nextPage, inFlight, completed, failed, List.of());
+    }
+
+    /** Returns the state before the first page. */
+    static EachState initial(String noun, JsonNode where) {
+        return new EachState(noun, where, null, false, 0, List.of(), 0, 0);
+    }
+
+    /** Returns the state after these ids were read. Unless there are none, they are the page {@code nextPage}. */
+    EachState afterRead(List<String> ids, int pageSize) {
+        var pages = new ArrayList<>(inFlight);
+        if (!ids.isEmpty()) {
+            pages.add(nextPage);
+        }
+        return new EachState(
+                noun,
+                where,
+                ids.isEmpty() ? after : ids.getLast(),
+                ids.size() < pageSize,
+                nextPage + (ids.isEmpty() ? 0 : 1),
+                List.copyOf(pages),
+                completed,
+                failed,
+                failures);
+    }
+
+    /** Returns the state after a page has reported. */
+    EachState afterPage(Envelope.PageDone done) {
+        var pages = inFlight.stream().filter(page -> page != done.page()).toList();
+        return new EachState(
+                noun,
+                where,
+                after,
+                exhausted,
+                nextPage,
+                pages,
+                completed + done.completed(),
+                failed + done.failed(),
+                RowFailures.joined(failures, done.failures()));
+    }
+
+    /** Whether all pages were handed out and have reported. */
+    boolean allPagesDone() {
+        return exhausted && inFlight.isEmpty();
     }
 }

@@ -2,7 +2,6 @@ package kontor.kernel.shard;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +13,6 @@ import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.WriteSizes;
-import kontor.kernel.run.RunHost;
-import kontor.kernel.run.RunTrace;
 import kontor.kernel.shard.ShardMachine.Settings;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.shard.ShardSnapshot.OpenEach;
@@ -46,7 +43,8 @@ final class EachSteps {
         this.outbox = outbox;
         this.runs = runs;
         snapshot.each()
-                .forEach(one -> open.put(key(one.run(), one.step()), new OpenStep(one.run(), one.step(), one.state())));
+                .forEach(each ->
+                        open.put(key(each.run(), each.step()), new OpenStep(each.run(), each.step(), each.state())));
     }
 
     private static String key(String run, int step) {
@@ -54,15 +52,15 @@ final class EachSteps {
     }
 
     void recover(List<OpenEach> steps, Instant now, Out out) {
-        steps.forEach(one -> advance(open.get(key(one.run(), one.step())), now, out));
+        steps.forEach(each -> advance(open.get(key(each.run(), each.step())), now, out));
     }
 
     void open(String run, int step, String noun, JsonNode where, Instant now, Out out) {
-        var state = new EachState(noun, where, null, false, 0, List.of(), 0, 0);
-        var one = new OpenStep(run, step, state);
-        open.put(key(run, step), one);
+        var state = EachState.initial(noun, where);
+        var each = new OpenStep(run, step, state);
+        open.put(key(run, step), each);
         out.event(new ShardEvent.EachMoved(run, step, state));
-        advance(one, now, out);
+        advance(each, now, out);
     }
 
     void close(String run, int step, Out out) {
@@ -73,88 +71,59 @@ final class EachSteps {
 
     /** The run was cancelled: no more pages are handed out, and those under way are cancelled too. */
     void cancel(String run, int step, @Nullable String by, Instant now, Out out) {
-        var one = open.get(key(run, step));
-        if (one == null) {
+        var each = open.get(key(run, step));
+        if (each == null) {
             return;
         }
         close(run, step, out);
-        for (int page : one.state.inFlight()) {
+        for (int page : each.state.inFlight()) {
             var shard = Ids.shard(EachPage.id(run, step, page), settings.shards());
             outbox.post(shard, new Envelope.PageCancelled(run, step, page, by), now, out);
         }
     }
 
-    private void advance(@Nullable OpenStep one, Instant now, Out out) {
-        if (one == null) {
+    private void advance(@Nullable OpenStep each, Instant now, Out out) {
+        if (each == null) {
             return;
         }
-        var state = one.state;
-        if (state.exhausted() && state.inFlight().isEmpty()) {
+        var state = each.state;
+        if (state.allPagesDone()) {
             var result = Json.object().put("completed", state.completed()).put("failed", state.failed());
             if (!state.failures().isEmpty()) {
                 result.set("failures", Json.of(state.failures()));
             }
 
-            out.event(new ShardEvent.Answered(one.run, one.step, new Done(result), now));
-            close(one.run, one.step, out);
-            runs.suspended().answered(one.run);
-        } else if (!state.exhausted() && !one.reading && state.inFlight().size() < settings.pagesInFlight()) {
-            one.reading = true;
-            out.effect(new Effect.ReadPage(one.run, one.step, state, settings.pageSize()));
+            out.event(new ShardEvent.Answered(each.run, each.step, new Done(result), now));
+            close(each.run, each.step, out);
+            runs.suspended().answered(each.run);
+        } else if (!state.exhausted() && !each.reading && state.inFlight().size() < settings.pagesInFlight()) {
+            each.reading = true;
+            out.effect(new Effect.ReadPage(each.run, each.step, state, settings.pageSize()));
         }
     }
 
     /** The next ids have been read. */
     void read(ActiveRun parent, int step, List<String> ids, Instant now, Out out) {
-        var one = open.get(key(parent.run().id(), step));
-        if (one == null) {
+        var each = open.get(key(parent.run().id(), step));
+        if (each == null) {
             return;
         }
-        one.reading = false;
-        var before = one.state;
-        var inFlight = new ArrayList<>(before.inFlight());
-        if (!ids.isEmpty()) {
-            inFlight.add(before.nextPage());
-        }
-        one.state = new EachState(
-                before.noun(),
-                before.where(),
-                ids.isEmpty() ? before.after() : ids.getLast(),
-                ids.size() < settings.pageSize(),
-                before.nextPage() + (ids.isEmpty() ? 0 : 1),
-                List.copyOf(inFlight),
-                before.completed(),
-                before.failed(),
-                before.failures());
-        if (!(one.state.exhausted() && inFlight.isEmpty())) {
-            out.event(new ShardEvent.EachMoved(one.run, one.step, one.state));
+        each.reading = false;
+        var before = each.state;
+        each.state = before.afterRead(ids, settings.pageSize());
+        if (!each.state.allPagesDone()) {
+            out.event(new ShardEvent.EachMoved(each.run, each.step, each.state));
         }
         if (!ids.isEmpty()) {
             var page = message(parent, step, before.nextPage(), ids, now);
             outbox.post(Ids.shard(page.id(), settings.shards()), new Envelope.Sent(page), now, out);
         }
-        advance(open.get(key(one.run, one.step)), now, out);
+        advance(open.get(key(each.run, each.step)), now, out);
     }
 
     private Message message(ActiveRun parent, int step, int page, List<String> ids, Instant now) {
         var run = parent.run();
-
-        var began = parent.message().source().equals(Message.SCHEDULES)
-                ? parent.message().time()
-                : run.startedAt();
-        var named = new EachPage(
-                run.id(),
-                run.shard(),
-                step,
-                page,
-                run.rule(),
-                RunTrace.root(parent.message()).withoutData(),
-                null,
-                began,
-                null,
-                run.row(),
-                ids,
-                new RunHost.Choice(run.release().inherited(), run.fingerprint()));
+        var named = EachPage.naming(parent, step, page, ids);
         var data = isSmall(parent) ? named.carrying(parent, null) : named;
         var id = EachPage.id(run.id(), step, page);
         return new Message(
@@ -182,26 +151,14 @@ final class EachSteps {
     }
 
     void done(Envelope.PageDone done, Instant now, Out out) {
-        var one = open.get(key(done.run(), done.step()));
-        if (one == null || !one.state.inFlight().contains(done.page())) {
+        var each = open.get(key(done.run(), done.step()));
+        if (each == null || !each.state.inFlight().contains(done.page())) {
             return;
         }
-        var state = one.state;
-        var inFlight =
-                state.inFlight().stream().filter(page -> page != done.page()).toList();
-        one.state = new EachState(
-                state.noun(),
-                state.where(),
-                state.after(),
-                state.exhausted(),
-                state.nextPage(),
-                inFlight,
-                state.completed() + done.completed(),
-                state.failed() + done.failed(),
-                RowFailures.joined(state.failures(), done.failures()));
-        if (!(state.exhausted() && inFlight.isEmpty())) {
-            out.event(new ShardEvent.EachMoved(done.run(), done.step(), one.state));
+        each.state = each.state.afterPage(done);
+        if (!each.state.allPagesDone()) {
+            out.event(new ShardEvent.EachMoved(done.run(), done.step(), each.state));
         }
-        advance(one, now, out);
+        advance(each, now, out);
     }
 }

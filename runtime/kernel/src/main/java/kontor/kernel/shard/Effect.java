@@ -43,7 +43,21 @@ public sealed interface Effect {
     record Operated(
             Object waiter,
             @Nullable RunState state,
-            @Nullable KontorException refused) implements Effect {}
+            @Nullable KontorException refused) implements Effect {
+        /** The answer to a request about a schedule, or to a {@link ShardCommand.Watch}. */
+        static Operated done(Object waiter) {
+            return new Operated(waiter, null, null);
+        }
+
+        /** The answer to an operation that has left its run in this state. */
+        static Operated done(Object waiter, RunState state) {
+            return new Operated(waiter, state, null);
+        }
+
+        static Operated refusal(Object waiter, KontorException reason) {
+            return new Operated(waiter, null, reason);
+        }
+    }
 
     /** Send envelopes to another shard. */
     record Post(int to, List<Outgoing> envelopes) implements Effect {}

@@ -159,25 +159,12 @@ final class Inbox {
     private RunRecord run(Message message, String rule, @Nullable String row, Instant now) {
         var id = Ids.run(message.source(), message.id(), rule, row == null ? "" : row, message.accepted());
         var known = model.get().rule(rule);
-        return new RunRecord(
-                id,
-                settings.shard(),
-                known == null ? rule : known.name(),
-                message.source(),
-                message.id(),
-                message.type(),
-                message.subject(),
-                row,
-                known == null ? RunState.BLOCKED : RunState.RUNNING,
-                1,
-                known == null ? "" : known.fingerprint(),
-                now,
-                null,
-                null,
-                null,
-                null,
-                List.of(),
-                RunRelease.of(model.get().release()));
+        var release = RunRelease.of(model.get().release());
+        return known == null
+                ? RunRecord.accepted(id, settings.shard(), rule, message, row, "", now, release)
+                        .in(RunState.BLOCKED)
+                : RunRecord.accepted(
+                        id, settings.shard(), known.name(), message, row, known.fingerprint(), now, release);
     }
 
     // --- ticks
@@ -209,7 +196,7 @@ final class Inbox {
     void tickNow(String rule, @Nullable String by, Object waiter, Instant now, Out out) {
         var known = model.get().rule(rule);
         if (known == null || !(known.listens() instanceof RuleModel.Listens.Ticks)) {
-            out.effect(new Effect.Operated(waiter, null, noSchedule(rule)));
+            out.effect(Effect.Operated.refusal(waiter, noSchedule(rule)));
             return;
         }
         var message = tickOf(rule, now, by, now);

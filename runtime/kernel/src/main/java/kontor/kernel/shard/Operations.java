@@ -57,7 +57,7 @@ final class Operations {
     void refuse(String run, KontorException reason, Out out) {
         var waiting = pending.remove(run);
         if (waiting != null) {
-            waiting.forEach(next -> out.effect(new Effect.Operated(next.waiter(), null, reason)));
+            waiting.forEach(next -> out.effect(Effect.Operated.refusal(next.waiter(), reason)));
         }
     }
 
@@ -84,7 +84,7 @@ final class Operations {
         var run = loaded == null ? read.run() : loaded.run;
         var refused = refusal(run, operation.operation(), loaded != null);
         if (refused != null) {
-            out.effect(new Effect.Operated(waiter, null, refused));
+            out.effect(Effect.Operated.refusal(waiter, refused));
             return;
         }
         var active = new ActiveRun(run.operated(operation), read.message(), read.steps());
@@ -94,7 +94,7 @@ final class Operations {
             case NEWEST -> moveToNewest(active, operation.at(), out);
             case CANCEL -> cancel(active, loaded, operation, out);
         }
-        out.effect(new Effect.Operated(waiter, stateAfter(run, operation.operation(), loaded), null));
+        out.effect(Effect.Operated.done(waiter, stateAfter(run, operation.operation(), loaded)));
     }
 
     private RunState stateAfter(RunRecord run, Operation operation, @Nullable LoadedRun before) {
@@ -220,6 +220,6 @@ final class Operations {
             }
         }
         var ending = new LoadedRun(run, active.message(), active.steps(), LoadedRun.Start.RETRY);
-        runs.end(ending, RunState.CANCELLED, null, null, now, out);
+        runs.endCancelled(ending, now, out);
     }
 }

@@ -123,7 +123,7 @@ final class Passes {
                 : rule.flow().exclusive();
         var terms = new Pass.Terms("", 0, null, loaded.start.name(), throttled, exclusive);
         if (rule == null) {
-            return new Pass(run.id(), run.rule(), route, held, Status.QUEUED, terms, null);
+            return Pass.queued(run, route, held, terms);
         }
         RunKeys keys;
         try {
@@ -140,7 +140,7 @@ final class Passes {
         route.addAll(limits);
         var item = isNew && run.row() == null ? Routes.item(rule, loaded.message) : null;
         terms = new Pass.Terms(Routes.lane(limits, run), keys.priority(), item, terms.start(), throttled, exclusive);
-        return new Pass(run.id(), run.rule(), List.copyOf(route), held, Status.QUEUED, terms, null);
+        return Pass.queued(run, List.copyOf(route), held, terms);
     }
 
     private static Outcome noKey(Throwable cause) {

@@ -140,7 +140,7 @@ final class RunWaiters {
         var run = watched.remove(waiter);
         if (run != null) {
             watchers.computeIfPresent(run, (_, all) -> all.remove(waiter) && all.isEmpty() ? null : all);
-            out.effect(new Effect.Operated(waiter, null, null));
+            out.effect(Effect.Operated.done(waiter));
         }
 
         var waiting = byWaiter.remove(waiter);

@@ -165,7 +165,7 @@ final class Runs {
         }
         saveProgress(loaded, progress, now, out);
         if (loaded.run.isCancelling()) {
-            end(loaded, RunState.CANCELLED, null, null, now, out);
+            endCancelled(loaded, now, out);
             out.effect(new Effect.Abandon(run, token));
         } else {
             out.effect(new Effect.Recorded(run, token));
@@ -179,7 +179,7 @@ final class Runs {
         }
         saveProgress(loaded, progress, now, out);
         if (loaded.run.isCancelling()) {
-            end(loaded, RunState.CANCELLED, null, null, now, out);
+            endCancelled(loaded, now, out);
             return;
         }
         switch (reason) {
@@ -226,7 +226,7 @@ final class Runs {
     }
 
     private void suspendAs(LoadedRun loaded, RunState state, @Nullable Instant wakeAt, Out out) {
-        var run = loaded.run.with(state, null, wakeAt, loaded.run.error(), null);
+        var run = loaded.run.until(state, wakeAt);
         moved(loaded, run, null, out);
         SuspendedRuns.timer(run, out);
     }
@@ -288,7 +288,7 @@ final class Runs {
         saveProgress(loaded, progress, now, out);
         // Whoever cancelled it was told so, even where nothing but its end was left.
         if (loaded.run.isCancelling()) {
-            end(loaded, RunState.CANCELLED, null, null, now, out);
+            endCancelled(loaded, now, out);
             return;
         }
         completion.ended(loaded, end, now, out);
@@ -296,7 +296,7 @@ final class Runs {
 
     /** Lets a run try again at a time. */
     void retry(LoadedRun loaded, RunRecord run, Refused error, Instant at, Out out) {
-        var next = run.with(RunState.RETRYING, null, at, error, null);
+        var next = run.until(RunState.RETRYING, at).withError(error);
         moved(loaded, next, null, out);
         SuspendedRuns.timer(next, out);
         if (isInOrder(next)) {
@@ -309,7 +309,7 @@ final class Runs {
 
     /** No code can go on with a run. */
     void block(LoadedRun loaded, Refused error, Out out) {
-        moved(loaded, loaded.run.with(RunState.BLOCKED, null, null, error, null), null, out);
+        moved(loaded, loaded.run.in(RunState.BLOCKED).withError(error), null, out);
         suspended.blocked(loaded.run.id());
         leave(loaded, out);
     }
@@ -331,7 +331,7 @@ final class Runs {
         var loaded = current(run, token);
         if (loaded != null) {
             saveProgress(loaded, progress, now, out);
-            end(loaded, RunState.CANCELLED, null, null, now, out);
+            endCancelled(loaded, now, out);
         }
     }
 
@@ -341,7 +341,7 @@ final class Runs {
         var rule = model.get().ruleOf(loaded.run);
         var shown = value == null ? null : withoutSecrets(loaded.message, rule, value);
         var outcome = outcome(state, error, value);
-        moved(loaded, loaded.run.with(state, now, null, error, shown), outcome, out);
+        moved(loaded, loaded.run.ended(state, now, error, shown), outcome, out);
         out.over(loaded.run, loaded.message);
         var replyTo = loaded.message.replyTo();
         if (replyTo != null && rule != null && rule.answers()) {
@@ -351,6 +351,10 @@ final class Runs {
         leave(loaded, out);
         reportToPage(loaded.run, now, out);
         ticks.ended(loaded.run, now, out);
+    }
+
+    void endCancelled(LoadedRun loaded, Instant now, Out out) {
+        end(loaded, RunState.CANCELLED, null, null, now, out);
     }
 
     private JsonNode withoutSecrets(Message message, @Nullable RuleModel rule, JsonNode value) {
@@ -381,13 +385,13 @@ final class Runs {
             out.event(new ShardEvent.Moved(loaded.run));
             out.effect(new Effect.RequestCancel(loaded.run.id()));
         } else {
-            end(loaded, RunState.CANCELLED, null, null, operation.at(), out);
+            endCancelled(loaded, operation.at(), out);
         }
     }
 
     /** A run that has failed is nobody's business any more; its error stays to be read. */
     void dismiss(RunRecord run, Instant now, Out out) {
-        var dismissed = run.with(RunState.CANCELLED, now, null, run.error(), run.result());
+        var dismissed = run.ended(RunState.CANCELLED, now, run.error(), run.result());
         suspended.changed(run.id());
         out.event(new ShardEvent.Moved(dismissed));
     }

@@ -132,7 +132,7 @@ public final class ShardDriver {
 
     private void refuse(Object caller, KontorException reason) {
         var out = new Out();
-        out.effect(new Effect.Operated(caller, null, reason));
+        out.effect(Effect.Operated.refusal(caller, reason));
         host.release(out);
     }
 

@@ -87,9 +87,9 @@ final class SuspendedRuns {
             if (active.run().state() != RunState.BLOCKED) {
                 var error = Resumption.blocked(start == Start.INTERRUPTED, "the rule is gone", Resumption.notKept(run));
                 changed(run.id());
-                out.event(new ShardEvent.Moved(run.with(RunState.BLOCKED, null, null, error, null)));
+                out.event(new ShardEvent.Moved(run.in(RunState.BLOCKED).withError(error)));
             }
-            runs.passes().left(run.with(RunState.BLOCKED, null, null, null, null), out);
+            runs.passes().left(run.in(RunState.BLOCKED), out);
             blocked(run.id());
             return;
         }

@@ -368,7 +368,7 @@ final class Ticks {
         var schedule = schedules.get(rule);
         var paused = change.paused();
         if (schedule == null) {
-            out.effect(new Effect.Operated(waiter, null, Inbox.noSchedule(rule)));
+            out.effect(Effect.Operated.refusal(waiter, Inbox.noSchedule(rule)));
             return;
         }
         if (schedule.paused != paused) {
@@ -380,6 +380,6 @@ final class Ticks {
                 timer(schedule, now, out);
             }
         }
-        out.effect(new Effect.Operated(waiter, null, null));
+        out.effect(Effect.Operated.done(waiter));
     }
 }

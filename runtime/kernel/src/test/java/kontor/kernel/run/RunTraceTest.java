@@ -45,23 +45,7 @@ class RunTraceTest {
     private final ScriptedHost host = new ScriptedHost(Warehouse.model(Shop.class));
 
     private static RunRecord run(Message message, String id, @Nullable String row) {
-        return new RunRecord(
-                id,
-                0,
-                "Shop.quote",
-                message.source(),
-                message.id(),
-                message.type(),
-                message.subject(),
-                row,
-                RunState.RUNNING,
-                1,
-                "1",
-                BEGAN,
-                null,
-                null,
-                null,
-                null);
+        return RunRecord.accepted(id, 0, "Shop.quote", message, row, "1", BEGAN, RunRelease.UNKNOWN);
     }
 
     private static Message given() {

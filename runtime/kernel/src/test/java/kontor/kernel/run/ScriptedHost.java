@@ -99,23 +99,7 @@ final class ScriptedHost implements RunHost {
         over = false;
         end = null;
         suspension = null;
-        var run = new RunRecord(
-                "r1",
-                0,
-                "Shop.quote",
-                message.source(),
-                message.id(),
-                message.type(),
-                message.subject(),
-                row,
-                RunState.RUNNING,
-                1,
-                "1",
-                BEGAN,
-                null,
-                null,
-                null,
-                null);
+        var run = RunRecord.accepted("r1", 0, "Shop.quote", message, row, "1", BEGAN, RunRelease.UNKNOWN);
         var options = new RuleModel.Options(Retry.DEFAULT, null, false);
         RuleModel.Body all = given -> {
             body.run();

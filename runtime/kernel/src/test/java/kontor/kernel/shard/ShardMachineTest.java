@@ -18,7 +18,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Suspension;
-import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunRelease;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardMachine.Settings;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
@@ -236,23 +236,7 @@ class ShardMachineTest {
     void aRunThatWasAtWorkStartsAsInterruptedWithItsOwnFingerprint() {
         var before = new Case(RunState.RUNNING);
         var run = before.fixture.run(before.run);
-        var old = new RunRecord(
-                run.id(),
-                run.shard(),
-                run.rule(),
-                run.source(),
-                run.message(),
-                run.type(),
-                run.subject(),
-                null,
-                RunState.RUNNING,
-                1,
-                "another",
-                run.startedAt(),
-                null,
-                null,
-                null,
-                null);
+        var old = run.following(RunRelease.UNKNOWN, "another");
         var active = new ActiveRun(old, before.fixture.active(run.id()).message(), List.of());
 
         var fixture = new ShardFixture(Case.settings(), MODEL, Case.snapshot(active));
