@@ -1,5 +1,7 @@
 package kontor.kernel.run;
 
+import com.fasterxml.jackson.databind.node.NullNode;
+import kontor.kernel.message.Outcome;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,6 +54,13 @@ final class RunJournal {
     private int next;
     private int skipped;
     private int chance;
+
+    // The step that was begun last. Steps do not nest, so it needs no object of its own.
+    private int index;
+    private String kind = "";
+    private String target = "";
+    private String hash = "";
+    private JsonNode request = NullNode.getInstance();
 
     RunJournal(Ticket ticket, EachLevels levels, RunHost host, Model code, @Nullable Trial trial) {
         this.match = new StepMatch(code);
@@ -109,8 +118,29 @@ final class RunJournal {
 
     // --- steps
 
-    /** Begins a step; answers its index. */
-    int begin() {
+    /** Begins a step. Returns its record, or null if the step is new. Stops the run if another step was recorded in its place. */
+    @Nullable
+    StepRecord begin(String kind, String target, JsonNode request) {
+        advance();
+        this.kind = kind;
+        this.target = target;
+        this.request = request;
+        this.hash = hash(kind, target, request);
+        return replay(index, kind, target, request);
+    }
+
+    /** The index of the current step. */
+    int index() {
+        return index;
+    }
+
+    /** The hash of the current step's kind, target and request. */
+    String hash() {
+        return hash;
+    }
+
+    /** Moves on to the next index, after checking the limits and whether the run was cancelled. */
+    void advance() {
         if (next - skipped >= MAX_STEPS) {
             end(new End.Stopped(
                     "KON-5104",
@@ -121,16 +151,14 @@ final class RunJournal {
             flush();
         }
         host.checkpoint(new Progress(List.copyOf(unrecordedSteps), List.copyOf(sends)));
-        return next++;
+        index = next++;
     }
 
     static String hash(String kind, String target, JsonNode request) {
         return Ids.hash(kind, target, Json.text(request));
     }
 
-    /** The step as it is recorded, null when it is done for the first time. Stops the run where it is another one. */
-    @Nullable
-    StepRecord recorded(int step, String kind, String target, String hash, JsonNode request) {
+    private @Nullable StepRecord replay(int step, String kind, String target, JsonNode request) {
         var before = compensations.isBeyond(step) ? null : recorded.get(step);
         if (before != null && !before.hash().equals(hash) && !isEquivalent(before, kind, target, request)) {
             differs(match.difference(before, kind, target, request));
@@ -236,7 +264,7 @@ final class RunJournal {
         }
     }
 
-    void add(StepRecord step) {
+    private void add(StepRecord step) {
         long bytes = WriteSizes.step(step);
         if (bytes > Limits.VALUE && step.outcome() instanceof Done(var value)) {
             requireFits("the answer", step.index(), step.kind(), step.target(), value);
@@ -247,16 +275,24 @@ final class RunJournal {
         host.stepped(step);
     }
 
-    /** Adds a step that is done as soon as it is asked for. */
-    void addDone(int step, String kind, String target, String hash, JsonNode request, JsonNode value) {
-        var at = host.clock();
-        add(new StepRecord(step, kind, target, hash, request, new Done(value), at, at, 1));
+    /** Adds the current step as under way. */
+    void addOpen(Instant startedAt, int attempts) {
+        add(StepRecord.open(index, kind, target, hash, request, startedAt, attempts));
     }
 
-    /** What was added last was seen by the run: no effect may leave before it is durable. */
-    void observe() {
+    /** Adds the current step with a value that was known as soon as the step began. */
+    void addDone(JsonNode value) {
+        var at = host.clock();
+        add(new StepRecord(index, kind, target, hash, request, new Done(value), at, at, 1));
+    }
+
+    /** Adds the current step with an outcome that the run has observed: no later effect may precede its record. */
+    void addObserved(Outcome outcome, Instant startedAt, int attempts) {
+        add(new StepRecord(index, kind, target, hash, request, outcome, startedAt, host.clock(), attempts));
         observed = true;
     }
+
+    
 
     /** Records what the run has observed. */
     void flushObserved() {

@@ -188,9 +188,7 @@ final class Steps {
     }
 
     private Outcome observe(String kind, String target, JsonNode request, boolean effect, Action action) {
-        var step = journal.begin();
-        var hash = RunJournal.hash(kind, target, request);
-        var before = journal.recorded(step, kind, target, hash, request);
+        var before = journal.begin(kind, target, request);
         if (before != null && before.outcome() != null) {
             return before.outcome();
         }
@@ -198,36 +196,32 @@ final class Steps {
             journal.flushObserved();
         }
         var started = host.clock();
-        var outcome = action.apply(step, hash);
-        journal.add(new StepRecord(step, kind, target, hash, request, outcome, started, host.clock(), 1));
-        journal.observe();
+        var outcome = action.apply(journal.index(), journal.hash());
+        journal.addObserved(outcome, started, 1);
         return outcome;
     }
 
     /** A send: it leaves with the next record. The run is durable, so the send is: a replay makes the same one. */
     JsonNode send(String kind, String target, JsonNode request, IntFunction<JsonNode> action) {
-        var step = journal.begin();
-        var hash = RunJournal.hash(kind, target, request);
-        var before = journal.recorded(step, kind, target, hash, request);
+        var before = journal.begin(kind, target, request);
         if (before != null && before.outcome() instanceof Done(var value)) {
             return value;
         }
-        var value = action.apply(step);
-        journal.addDone(step, kind, target, hash, request, value);
+        var value = action.apply(journal.index());
+        journal.addDone(value);
         return value;
     }
 
     /** A command and its answer. */
     Outcome ask(String kind, String target, JsonNode request, Consumer<Integer> action) {
-        var step = journal.begin();
-        var hash = RunJournal.hash(kind, target, request);
-        var before = journal.recorded(step, kind, target, hash, request);
+        var before = journal.begin(kind, target, request);
         if (before != null && before.outcome() != null) {
             return before.outcome();
         }
+        var step = journal.index();
         if (before == null) {
             action.accept(step);
-            journal.add(StepRecord.open(step, kind, target, hash, request, host.clock(), 1));
+            journal.addOpen(host.clock(), 1);
             journal.flush();
         }
         // Suspension would give up the turn of a rule in order, and start a timeout again.
@@ -262,21 +256,17 @@ final class Steps {
     }
 
     void sleep(Deadline until) {
-        var step = journal.begin();
         var request = Json.object().put("until", until.asked().toString());
-        var hash = RunJournal.hash("sleep", "", request);
         if (until.asked().isAfter(now)) {
-            suspended(step, "sleep", "", hash, request, () -> new Suspension.Sleep(until.due()));
-        } else if (journal.recorded(step, "sleep", "", hash, request) == null) {
-            journal.addDone(step, "sleep", "", hash, request, Json.of(null));
+            suspend("sleep", "", request, _ -> new Suspension.Sleep(until.due()));
+        } else if (journal.begin("sleep", "", request) == null) {
+            journal.addDone(Json.of(null));
         }
     }
 
     /** A wait for messages; the suspension is made from the step's index. */
     JsonNode next(String type, JsonNode request, IntFunction<Suspension> suspension) {
-        var step = journal.begin();
-        return suspended(
-                step, "next", type, RunJournal.hash("next", type, request), request, () -> suspension.apply(step));
+        return suspend("next", type, request, suspension);
     }
 
     void each(NounModel noun, Filter filter, RowBody body) {
@@ -288,28 +278,19 @@ final class Steps {
             row(noun, filter, body);
             return;
         }
-        var step = journal.begin();
         var where = Filters.json(filter);
-        var hash = RunJournal.hash("each", noun.name(), where);
-        suspended(
-                step,
-                "each",
-                noun.name(),
-                hash,
-                where,
-                () -> new Suspension.Each(step, newest(noun).name(), FilterTranslation.of(noun, newest(noun), where)));
+        suspend("each", noun.name(), where, step -> new Suspension.Each(step, newest(noun).name(), FilterTranslation.of(noun, newest(noun), where)));
     }
 
-    private JsonNode suspended(
-            int step, String kind, String target, String hash, JsonNode request, Supplier<Suspension> suspension) {
-        var before = journal.recorded(step, kind, target, hash, request);
+    private JsonNode suspend(String kind, String target, JsonNode request, IntFunction<Suspension> suspension) {
+        var before = journal.begin(kind, target, request);
         if (before != null && before.outcome() instanceof Done(var value)) {
             now = before.endedAt() == null || before.endedAt().isBefore(now) ? now : before.endedAt();
             return value;
         }
-        var reason = suspension.get();
+        var reason = suspension.apply(journal.index());
         if (before == null) {
-            journal.add(StepRecord.open(step, kind, target, hash, request, host.clock(), 1));
+            journal.addOpen(host.clock(), 1);
         }
         journal.suspend(reason);
         throw new IllegalStateException("a suspended run went on");
@@ -335,11 +316,10 @@ final class Steps {
         if (compensations.isCompensating()) {
             throw new KontorException("KON-2468", "undo(...) does not go into undo(...)");
         }
-        var step = journal.begin();
-        var request = Json.object();
-        var hash = RunJournal.hash(Undo.REGISTERED, "", request);
-        if (!compensations.isBeyond(step) && journal.recorded(step, Undo.REGISTERED, "", hash, request) == null) {
-            journal.addDone(step, Undo.REGISTERED, "", hash, request, Json.of(null));
+        if (compensations.isBeyond(journal.next())) {
+            journal.advance();
+        } else if (journal.begin(Undo.REGISTERED, "", Json.object()) == null) {
+            journal.addDone(Json.of(null));
             journal.flush();
         }
         if (levels.isOwn()) {
@@ -359,23 +339,18 @@ final class Steps {
      * @param check may refuse an answer before it is recorded
      */
     Outcome call(String connector, String operation, JsonNode request, Class<?> reply, UnaryOperator<Outcome> check) {
-        var step = journal.begin();
-        var target = connector + "." + operation;
-        var hash = RunJournal.hash("call", target, request);
-        var before = journal.recorded(step, "call", target, hash, request);
+        var before = journal.begin("call", connector + "." + operation, request);
         if (before != null && before.outcome() != null) {
             return before.outcome();
         }
         var attempts = before == null ? 1 : before.attempts() + 1;
         var started = before == null ? host.clock() : before.startedAt();
         if (!host.reads(connector, operation)) {
-            journal.add(StepRecord.open(step, "call", target, hash, request, started, attempts));
+            journal.addOpen(started, attempts);
             journal.flush();
         }
-        var outcome = check.apply(called(step, connector, operation, request));
-        journal.add(new StepRecord(
-                step, "call", target, hash, request, shown(outcome, reply), started, host.clock(), attempts));
-        journal.observe();
+        var outcome = check.apply(called(journal.index(), connector, operation, request));
+        journal.addObserved(shown(outcome, reply), started, attempts);
         return outcome;
     }
 
