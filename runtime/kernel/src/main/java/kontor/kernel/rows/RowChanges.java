@@ -14,8 +14,9 @@ import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Write;
 import kontor.kernel.run.RunRecord;
-import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
+import kontor.kernel.shard.RunLifecycle;
+import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 
@@ -240,8 +241,8 @@ public final class RowChanges<X extends Exception> {
         if (step != null && step.outcome() == null) {
             changed.put(step.index(), step.ended(answered.outcome(), answered.at()));
             var run = run(answered.run());
-            if (run.state() == RunState.WAITING) {
-                move(run.in(RunState.RUNNING));
+            if (RunLifecycle.allows(run.state(), Input.ANSWER)) {
+                move(run.in(RunLifecycle.next(run.state(), Input.ANSWER)));
             }
         }
     }

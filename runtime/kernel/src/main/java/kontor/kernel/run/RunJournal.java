@@ -1,8 +1,7 @@
 package kontor.kernel.run;
 
-import com.fasterxml.jackson.databind.node.NullNode;
-import kontor.kernel.message.Outcome;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import kontor.kernel.Limits;
 import kontor.kernel.message.Ids;
+import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Json;
@@ -291,8 +291,6 @@ final class RunJournal {
         add(new StepRecord(index, kind, target, hash, request, outcome, startedAt, host.clock(), attempts));
         observed = true;
     }
-
-    
 
     /** Records what the run has observed. */
     void flushObserved() {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import kontor.kernel.message.Cause;
 import kontor.kernel.message.Ids;
@@ -279,7 +278,12 @@ final class Steps {
             return;
         }
         var where = Filters.json(filter);
-        suspend("each", noun.name(), where, step -> new Suspension.Each(step, newest(noun).name(), FilterTranslation.of(noun, newest(noun), where)));
+        suspend(
+                "each",
+                noun.name(),
+                where,
+                step -> new Suspension.Each(
+                        step, newest(noun).name(), FilterTranslation.of(noun, newest(noun), where)));
     }
 
     private JsonNode suspend(String kind, String target, JsonNode request, IntFunction<Suspension> suspension) {

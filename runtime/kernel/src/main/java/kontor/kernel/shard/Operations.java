@@ -3,7 +3,6 @@ package kontor.kernel.shard;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +15,7 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.WaitKey;
+import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +82,7 @@ final class Operations {
     private void apply(ActiveRun read, OperationRecord operation, Object waiter, Out out) {
         var loaded = runs.find(read.run().id());
         var run = loaded == null ? read.run() : loaded.run;
-        var refused = refusal(run, operation.operation(), loaded != null);
+        var refused = refusal(run, operation.operation());
         if (refused != null) {
             out.effect(Effect.Operated.refusal(waiter, refused));
             return;
@@ -90,7 +90,7 @@ final class Operations {
         var active = new ActiveRun(run.operated(operation), read.message(), read.steps());
         switch (operation.operation()) {
             case RETRY -> retry(active, operation.at(), out);
-            case WAKE -> wake(active, operation.at(), out);
+            case WAKE -> suspended.endPause(active, operation.at(), out);
             case NEWEST -> moveToNewest(active, operation.at(), out);
             case CANCEL -> cancel(active, loaded, operation, out);
         }
@@ -98,27 +98,24 @@ final class Operations {
     }
 
     private RunState stateAfter(RunRecord run, Operation operation, @Nullable LoadedRun before) {
-        if (operation == Operation.CANCEL) {
-            // One at work is cancelled at its next step.
-            return before != null ? before.run.state() : RunState.CANCELLED;
+        if (operation == Operation.CANCEL && before != null) {
+            // An executing run is cancelled at its next step.
+            return before.run.state();
         }
-        if (operation == Operation.NEWEST && isSuspended(run)) {
-            return run.state();
+        var next = RunLifecycle.next(run.state(), Input.of(operation));
+        if (next != RunState.RUNNING) {
+            return next;
         }
         var after = runs.find(run.id());
         // Not in memory: it has no rule to go on with.
         return after == null ? RunState.BLOCKED : after.run.state();
     }
 
-    private static @Nullable KontorException refusal(RunRecord run, Operation operation, boolean atWork) {
+    private static @Nullable KontorException refusal(RunRecord run, Operation operation) {
         var state = run.state();
-        var allowed = switch (operation) {
-            case RETRY -> !atWork && hasStopped(run);
-            case NEWEST -> !atWork && (hasStopped(run) || isSuspended(run));
-            case WAKE -> !atWork && (state == RunState.SLEEPING || state == RunState.RETRYING || waitsUntil(run));
-            case CANCEL -> !state.ended() || state == RunState.FAILED;
-        };
-        if (allowed) {
+        // Only a timeout gives a woken wait an outcome to continue with.
+        var lacksTimeout = operation == Operation.WAKE && state == RunState.WAITING && run.wakeAt() == null;
+        if (RunLifecycle.allows(state, Input.of(operation)) && !lacksTimeout) {
             return null;
         }
         var which = switch (operation) {
@@ -130,21 +127,7 @@ final class Operations {
         return new KontorException("KON-1410", "the run is " + state.word() + "; " + which);
     }
 
-    private static boolean hasStopped(RunRecord run) {
-        return EnumSet.of(RunState.FAILED, RunState.REFUSED, RunState.RETRYING, RunState.BLOCKED)
-                .contains(run.state());
-    }
-
-    private static boolean isSuspended(RunRecord run) {
-        return run.state() == RunState.SLEEPING || run.state() == RunState.WAITING;
-    }
-
-    // Without a timeout there is nothing that it could go on with.
-    private static boolean waitsUntil(RunRecord run) {
-        return run.state() == RunState.WAITING && run.wakeAt() != null;
-    }
-
-    // --- retry and wake
+    // --- retry
 
     // One that has ended looks again at what it had read; its attempts are counted anew.
     private void retry(ActiveRun active, Instant now, Out out) {
@@ -170,7 +153,7 @@ final class Operations {
             run = run.following(
                     run.release().movedTo(model.get().release(), now).forcing(last + 1), rule.fingerprint());
         }
-        if (isSuspended(run)) {
+        if (RunLifecycle.next(run.state(), Input.NEWEST) != RunState.RUNNING) {
             suspended.changed(run.id());
             out.event(new ShardEvent.Moved(run));
             // The read that brought the run may have been that of its timer.
@@ -188,14 +171,6 @@ final class Operations {
                         .findFirst()
                         .orElse(step))
                 .toList();
-    }
-
-    private void wake(ActiveRun active, Instant now, Out out) {
-        if (active.run().state() == RunState.RETRYING) {
-            suspended.retry(active, active.run().attempts() + 1, out);
-        } else {
-            suspended.endWait(active, now, out);
-        }
     }
 
     // --- cancel

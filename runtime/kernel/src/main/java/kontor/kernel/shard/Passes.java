@@ -28,6 +28,7 @@ import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.LoadedRun.Start;
+import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.shard.ShardMachine.Settings;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import org.jspecify.annotations.Nullable;
@@ -194,10 +195,12 @@ final class Passes {
             return true;
         }
         if (pass != null && pass.status() == Status.ENDING) {
-            var loaded = new LoadedRun(run, active.message(), active.steps(), Start.FIRST);
+            // Its wait at the gate is over, and it ends without executing.
+            var running = run.starting(run.attempts(), run.fingerprint());
+            var loaded = new LoadedRun(running, active.message(), active.steps(), Start.FIRST);
             var error = pass.end() instanceof Outcome.Refused refused ? refused : null;
             var value = pass.end() instanceof Outcome.Done(var done) ? done : null;
-            runs.end(loaded, error == null ? RunState.COMPLETED : RunState.FAILED, error, value, now, out);
+            runs.end(loaded, error == null ? Input.COMPLETE : Input.FAIL, error, value, now, out);
             return true;
         }
         return false;

@@ -9,8 +9,8 @@ import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Model;
 import kontor.kernel.run.Refusals;
 import kontor.kernel.run.RunHost.End;
-import kontor.kernel.run.RunState;
 import kontor.kernel.run.Undo;
+import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.sdk.Retry;
 
 /** How tries end: well, to be tried again, or for good; and then first with what makes up for what was done. */
@@ -35,12 +35,12 @@ final class RunCompletion {
             case End.Returned(var value) -> {
                 // Whoever waits for an answer has it; else the run tells which rows are left.
                 var rows = answers(loaded) ? null : RowFailures.of(loaded.steps);
-                runs.end(loaded, rows == null ? RunState.COMPLETED : RunState.FAILED, rows, value, now, out);
+                runs.end(loaded, rows == null ? Input.COMPLETE : Input.FAIL, rows, value, now, out);
             }
             case End.Stopped(var code, var detail) -> failed(loaded, new Refused(code, detail), now, out);
             case End.Threw(var code, var detail) -> threw(loaded, new Refused(code, detail), now, out);
             case End.Blocked(var code, var detail) -> runs.block(loaded, new Refused(code, detail), out);
-            case End.Undone(var error) -> runs.end(loaded, stateAfter(loaded, error), error, null, now, out);
+            case End.Undone(var error) -> runs.end(loaded, failOrRefuse(loaded, error), error, null, now, out);
             case End.Unreachable(var detail) -> {
                 var uncounted = loaded.run.starting(loaded.run.attempts() - 1, loaded.run.fingerprint());
                 var pause = UNREACHABLE_PAUSE.plusMillis((long) (jitter.getAsDouble() * 1000));
@@ -70,16 +70,16 @@ final class RunCompletion {
     private void failed(LoadedRun loaded, Refused error, Instant now, Out out) {
         var marker = loaded.compensationMarker();
         if (marker != null) {
-            runs.end(loaded, RunState.FAILED, compensationFailed(Undo.error(marker), error), null, now, out);
+            runs.end(loaded, Input.FAIL, compensationFailed(Undo.error(marker), error), null, now, out);
         } else if (loaded.hasUndos() && Undo.follows(error)) {
             beginCompensation(loaded, error, now, out);
         } else {
-            runs.end(loaded, stateAfter(loaded, error), error, null, now, out);
+            runs.end(loaded, failOrRefuse(loaded, error), error, null, now, out);
         }
     }
 
-    private RunState stateAfter(LoadedRun loaded, Refused error) {
-        return Refusals.isAnswer(error.code(), answers(loaded)) ? RunState.REFUSED : RunState.FAILED;
+    private Input failOrRefuse(LoadedRun loaded, Refused error) {
+        return Refusals.isAnswer(error.code(), answers(loaded)) ? Input.REFUSE : Input.FAIL;
     }
 
     // A row of an each answers nobody.

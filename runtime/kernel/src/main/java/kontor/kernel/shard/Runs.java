@@ -24,6 +24,7 @@ import kontor.kernel.run.RunHost.Suspension;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.WaitKey;
+import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.shard.ShardMachine.Settings;
 import org.jspecify.annotations.Nullable;
 
@@ -116,7 +117,7 @@ final class Runs {
         var gated =
                 passes.has(loaded.run.id()) || (passes.controls(loaded.run, rule) && !turns.isKept(loaded.run.id()));
         if (gated && !passes.admits(loaded, isNew, out)) {
-            suspendAs(loaded, RunState.WAITING, null, out);
+            suspendAs(loaded, Input.WAIT, null, out);
             return;
         }
         loadedRuns.put(loaded.run.id(), loaded);
@@ -183,19 +184,19 @@ final class Runs {
             return;
         }
         switch (reason) {
-            case Suspension.Sleep(var until) -> suspendAs(loaded, RunState.SLEEPING, until, out);
+            case Suspension.Sleep(var until) -> suspendAs(loaded, Input.SLEEP, until, out);
             case Suspension.Next next -> await(loaded, List.of(next), out);
             case Suspension.AnyOf(var waits) -> await(loaded, waits, out);
             case Suspension.Reply(var step) -> {
                 if (loaded.isOpen(step)) {
-                    suspendAs(loaded, RunState.WAITING, null, out);
+                    suspendAs(loaded, Input.WAIT, null, out);
                 } else {
                     // The answer has overtaken the suspension.
                     suspended.answered(run);
                 }
             }
             case Suspension.Each(var step, var noun, var where) -> {
-                suspendAs(loaded, RunState.WAITING, null, out);
+                suspendAs(loaded, Input.WAIT, null, out);
                 eachSteps().open(run, step, noun, where, now, out);
             }
         }
@@ -203,7 +204,7 @@ final class Runs {
     }
 
     private void await(LoadedRun loaded, List<Suspension.Next> waits, Out out) {
-        suspendAs(loaded, RunState.WAITING, waits.getFirst().until(), out);
+        suspendAs(loaded, Input.WAIT, waits.getFirst().until(), out);
         for (int i = 0; i < waits.size(); i++) {
             var next = waits.get(i);
             int key = new WaitKey(next.step(), i, waits.size()).number();
@@ -225,8 +226,8 @@ final class Runs {
         return each;
     }
 
-    private void suspendAs(LoadedRun loaded, RunState state, @Nullable Instant wakeAt, Out out) {
-        var run = loaded.run.until(state, wakeAt);
+    private void suspendAs(LoadedRun loaded, Input input, @Nullable Instant wakeAt, Out out) {
+        var run = loaded.run.until(RunLifecycle.next(loaded.run.state(), input), wakeAt);
         moved(loaded, run, null, out);
         SuspendedRuns.timer(run, out);
     }
@@ -296,7 +297,7 @@ final class Runs {
 
     /** Lets a run try again at a time. */
     void retry(LoadedRun loaded, RunRecord run, Refused error, Instant at, Out out) {
-        var next = run.until(RunState.RETRYING, at).withError(error);
+        var next = run.until(RunLifecycle.next(run.state(), Input.BACK_OFF), at).withError(error);
         moved(loaded, next, null, out);
         SuspendedRuns.timer(next, out);
         if (isInOrder(next)) {
@@ -309,7 +310,13 @@ final class Runs {
 
     /** No code can go on with a run. */
     void block(LoadedRun loaded, Refused error, Out out) {
-        moved(loaded, loaded.run.in(RunState.BLOCKED).withError(error), null, out);
+        moved(
+                loaded,
+                loaded.run
+                        .in(RunLifecycle.next(loaded.run.state(), Input.BLOCK))
+                        .withError(error),
+                null,
+                out);
         suspended.blocked(loaded.run.id());
         leave(loaded, out);
     }
@@ -336,8 +343,8 @@ final class Runs {
     }
 
     /** A run has ended for good. */
-    void end(
-            LoadedRun loaded, RunState state, @Nullable Refused error, @Nullable JsonNode value, Instant now, Out out) {
+    void end(LoadedRun loaded, Input input, @Nullable Refused error, @Nullable JsonNode value, Instant now, Out out) {
+        var state = RunLifecycle.next(loaded.run.state(), input);
         var rule = model.get().ruleOf(loaded.run);
         var shown = value == null ? null : withoutSecrets(loaded.message, rule, value);
         var outcome = outcome(state, error, value);
@@ -354,7 +361,7 @@ final class Runs {
     }
 
     void endCancelled(LoadedRun loaded, Instant now, Out out) {
-        end(loaded, RunState.CANCELLED, null, null, now, out);
+        end(loaded, Input.CANCEL, null, null, now, out);
     }
 
     private JsonNode withoutSecrets(Message message, @Nullable RuleModel rule, JsonNode value) {
@@ -391,7 +398,7 @@ final class Runs {
 
     /** A run that has failed is nobody's business any more; its error stays to be read. */
     void dismiss(RunRecord run, Instant now, Out out) {
-        var dismissed = run.ended(RunState.CANCELLED, now, run.error(), run.result());
+        var dismissed = run.ended(RunLifecycle.next(run.state(), Input.CANCEL), now, run.error(), run.result());
         suspended.changed(run.id());
         out.event(new ShardEvent.Moved(dismissed));
     }

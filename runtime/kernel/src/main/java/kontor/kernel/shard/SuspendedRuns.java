@@ -15,6 +15,7 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.WaitKey;
 import kontor.kernel.shard.LoadedRun.Start;
+import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.sdk.KontorException;
 
@@ -47,17 +48,17 @@ final class SuspendedRuns {
             operations.end(active, now, out);
             return;
         }
-        switch (run.state()) {
-            case RUNNING -> resume(active, run, Start.INTERRUPTED, out);
-            case BLOCKED -> retry(active, run.attempts(), out);
-            case RETRYING -> {
+        if (RunLifecycle.allows(run.state(), Input.RECOVER)) {
+            if (run.state() == RunState.RUNNING) {
+                resume(active, run, Start.INTERRUPTED, out);
+            } else {
+                retry(active, run.attempts(), out);
+            }
+        } else if (RunLifecycle.allows(run.state(), Input.TIMER)) {
+            if (run.state() == RunState.RETRYING) {
                 runs.restoreTurn(run);
-                timer(run, out);
             }
-            case SLEEPING, WAITING -> timer(run, out);
-            case COMPLETED, FAILED, REFUSED, CANCELLED -> {
-                // Ended runs are not taken up.
-            }
+            timer(run, out);
         }
     }
 
@@ -84,12 +85,13 @@ final class SuspendedRuns {
 
     void resume(ActiveRun active, RunRecord run, Start start, Out out) {
         if (model.get().ruleOf(run) == null) {
+            var stopped = run.in(RunLifecycle.next(run.state(), Input.BLOCK));
             if (active.run().state() != RunState.BLOCKED) {
                 var error = Resumption.blocked(start == Start.INTERRUPTED, "the rule is gone", Resumption.notKept(run));
                 changed(run.id());
-                out.event(new ShardEvent.Moved(run.in(RunState.BLOCKED).withError(error)));
+                out.event(new ShardEvent.Moved(stopped.withError(error)));
             }
-            runs.passes().left(run.in(RunState.BLOCKED), out);
+            runs.passes().left(stopped, out);
             blocked(run.id());
             return;
         }
@@ -178,31 +180,30 @@ final class SuspendedRuns {
         if (runs.passes().resumes(active, out)) {
             return;
         }
-        switch (run.state()) {
-            case SLEEPING, WAITING, RETRYING -> {
-                if (run.wakeAt() == null || run.wakeAt().isAfter(now)) {
-                    timer(run, out);
-                } else if (run.state() == RunState.RETRYING) {
-                    retry(active, run.attempts() + 1, out);
-                } else {
-                    endWait(active, now, out);
-                }
+        if (run.state() == RunState.RUNNING) {
+            // The answer is already recorded, so no later step can have been attempted.
+            resume(active, starting(run, run.attempts()), Start.FIRST, out);
+        } else if (RunLifecycle.allows(run.state(), Input.TIMER)) {
+            if (run.wakeAt() == null || run.wakeAt().isAfter(now)) {
+                timer(run, out);
+            } else {
+                endPause(active, now, out);
             }
-            // Its answer is recorded already: nothing past it can have been tried.
-            case RUNNING -> resume(active, starting(run, run.attempts()), Start.FIRST, out);
-            case BLOCKED -> {
-                if (!blocked.contains(run.id())) {
-                    retry(active, run.attempts(), out);
-                }
-            }
-            case COMPLETED, FAILED, REFUSED, CANCELLED -> {
-                // Nothing to go on with.
-            }
+        } else if (RunLifecycle.allows(run.state(), Input.DEPLOY) && !blocked.contains(run.id())) {
+            retry(active, run.attempts(), out);
         }
     }
 
-    /** The sleep or wait is over because its time has come, or because somebody says so. */
-    void endWait(ActiveRun active, Instant now, Out out) {
+    /** Continues a run that sleeps, waits or backs off, because its time has come or it was woken manually. */
+    void endPause(ActiveRun active, Instant now, Out out) {
+        if (active.run().state() == RunState.RETRYING) {
+            retry(active, active.run().attempts() + 1, out);
+        } else {
+            endWait(active, now, out);
+        }
+    }
+
+    private void endWait(ActiveRun active, Instant now, Out out) {
         var run = active.run();
         var steps = new ArrayList<>(active.steps());
         // The last one: what failed before it was undone may have left others open.

@@ -61,6 +61,12 @@ final class ShardFixture {
         return last;
     }
 
+    void deploy(Model model) {
+        last = new Out();
+        machine.deploy(model, now, last);
+        fold(last);
+    }
+
     private void keep(ActiveRun active) {
         runs.put(active.run().id(), active.run());
         messages.put(active.run().id(), active.message());

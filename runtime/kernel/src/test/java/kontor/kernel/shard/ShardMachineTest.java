@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import kontor.kernel.model.Json;
@@ -20,19 +19,20 @@ import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Suspension;
 import kontor.kernel.run.RunRelease;
 import kontor.kernel.run.RunState;
+import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.shard.ShardMachine.Settings;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.words.$;
 import kontor.kernel.words.Warehouse;
 import kontor.sdk.Business;
 import kontor.sdk.Rule;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A run's life as a table: where it stands, what is told, where it stands then. */
+/** Drives the machine through every cell of {@link RunLifecycle}, against expectations of its own. */
 class ShardMachineTest {
     static final class Shop implements Business {
         final Rule seen = on($.Item.seen, seen -> {});
@@ -41,119 +41,133 @@ class ShardMachineTest {
     private static final Model MODEL = Warehouse.model(Shop.class);
     private static final Duration NAP = Duration.ofHours(1);
 
-    /** What is told to a run that is called {@code r}, by name. */
-    private static final Map<String, Consumer<Case>> COMMANDS = commands();
+    /** A way to act on a run, and the input that it stands for; null if it is no input of the lifecycle by itself. */
+    private record Command(@Nullable Input input, Consumer<Case> action) {}
 
-    private static Map<String, Consumer<Case>> commands() {
-        var commands = new LinkedHashMap<String, Consumer<Case>>();
-        commands.put(
-                "record", one -> one.fixture.tell(new ShardCommand.Record(one.run, one.token(), ShardFixture.NOTHING)));
-        commands.put("sleep", one -> one.sleep());
-        commands.put("next", one -> one.next());
-        commands.put("each", one -> one.each());
-        commands.put("return", one -> one.fixture.finish(one.run, new End.Returned(Json.of("done"))));
-        commands.put("throw", one -> one.fixture.finish(one.run, new End.Threw("KON-5001", "oh")));
-        commands.put("stop", one -> one.fixture.finish(one.run, new End.Stopped("KON-5104", "too many steps")));
-        commands.put("refuse", one -> one.fixture.finish(one.run, new End.Stopped("KON-2500", "no")));
-        commands.put("unreach", one -> one.fixture.finish(one.run, new End.Unreachable("gone")));
-        commands.put(
-                "stopped",
-                one -> one.fixture.tell(new ShardCommand.Cancelled(one.run, one.token(), ShardFixture.NOTHING)));
-        commands.put("early", one -> one.fixture.wake(one.run, Duration.ofMillis(1)));
-        commands.put("due", one -> one.fixture.wake(one.run, NAP.multipliedBy(2)));
-        commands.put("match", one -> one.match());
-        commands.put("retry", one -> one.operate(Operation.RETRY));
-        commands.put("wake", one -> one.operate(Operation.WAKE));
-        commands.put("cancel", one -> one.operate(Operation.CANCEL));
-        commands.put("crash", one -> one.crash());
+    private static final Map<String, Command> COMMANDS = commands();
+
+    private static Map<String, Command> commands() {
+        var commands = new LinkedHashMap<String, Command>();
+        commands.put("record", new Command(null, Case::step));
+        commands.put("sleep", new Command(Input.SLEEP, Case::sleep));
+        commands.put("next", new Command(Input.WAIT, Case::next));
+        commands.put("each", new Command(Input.WAIT, Case::each));
+        commands.put("return", ending(Input.COMPLETE, new End.Returned(Json.of("done"))));
+        commands.put("throw", ending(Input.BACK_OFF, new End.Threw("KON-5001", "oh")));
+        commands.put("stop", ending(Input.FAIL, new End.Stopped("KON-5104", "too many steps")));
+        commands.put("refuse", ending(Input.REFUSE, new End.Stopped("KON-2500", "no")));
+        commands.put("unreach", ending(Input.BACK_OFF, new End.Unreachable("gone")));
+        commands.put("block", ending(Input.BLOCK, new End.Blocked("KON-5102", "no code fits")));
+        commands.put("stopped", new Command(null, Case::stopped));
+        commands.put("early", new Command(null, one -> one.fixture.wake(one.run, Duration.ofMillis(1))));
+        commands.put("due", new Command(Input.TIMER, one -> one.fixture.wake(one.run, NAP.multipliedBy(2))));
+        commands.put("match", new Command(Input.ANSWER, Case::match));
+        commands.put("deploy", new Command(Input.DEPLOY, Case::deploy));
+        commands.put("crash", new Command(Input.RECOVER, Case::crash));
+        commands.put("retry", new Command(Input.RETRY, one -> one.operate(Operation.RETRY)));
+        commands.put("newest", new Command(Input.NEWEST, one -> one.operate(Operation.NEWEST)));
+        commands.put("wake", new Command(Input.WAKE, one -> one.operate(Operation.WAKE)));
+        commands.put("cancel", new Command(null, one -> one.operate(Operation.CANCEL)));
+        commands.put("cancelStep", new Command(Input.CANCEL, Case::cancelAndStep));
         return commands;
     }
 
-    private static final String TABLE = """
-            state     | record    | sleep     | next      | each      | return    | throw     | stop      | refuse    | unreach   | stopped   | early     | due       | match     | retry     | wake      | cancel    | crash
-            running   | running   | sleeping  | waiting   | waiting   | completed | retrying  | failed    | refused   | retrying  | cancelled | running   | running   | running   | running   | running   | running   | running
-            sleeping  | sleeping  | sleeping  | sleeping  | sleeping  | sleeping  | sleeping  | sleeping  | sleeping  | sleeping  | sleeping  | sleeping  | running   | sleeping  | sleeping  | running   | cancelled | sleeping
-            waiting   | waiting   | waiting   | waiting   | waiting   | waiting   | waiting   | waiting   | waiting   | waiting   | waiting   | waiting   | running   | running   | waiting   | running   | cancelled | waiting
-            blocked   | blocked   | blocked   | blocked   | blocked   | blocked   | blocked   | blocked   | blocked   | blocked   | blocked   | blocked   | blocked   | blocked   | blocked   | blocked   | cancelled | running
-            retrying  | retrying  | retrying  | retrying  | retrying  | retrying  | retrying  | retrying  | retrying  | retrying  | retrying  | retrying  | running   | retrying  | running   | running   | cancelled | retrying
-            completed | completed | completed | completed | completed | completed | completed | completed | completed | completed | completed | completed | completed | completed | completed | completed | completed | completed
-            failed    | failed    | failed    | failed    | failed    | failed    | failed    | failed    | failed    | failed    | failed    | failed    | failed    | failed    | running   | failed    | cancelled | failed
-            refused   | refused   | refused   | refused   | refused   | refused   | refused   | refused   | refused   | refused   | refused   | refused   | refused   | refused   | running   | refused   | refused   | refused
-            cancelled | cancelled | cancelled | cancelled | cancelled | cancelled | cancelled | cancelled | cancelled | cancelled | cancelled | cancelled | cancelled | cancelled | cancelled | cancelled | cancelled | cancelled
+    private static Command ending(Input input, End end) {
+        return new Command(input, one -> one.fixture.finish(one.run, end));
+    }
+
+    /** The column of a run that is blocked because its shard has no such rule. A crash or a deployment brings the rule back. */
+    private static final String RULE_GONE = "ruleGone";
+
+    /** The state after each command. A dash: the command is ignored or refused, and the state stays. */
+    private static final String EXPECTED = """
+            command     running    sleeping   waiting    blocked    retrying   completed  failed     refused    cancelled  ruleGone
+            record      running    -          -          -          -          -          -          -          -          -
+            sleep       sleeping   -          -          -          -          -          -          -          -          -
+            next        waiting    -          -          -          -          -          -          -          -          -
+            each        waiting    -          -          -          -          -          -          -          -          -
+            return      completed  -          -          -          -          -          -          -          -          -
+            throw       retrying   -          -          -          -          -          -          -          -          -
+            stop        failed     -          -          -          -          -          -          -          -          -
+            refuse      refused    -          -          -          -          -          -          -          -          -
+            unreach     retrying   -          -          -          -          -          -          -          -          -
+            block       blocked    -          -          -          -          -          -          -          -          -
+            stopped     cancelled  -          -          -          -          -          -          -          -          -
+            early       -          -          -          -          -          -          -          -          -          -
+            due         -          running    running    -          running    -          -          -          -          -
+            match       -          -          running    -          -          -          -          -          -          -
+            deploy      -          -          -          running    -          -          -          -          -          running
+            crash       running    -          -          running    -          -          -          -          -          running
+            retry       -          -          -          running    running    -          running    running    -          blocked
+            newest      -          sleeping   waiting    running    running    -          running    running    -          blocked
+            wake        -          running    running    -          running    -          -          -          -          -
+            cancel      running    cancelled  cancelled  cancelled  cancelled  -          cancelled  -          -          cancelled
+            cancelStep  cancelled  cancelled  cancelled  cancelled  cancelled  -          cancelled  -          -          cancelled
             """;
 
-    static Stream<Arguments> cells() {
-        var rows = TABLE.lines().map(ShardMachineTest::cellsOf).toList();
-        var cells = new ArrayList<Arguments>();
+    private record Cell(String before, String command, String after) {
+        Command toCommand() {
+            return Objects.requireNonNull(COMMANDS.get(command), command);
+        }
+    }
+
+    static List<Cell> cells() {
+        var rows = EXPECTED.lines().map(line -> List.of(line.split(" +"))).toList();
+        var header = rows.getFirst();
+        var cells = new ArrayList<Cell>();
         for (var row : rows.subList(1, rows.size())) {
-            for (int i = 1; i < row.size(); i++) {
-                cells.add(Arguments.of(row.getFirst(), rows.getFirst().get(i), row.get(i)));
+            for (int i = 1; i < header.size(); i++) {
+                cells.add(new Cell(header.get(i), row.getFirst(), row.get(i)));
             }
         }
-        return cells.stream();
+        return cells;
     }
 
-    private static List<String> cellsOf(String line) {
-        return Arrays.stream(line.split("\\|")).map(String::strip).toList();
-    }
-
-    @ParameterizedTest(name = "a {0} run that is told {1} is {2}")
+    @ParameterizedTest
     @MethodSource("cells")
-    void everyCommandMovesARunAsTheTableSays(String state, String command, String then) {
-        var one = new Case(RunState.valueOf(state.toUpperCase(java.util.Locale.ROOT)));
-        COMMANDS.get(command).accept(one);
+    void everyCommandMovesARunAsExpectedAndAsTheLifecycleSays(Cell cell) {
+        var ruleGone = cell.before().equals(RULE_GONE);
+        var one = ruleGone
+                ? Case.withoutRule()
+                : new Case(RunState.valueOf(cell.before().toUpperCase(Locale.ROOT)));
+        var before = one.fixture.state(one.run);
+        var applies = !cell.after().equals("-");
 
-        assertThat(one.fixture.state(one.run).word()).isEqualTo(then);
-        if (!state.equals("running")) {
-            assertThat(one.fixture.machine.isLive(one.run)).isEqualTo(then.equals("running"));
+        cell.toCommand().action().accept(one);
+
+        var after = one.fixture.state(one.run);
+        assertThat(after.word()).isEqualTo(applies ? cell.after() : before.word());
+        assertThat(one.fixture.machine.isLive(one.run)).isEqualTo(after == RunState.RUNNING);
+        if (one.answer != null) {
+            assertThat(one.answer.refused() == null)
+                    .as("the operation is accepted")
+                    .isEqualTo(applies);
+        }
+        var input = cell.toCommand().input();
+        if (input != null && !ruleGone) {
+            assertThat(RunLifecycle.allows(before, input)).isEqualTo(applies);
+            assertThat(RunLifecycle.next(before, input)).isEqualTo(after);
         }
     }
 
-    @Test
-    void everyStateMeetsEveryCommand() {
-        var rows = TABLE.lines().map(ShardMachineTest::cellsOf).toList();
-
-        assertThat(rows.getFirst().subList(1, rows.getFirst().size())).containsExactlyElementsOf(COMMANDS.keySet());
-        assertThat(rows.subList(1, rows.size()))
-                .extracting(List::getFirst)
-                .containsExactlyElementsOf(
-                        Arrays.stream(RunState.values()).map(RunState::word).toList());
-        assertThat(rows).allMatch(row -> row.size() == rows.getFirst().size());
-    }
-
-    @Test
-    void everyTransitionThatThereMayBeIsVisited() {
-        Set<String> visited = new TreeSet<>();
-        cells().map(Arguments::get)
-                .filter(cell -> !cell[0].equals(cell[2]))
-                .forEach(cell -> visited.add(cell[0] + " -> " + cell[2]));
+    @ParameterizedTest
+    @EnumSource(Input.class)
+    void everyCellOfTheLifecycleIsVisited(Input input) {
+        var visited = cells().stream()
+                .filter(cell -> cell.toCommand().input() == input)
+                .map(Cell::before);
 
         assertThat(visited)
-                .containsExactly(
-                        "blocked -> cancelled",
-                        "blocked -> running",
-                        "failed -> cancelled",
-                        "failed -> running",
-                        "refused -> running",
-                        "retrying -> cancelled",
-                        "retrying -> running",
-                        "running -> cancelled",
-                        "running -> completed",
-                        "running -> failed",
-                        "running -> refused",
-                        "running -> retrying",
-                        "running -> sleeping",
-                        "running -> waiting",
-                        "sleeping -> cancelled",
-                        "sleeping -> running",
-                        "waiting -> cancelled",
-                        "waiting -> running");
+                .containsAll(Stream.of(RunState.values()).map(RunState::word).toList());
     }
 
-    /** A run that has come to a state. */
+    /** A run that has been brought into a state. */
     private static final class Case {
         ShardFixture fixture = new ShardFixture(MODEL, 0);
         final String run;
+
+        /** The answer to the last operation. */
+        Effect.@Nullable Operated answer;
 
         Case(RunState state) {
             fixture.submit(ShardFixture.seen("m1", "i1"));
@@ -168,10 +182,35 @@ class ShardMachineTest {
                 case COMPLETED -> fixture.finish(run, new End.Returned(Json.of("done")));
                 case FAILED -> fixture.finish(run, new End.Stopped("KON-5104", "too many steps"));
                 case REFUSED -> fixture.finish(run, new End.Stopped("KON-2500", "no"));
-                case CANCELLED -> fixture.tell(new ShardCommand.Cancelled(run, token(), ShardFixture.NOTHING));
-                case BLOCKED -> fixture = new ShardFixture(settings(), Warehouse.EMPTY, snapshot(fixture.active(run)));
+                case CANCELLED -> stopped();
+                case BLOCKED -> fixture.finish(run, new End.Blocked("KON-5102", "no code fits"));
             }
             assertThat(fixture.state(run)).isEqualTo(state);
+        }
+
+        static Case withoutRule() {
+            var one = new Case(RunState.RUNNING);
+            one.fixture = new ShardFixture(settings(), Warehouse.EMPTY, snapshot(one.fixture.active(one.run)));
+            assertThat(one.fixture.state(one.run)).isEqualTo(RunState.BLOCKED);
+            return one;
+        }
+
+        void step() {
+            fixture.tell(new ShardCommand.Record(run, token(), ShardFixture.NOTHING));
+        }
+
+        void stopped() {
+            fixture.tell(new ShardCommand.Cancelled(run, token(), ShardFixture.NOTHING));
+        }
+
+        void cancelAndStep() {
+            operate(Operation.CANCEL);
+            step();
+        }
+
+        void deploy() {
+            fixture.deploy(MODEL);
+            loadIfRequested();
         }
 
         long token() {
@@ -196,6 +235,10 @@ class ShardMachineTest {
         void match() {
             var waits = fixture.state(run) == RunState.WAITING;
             fixture.tell(new ShardCommand.Matched(run, waits ? 0 : 9, ShardFixture.seen("m2", "i1")));
+            loadIfRequested();
+        }
+
+        private void loadIfRequested() {
             if (fixture.last.effects().contains(new Effect.Load(run))) {
                 fixture.tell(new ShardCommand.Loaded(fixture.active(run)));
             }
@@ -203,6 +246,7 @@ class ShardMachineTest {
 
         void operate(Operation operation) {
             fixture.tell(new ShardCommand.Operate(fixture.active(run), operation, "waiter"));
+            answer = fixture.effects(Effect.Operated.class).findFirst().orElseThrow();
         }
 
         void crash() {

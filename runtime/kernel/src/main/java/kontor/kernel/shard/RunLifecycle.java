@@ -1,0 +1,99 @@
+package kontor.kernel.shard;
+
+import java.util.Arrays;
+import kontor.kernel.port.Gateway.Operation;
+import kontor.kernel.run.RunState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A run's life as a table: for each input and state, the state that follows. A dash means that the input is ignored or, if it is a
+ * manual operation, refused. A new run is {@code RUNNING}, or {@code BLOCKED} if its rule is gone.
+ *
+ * <p>One decision can take two transitions: a run that becomes {@code RUNNING} may wait at a gate, or be blocked, at once. Two cells
+ * have a further condition: {@code WAKE} needs a wait with a timeout, and {@code CANCEL} stops an executing run at its next step.
+ */
+public final class RunLifecycle {
+    private static final @Nullable RunState[][] NEXT = parse("""
+            input     RUNNING    SLEEPING   WAITING    BLOCKED    RETRYING   COMPLETED  FAILED     REFUSED  CANCELLED
+            SLEEP     SLEEPING   -          -          -          -          -          -          -        -
+            WAIT      WAITING    -          -          -          -          -          -          -        -
+            BACK_OFF  RETRYING   -          -          -          -          -          -          -        -
+            BLOCK     BLOCKED    -          -          -          -          -          -          -        -
+            COMPLETE  COMPLETED  -          -          -          -          -          -          -        -
+            FAIL      FAILED     -          -          -          -          -          -          -        -
+            REFUSE    REFUSED    -          -          -          -          -          -          -        -
+            TIMER     -          RUNNING    RUNNING    -          RUNNING    -          -          -        -
+            ANSWER    -          -          RUNNING    -          -          -          -          -        -
+            DEPLOY    -          -          -          RUNNING    -          -          -          -        -
+            RECOVER   RUNNING    -          -          RUNNING    -          -          -          -        -
+            RETRY     -          -          -          RUNNING    RUNNING    -          RUNNING    RUNNING  -
+            NEWEST    -          SLEEPING   WAITING    RUNNING    RUNNING    -          RUNNING    RUNNING  -
+            WAKE      -          RUNNING    RUNNING    -          RUNNING    -          -          -        -
+            CANCEL    CANCELLED  CANCELLED  CANCELLED  CANCELLED  CANCELLED  -          CANCELLED  -        -
+            """);
+
+    /** Something that happens to a run. The last four are the manual {@linkplain Operation operations}. */
+    public enum Input {
+        /** The body sleeps. */
+        SLEEP,
+        /** The run waits for a message, a command's answer, the rows of an {@code each}, or a permit. */
+        WAIT,
+        /** An attempt has failed, and another one follows: a retry, or the compensation. */
+        BACK_OFF,
+        /** No code fits the run. */
+        BLOCK,
+        /** The body has returned, or another run executes in its place. */
+        COMPLETE,
+        /** The run has failed permanently. */
+        FAIL,
+        /** The run ends with a refusal that is its answer. */
+        REFUSE,
+        /** The time of a sleep, a timeout or a retry has come. */
+        TIMER,
+        /** The wait is over. */
+        ANSWER,
+        /** Another release was deployed. */
+        DEPLOY,
+        /** The shard has restarted. */
+        RECOVER,
+        RETRY,
+        NEWEST,
+        WAKE,
+        CANCEL;
+
+        static Input of(Operation operation) {
+            return switch (operation) {
+                case RETRY -> RETRY;
+                case NEWEST -> NEWEST;
+                case WAKE -> WAKE;
+                case CANCEL -> CANCEL;
+            };
+        }
+    }
+
+    private RunLifecycle() {}
+
+    /** Whether an input applies to a run in this state. */
+    public static boolean allows(RunState state, Input input) {
+        return NEXT[input.ordinal()][state.ordinal()] != null;
+    }
+
+    /** Returns the state after an input; the same state if the input does not apply. */
+    public static RunState next(RunState state, Input input) {
+        var next = NEXT[input.ordinal()][state.ordinal()];
+        return next == null ? state : next;
+    }
+
+    private static @Nullable RunState[][] parse(String table) {
+        var rows = table.lines().map(line -> Arrays.asList(line.split(" +"))).toList();
+        @Nullable RunState[][] next = new RunState[Input.values().length][RunState.values().length];
+        for (var row : rows.subList(1, rows.size())) {
+            for (var state : RunState.values()) {
+                var cell = row.get(rows.getFirst().indexOf(state.name()));
+                next[Input.valueOf(row.getFirst()).ordinal()][state.ordinal()] =
+                        cell.equals("-") ? null : RunState.valueOf(cell);
+            }
+        }
+        return next;
+    }
+}
