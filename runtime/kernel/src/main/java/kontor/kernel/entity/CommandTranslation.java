@@ -11,11 +11,14 @@ import kontor.kernel.model.Shape;
 import kontor.kernel.model.Translation;
 import kontor.sdk.words.Change;
 
-/** Turns a command of another release into one for today's noun. Fields that are gone are ignored; new ones are left alone. */
+/**
+ * Turns a command of another release into one for the current noun. Fields that are gone are ignored; new ones are left
+ * alone.
+ */
 public final class CommandTranslation {
     private CommandTranslation() {}
 
-    /** The command for this noun. */
+    /** Translates a command for this noun. */
     public static EntityCommand to(NounModel noun, EntityCommand command) {
         return switch (command) {
             case EntityCommand.Create(var state) -> new EntityCommand.Create(Entities.normal(noun, state));
@@ -39,7 +42,7 @@ public final class CommandTranslation {
         return new EntityCommand.Update(changes(noun, changes), true);
     }
 
-    /** The changes for this noun. */
+    /** Translates changes for this noun. */
     public static List<FieldChange> changes(NounModel noun, List<FieldChange> changes) {
         var translated = new ArrayList<FieldChange>(changes.size());
         for (var change : changes) {
@@ -54,7 +57,7 @@ public final class CommandTranslation {
         return translated;
     }
 
-    /** The values in a translated command that the noun has no room for, such as a constant that is gone. */
+    /** Returns the values in a translated command that the noun cannot hold, such as a constant that was removed. */
     public static List<Misfits.Misfit> misfits(NounModel noun, EntityCommand command) {
         return switch (command) {
             case EntityCommand.Create(var state) -> Misfits.unreadable(noun.shape(), state);

@@ -9,13 +9,17 @@ import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.sdk.KontorException;
 
 /**
- * Creates an entity of another shard with one write, without loading it: a fact, or an entity under an id that its run has made. Where the store
- * has the id already, the entity decides: it may be this very step, retried.
+ * Creates an entity of another shard with one write, without loading it: a fact, or an entity under an id that its run
+ * has generated. If the store already has the id, the entity decides, because an earlier attempt of this step may have
+ * created it.
  */
 public final class DirectCreate {
     private DirectCreate() {}
 
-    /** Whether a step may take this way. An entity with unique values must be there to be asked about them. */
+    /**
+     * Whether a step may use this shortcut. An entity with unique values must be in memory, so that others can ask it
+     * about them.
+     */
     public static boolean suits(EntityRequest request) {
         return request.blind() && !UniqueValues.any(request.noun());
     }

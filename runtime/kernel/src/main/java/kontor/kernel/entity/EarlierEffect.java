@@ -10,13 +10,16 @@ import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 
-/** Finds out from an entity's history whether a retried step has taken effect, and what it answered then. */
+/** Finds out from an entity's history whether a retried step has taken effect, and what its answer was. */
 final class EarlierEffect {
     private static final int PAGE = 1_000;
 
     private EarlierEffect() {}
 
-    /** The step's earlier answer; empty where it has not changed the entity, which is in this state now. */
+    /**
+     * Returns the step's earlier answer; empty if the step has not changed the entity. {@code state} is the entity's
+     * current state.
+     */
     static CompletionStage<Optional<EntityAnswer>> find(Store store, EntityRequest request, EntityState state) {
         return store.applied(request.noun().name(), request.id(), request.key(), request.since())
                 .thenCompose(found -> {
@@ -57,7 +60,7 @@ final class EarlierEffect {
                 List.of());
     }
 
-    // The event has only the hash of the request's text, and another JVM may write an equal request otherwise.
+    // The event has only the hash of the request's text, and another JVM may write an equal request differently.
     private static boolean hasSameEffect(EntityRequest request, EntityState before, EntityEvent event) {
         var asked = new Entities.Asked(event.key(), event.cause(), event.time());
         return Entities.decide(request.noun(), request.id(), before, request.command(), asked)

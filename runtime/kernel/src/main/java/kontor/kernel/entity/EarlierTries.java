@@ -5,12 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What an entity in memory knows of steps that may have taken effect on it before. A run that is tried again asks again,
- * while the question of its first try may still be on its way: whichever comes second must find what the other did. So a
- * first try is not taken at its word where a later one has been here, or where the entity was not in memory all the time.
+ * The steps whose earlier attempts may have taken effect on an entity in memory. A retried run repeats its request
+ * while the request of its first attempt may still be on its way, and whichever arrives second must find the effect of
+ * the other. So the {@code first} flag is only a hint. It is ignored if a later attempt has already reached this
+ * entity, or if the entity has not been in memory the whole time.
  *
- * <p>The times compared here are logical: an event is never dated before its run's start or before the event that precedes it,
- * whatever the clock shows ({@link EntityWrites}).
+ * <p>The times compared here are logical: an event is never dated before its run's start or before the event that
+ * precedes it, whatever the clock shows ({@link EntityWrites}).
  */
 public final class EarlierTries {
     /** How many retried steps are remembered. */
@@ -23,7 +24,7 @@ public final class EarlierTries {
 
     private record Step(String run, int step) {}
 
-    /** What is known when the entity has just been loaded: nothing of what was written up to then. */
+    /** Starts with an entity that has just been loaded: none of the steps that wrote it are known. */
     public EarlierTries(EntityState loaded) {
         this.known = loaded.updatedAt() == null ? Instant.MIN : loaded.updatedAt();
     }
@@ -31,9 +32,9 @@ public final class EarlierTries {
     /**
      * Whether the step must be looked for in the entity's history before it may take effect.
      *
-     * @param state the entity as it stands
+     * @param state the entity's current state
      * @param key the step
-     * @param first whether the run says that it tries for the first time
+     * @param first whether the run says that this is its first attempt
      * @param since when the run began
      */
     public boolean mustLook(EntityState state, StepKey key, boolean first, Instant since) {

@@ -36,10 +36,10 @@ public final class Entities {
 
     private Entities() {}
 
-    /** Who asks, and when. */
+    /** The step that gives a command, with its cause and time. */
     public record Asked(StepKey key, @Nullable Cause cause, Instant now) {}
 
-    /** What the command does to the entity. */
+    /** Decides what a command does to an entity. */
     public static Decision decide(NounModel noun, String id, EntityState state, EntityCommand command, Asked asked) {
         return switch (command) {
             case Create(var fresh) -> create(noun, id, state, fresh, asked);
@@ -111,7 +111,7 @@ public final class Entities {
         return state;
     }
 
-    // What an upsert of a counter starts from; other required fields must be among the changes.
+    // The initial value in an upsert, as for a counter. Other required fields must be among the changes.
     private static JsonNode zero(Shape shape) {
         return switch (shape) {
             case Shape.Whole _ -> Json.of(0);
@@ -223,7 +223,7 @@ public final class Entities {
         return new Decision.Happens(event, new EntityState(version, created, time, kind == Kind.DELETED, wanted, hash));
     }
 
-    /** The hash of an event: of all it says and of the hash before it. */
+    /** The hash of an event: of its content and of the previous hash. */
     private static String chain(String before, long version, Instant time, Kind kind, ObjectNode change, Asked asked) {
         return Ids.hash(
                 before,
@@ -242,7 +242,10 @@ public final class Entities {
         return event.hash().equals(chain(before, event.version(), event.time(), event.kind(), event.change(), asked));
     }
 
-    /** An event as a store keeps it: with another form of its change and key, and with the hash that follows from these. */
+    /**
+     * Returns an event as a store holds it: with another form of its change and key, and with the hash that follows
+     * from these.
+     */
     public static EntityEvent rechained(String before, EntityEvent event, ObjectNode change, StepKey key) {
         var hash = chain(
                 before,
@@ -254,7 +257,7 @@ public final class Entities {
         return new EntityEvent(event.version(), event.time(), event.kind(), change, event.cause(), key, hash);
     }
 
-    /** The fields in which two states differ, with the values of the second. */
+    /** Returns the fields in which two states differ, with the values of the second. */
     public static ObjectNode difference(NounModel noun, @Nullable ObjectNode before, ObjectNode after) {
         var change = Json.object();
         for (var field : noun.shape().fields()) {
@@ -267,7 +270,7 @@ public final class Entities {
         return change;
     }
 
-    /** The state after an event. */
+    /** Returns the state after an event. */
     public static EntityState evolve(NounModel noun, EntityState state, EntityEvent event) {
         var fields = switch (event.kind()) {
             case CREATED -> normal(noun, event.change());
@@ -283,7 +286,7 @@ public final class Entities {
                 event.version(), created, event.time(), event.kind() == Kind.DELETED, fields, event.hash());
     }
 
-    /** The state that a history folds to, from a state before it. */
+    /** Applies events to the state that precedes them. */
     public static EntityState fold(NounModel noun, EntityState from, List<EntityEvent> events) {
         var state = from;
         for (var event : events) {
@@ -292,7 +295,10 @@ public final class Entities {
         return state;
     }
 
-    /** Today's fields in today's order: fields that the record has lost are left out, new ones have their backfill, zero or null. */
+    /**
+     * Returns the noun's current fields in their current order. Removed fields are left out; new ones have their
+     * backfill, zero or null.
+     */
     public static ObjectNode normal(NounModel noun, ObjectNode stored) {
         var fields = Translation.record(noun.shape(), stored);
         var state = Json.object();

@@ -5,29 +5,29 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import kontor.sdk.words.Change;
 
-/** What a step asks of an entity. */
+/** A step's command to an entity. */
 public sealed interface EntityCommand {
-    /** Be created with this state in normal form; refused when it exists. */
+    /** Create the entity with this state in normal form; refused if it exists. */
     record Create(ObjectNode state) implements EntityCommand {}
 
-    /** Be equal to this state in normal form, created where there is none. */
+    /** Set the entity to this state in normal form, and create it if it does not exist. */
     record Put(ObjectNode state) implements EntityCommand {}
 
     /**
      * Change some fields.
      *
-     * @param changes what is done to them
-     * @param create whether to create the entity where there is none
+     * @param changes the changes, in order
+     * @param create whether to create the entity if it does not exist
      */
     record Update(List<FieldChange> changes, boolean create) implements EntityCommand {}
 
-    /** Be deleted; refused when there is none. */
+    /** Delete the entity; refused if it does not exist. */
     record Delete() implements EntityCommand {}
 
     /**
-     * A command that is refused unless the entity is at one of these versions.
+     * A command that is refused unless the entity is at this version.
      *
-     * @param command what to do then
+     * @param command the command to apply
      * @param version the version, or {@code -1} for any as long as it exists
      */
     record IfVersion(EntityCommand command, long version) implements EntityCommand {}
@@ -36,8 +36,8 @@ public sealed interface EntityCommand {
      * A change of one field.
      *
      * @param field the field's name
-     * @param kind what is done
-     * @param value with what, in JSON
+     * @param kind the operation
+     * @param value the operand, as JSON
      */
     record FieldChange(String field, Change.Kind kind, JsonNode value) {}
 }

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
  * One event of an entity's history.
  *
  * @param version 1, 2, 3 … without a gap, also across a delete
- * @param time when; never before the event before it
- * @param kind what happened
+ * @param time its time; never before that of the previous event
+ * @param kind its kind
  * @param change the fields that changed with their new values; empty for a delete
- * @param cause why
+ * @param cause the message, run and step that led to it
  * @param key the step that did it
  * @param hash hash of this event and, through the hash before it, of the whole history
  */
@@ -24,7 +24,7 @@ public record EntityEvent(
         @Nullable Cause cause,
         StepKey key,
         String hash) {
-    /** What happened to the entity. */
+    /** The kind of an event. */
     public enum Kind {
         CREATED,
         UPDATED,

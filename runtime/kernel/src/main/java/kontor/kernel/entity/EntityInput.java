@@ -4,18 +4,18 @@ import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 import org.jspecify.annotations.Nullable;
 
-/** What is asked of an {@link EntityMachine}, or happens to it. A {@code caller} is handed back with its answer. */
+/** A request to an {@link EntityMachine}, or something that happens to it. A {@code caller} is handed back with its answer. */
 public sealed interface EntityInput {
     /** A step of a run; answered with an {@link EntityAnswer}. */
     record Step(EntityRequest request, Object caller) implements EntityInput {}
 
-    /** Another entity wants a unique value; answered with true where this one has it, and with false once its claim is released. */
+    /** Another entity wants a unique value; answered with true if this one has it, and with false once its claim is released. */
     record Holds(UniqueValues.Value value, Object caller) implements EntityInput {}
 
     /** The entity is to leave memory, once all its callers are answered. */
     record Stop() implements EntityInput {}
 
-    /** The history was searched; {@code earlier} is the step's answer where it has taken effect before. */
+    /** The history was searched; {@code earlier} is the step's answer if it has taken effect before. */
     record LookedUp(@Nullable EntityAnswer earlier) implements EntityInput {}
 
     /** A value was claimed, unless another entity is its {@code owner}. */
@@ -33,7 +33,7 @@ public sealed interface EntityInput {
     /** The search, the claim or the question to its owner has failed. */
     record Failed(String detail) implements EntityInput {}
 
-    /** The input for what the owner of a claim has answered to {@link Holds}. */
+    /** Converts the answer of a claim's owner to {@link Holds} into an input. */
     static EntityInput fromOwner(String owner, Object answer) {
         return answer instanceof EntityAnswer.Unavailable(var detail)
                 ? new Failed(detail)

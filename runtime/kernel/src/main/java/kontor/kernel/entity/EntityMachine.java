@@ -19,13 +19,13 @@ import kontor.kernel.shard.Incarnation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entity in memory. It takes one step at a time through up to three phases: looking for an earlier effect of the step, claiming
- * {@linkplain UniqueValues unique values}, writing. Single-threaded, without clock or I/O: the actor and the simulator are its two
- * hosts. Its state moves on when a write has its place in the shard's log; answers to other shards and calls of the store wait until
- * the log is durable.
+ * An entity in memory. It takes one step at a time through up to three phases: looking for an earlier effect of the
+ * step, claiming {@linkplain UniqueValues unique values}, writing. Single-threaded, without clock or I/O: the actor and
+ * the simulator are its two hosts. Its state changes when a write has its place in the shard's log; answers to other
+ * shards and calls of the store wait until the log is durable.
  */
 public final class EntityMachine {
-    /** How often a value that was released may be taken again before the claim is given up. */
+    /** How often a value is claimed again after another entity has released it, before the write is refused. */
     private static final int CLAIM_ATTEMPTS = 10;
 
     private final NounModel noun;
@@ -42,9 +42,12 @@ public final class EntityMachine {
     private int releases;
     private boolean stopping;
 
-    /** Carries out what the machine decides. Results come back through {@link #handle}, never from within these calls. */
+    /** Carries out the machine's decisions. Results come back through {@link #handle}, never from within these calls. */
     public interface Host {
-        /** Completes when the shard's log is durable as far as it goes now. A host whose writes are durable when it reports them need not wait. */
+        /**
+         * Completes when the shard's log is durable up to its current end. A host whose writes are durable when it
+         * reports them need not wait.
+         */
         default CompletionStage<Void> durable() {
             return CompletableFuture.completedStage(null);
         }
@@ -64,7 +67,10 @@ public final class EntityMachine {
         /** Passes on the messages that a write caused. */
         void publish(Stored stored);
 
-        /** Releases a claim that nobody waits for; from any thread. If that fails, it is released when somebody wants the value. */
+        /**
+         * Releases a claim in the background; from any thread. If that fails, the claim is released when another entity
+         * wants the value.
+         */
         void giveUp(Store.Claim claim);
 
         /** Takes the entity out of memory. */
@@ -76,10 +82,10 @@ public final class EntityMachine {
 
         record LookingUp() implements Phase {}
 
-        /** The values before {@code index} are the entity's. */
+        /** The values before {@code index} have been claimed. */
         record Claiming(Stored stored, List<Value> values, int index, int attempt) implements Phase {}
 
-        /** Releases are under way. Nothing is claimed or written until they end, so that no new claim goes with them. */
+        /** Releases are under way. Nothing is claimed or written until they end, so that they cannot delete a new claim. */
         record Releasing(@Nullable Stored next) implements Phase {}
 
         record Writing(Stored stored) implements Phase {}
@@ -87,7 +93,7 @@ public final class EntityMachine {
         record Leaving() implements Phase {}
     }
 
-    /** An entity as the store has it. */
+    /** Creates the machine of an entity from its stored state. */
     public EntityMachine(NounModel noun, String id, EntityState state, EntityWrites writes, Host host) {
         this.noun = noun;
         this.id = id;
@@ -97,7 +103,7 @@ public final class EntityMachine {
         this.attempts = new EarlierTries(state);
     }
 
-    /** Decides about an input. */
+    /** Handles an input. */
     public void handle(EntityInput input, Instant now) {
         switch (input) {
             case Step step ->
@@ -147,12 +153,12 @@ public final class EntityMachine {
         }
     }
 
-    /** Whether nobody waits for the entity. */
+    /** Whether no caller waits for the entity. */
     public boolean isIdle() {
         return phase instanceof Phase.Ready;
     }
 
-    /** Ends the machine: all its callers are told to try again. */
+    /** Ends the machine: all its callers are told to retry. */
     public void abort(String reason) {
         phase = new Phase.Leaving();
         steps.forEach(step -> host.answer(replyTo(step.caller()), unavailable(reason)));
@@ -165,7 +171,7 @@ public final class EntityMachine {
         return caller instanceof Incarnation.Insider insider ? insider.replyTo() : caller;
     }
 
-    // A refusal waits, too: it may rest on a write that is not durable.
+    // A refusal waits, too: it may depend on a write that is not durable.
     private void reply(Object caller, Object answer) {
         if (caller instanceof Incarnation.Insider || answer instanceof EntityAnswer.Unavailable) {
             host.answer(replyTo(caller), answer);

@@ -11,9 +11,9 @@ import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 
 /**
- * Turns a step on an entity into a write, or into an answer where nothing is to be written.
+ * Turns a step on an entity into a write, or into an answer if nothing is to be written.
  *
- * @param model what the node knows of its businesses
+ * @param model the node's model of its businesses
  * @param clock stamps the messages that a write causes
  * @param shard the entity's shard
  * @param epoch the epoch that the shard's owner writes under

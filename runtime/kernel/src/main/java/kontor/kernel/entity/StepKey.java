@@ -1,7 +1,7 @@
 package kontor.kernel.entity;
 
 /**
- * What makes a step on an entity take effect exactly once.
+ * The key by which a step on an entity takes effect exactly once.
  *
  * @param run the run
  * @param step the step's index

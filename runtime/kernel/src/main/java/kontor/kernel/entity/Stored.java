@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param event the event
  * @param before the entity before it
  * @param after the entity after it: the row
- * @param caused what it caused, in order
+ * @param caused the messages that it caused, in order
  */
 public record Stored(
         String noun,
@@ -30,12 +30,15 @@ public record Stored(
         EntityState after,
         List<Caused> caused)
         implements Write {
-    /** The row in the names of a noun: a deployment may have come between the decision and the write. */
+    /**
+     * Returns the row in the names of this version of the noun: a deployment may have come between the decision and the
+     * write.
+     */
     public @Nullable ObjectNode stateIn(NounModel newest) {
         return after.state() == null ? null : Translation.record(newest.shape(), after.state());
     }
 
-    /** The entity as a store with this noun returns it after the write. */
+    /** Returns the entity as a store with this version of the noun would return it after the write. */
     public EntityState afterIn(NounModel newest) {
         return new EntityState(
                 after.version(), after.createdAt(), after.updatedAt(), after.deleted(), stateIn(newest), after.hash());
@@ -52,7 +55,7 @@ public record Stored(
      * A message that the write caused.
      *
      * @param message the message
-     * @param pending whether rules listen, so that the shard's front still has to start their runs
+     * @param pending whether rules listen, so that the shard still has to start their runs
      */
     public record Caused(Message message, boolean pending) {}
 }

@@ -21,14 +21,15 @@ import org.jspecify.annotations.Nullable;
 
 /** The messages that a write of an entity causes: {@code created}, {@code updated}, {@code deleted}, and triggers. */
 public final class Triggers {
-    /** The member of a {@linkplain Model#written written} message with the field's value before; a new entity has none. */
+    /** The member of a {@linkplain Model#written written} message with the field's previous value; a new entity has none. */
     public static final String BEFORE = "$before";
 
     private Triggers() {}
 
     /**
-     * What the event causes, in order. {@code created} and {@code deleted} are always in the message log, but for facts;
-     * everything else only when a rule listens or waits: an entity's own history has it all.
+     * Returns the messages that an event causes, in order. {@code created} and {@code deleted} are always in the
+     * message log, except for facts. The others are logged only when a rule listens or waits, because the entity's own
+     * history has every event.
      */
     public static List<Caused> caused(
             Model model,
@@ -65,7 +66,7 @@ public final class Triggers {
         return caused;
     }
 
-    /** Whether messages of a verb come into the log. */
+    /** Whether messages of a verb are stored in the message log. */
     public static boolean isStored(Model model, VerbModel verb) {
         var noun = model.noun(verb.shape().type());
         return verb.external()
@@ -114,7 +115,7 @@ public final class Triggers {
                 Matching.at(after, trigger.field()));
     }
 
-    /** The same for a field's two values; {@code before} is null where the entity is new. */
+    /** Whether a field's change crosses an edge; {@code before} is null if the entity is new. */
     public static boolean crosses(
             Trigger.Edge edge, @Nullable Object threshold, @Nullable JsonNode before, JsonNode now) {
         var old = before == null ? Json.of(null) : before;

@@ -12,18 +12,18 @@ import kontor.kernel.where.Matching;
 import kontor.sdk.MailAddress;
 
 /**
- * The values that no two entities of a noun may share, and how they keep out of each other's way.
+ * The values that no two entities of a noun may share, and the protocol that ensures this.
  *
- * <p>Before an entity writes an event that gives it a value, it claims the value in the store, which knows one claimant a
- * value. When another entity has the claim, that entity is asked: only it knows whether it has the value or is about to. If
- * not (its claim was left over by a crash), it sets the claim free before it says so, and the value is claimed again. A
- * value that an entity has given up is set free after the write. So at any time an entity that has a value has its claim,
- * and nothing depends on how long anything takes.
+ * <p>Before an entity writes an event that gives it a value, it claims the value in the store, which holds one claimant
+ * per value. If another entity has the claim, that entity is asked, because only it knows whether it has the value or
+ * is about to write it. If not (its claim was left over by a crash), it releases the claim before it answers, and the
+ * value is claimed again. A value that an entity no longer has is released after the write. So an entity that has a
+ * value always has its claim, and nothing depends on timing.
  */
 public final class UniqueValues {
     private static final int MAX_LENGTH = 400;
     private static final int PREFIX_LENGTH = 100;
-    /** More than an entity has. */
+    /** More versions than an entity ever has. */
     private static final long VERSIONS = 1L << 40;
 
     private UniqueValues() {}
@@ -32,16 +32,17 @@ public final class UniqueValues {
      * A value of a unique field.
      *
      * @param field the field
-     * @param text the value as text, the same for all spellings of a mail address; of a long one its beginning and a hash
+     * @param text the value as text, the same for all spellings of a mail address; for a long value, its beginning and
+     *     a hash
      */
     public record Value(String field, String text) {}
 
-    /** Whether the noun has such fields at all. */
+    /** Whether the noun has any unique field. */
     public static boolean any(NounModel noun) {
         return noun.shape().fields().stream().anyMatch(FieldShape::unique);
     }
 
-    /** The values that an entity has; none when it is not there. */
+    /** Returns the values that an entity has; none if it does not exist. */
     public static List<Value> held(NounModel noun, EntityState entity) {
         var held = new ArrayList<Value>();
         if (entity.exists()) {
@@ -65,12 +66,12 @@ public final class UniqueValues {
         return text.substring(0, PREFIX_LENGTH) + "#" + Ids.hash(text);
     }
 
-    /** The values that a write gives an entity; to be claimed before it. */
+    /** Returns the values that a write gives an entity. They must be claimed before the write. */
     public static List<Value> gained(NounModel noun, EntityState before, EntityState after) {
         return without(held(noun, after), held(noun, before));
     }
 
-    /** The values that an entity gives up by a write; to be set free after it. */
+    /** Returns the values that an entity loses by a write. They are released after the write. */
     public static List<Value> givenUp(NounModel noun, EntityState before, EntityState after) {
         return without(held(noun, before), held(noun, after));
     }
@@ -80,19 +81,19 @@ public final class UniqueValues {
     }
 
     /**
-     * The claim of a value for an entity at a version, by an owner of its shard. Later epochs have higher versions, so that the late
-     * release of an owner that is fenced leaves the claim of its successor alone.
+     * Returns the claim of a value for an entity at a version, by an owner of its shard. Later epochs have higher
+     * versions, so that the late release of an owner that is fenced leaves the claim of its successor alone.
      */
     public static Claim claim(NounModel noun, String id, Value value, long epoch, long version) {
         return claim(noun, id, value, epoch * VERSIONS + version);
     }
 
-    /** The claim of a value for an entity at a version, by whoever makes up for one that is missing. */
+    /** Returns the claim of a value for an entity at a version, without an epoch: it replaces a claim that is missing. */
     public static Claim claim(NounModel noun, String id, Value value, long version) {
         return new Claim(noun.name(), value.field(), value.text(), id, version);
     }
 
-    /** The refusal of a write because another entity has a value. */
+    /** Returns the refusal of a write because another entity has a value. */
     public static Decision.Refused taken(NounModel noun, String id, Value value, String owner) {
         var what = value.field() + " '" + value.text() + "' is taken by '" + owner + "'";
         return new Decision.Refused(

@@ -1,4 +1,7 @@
-/** Entities: pure decide and evolve, triggers, the hash chain of an entity's history. */
+/**
+ * Event-sourced entities as pure functions: deciding and applying commands, triggers, unique values, and the hash chain
+ * of a history. Begin with {@link kontor.kernel.entity.EntityMachine}.
+ */
 @NullMarked
 package kontor.kernel.entity;
 

@@ -24,7 +24,7 @@ public record FlowControl(
         @Nullable Function<Message, String> turnKey,
         @Nullable ToIntFunction<Message> priority,
         @Nullable String group) {
-    /** Runs execute as they come. */
+    /** No flow control: runs execute as they arrive. */
     public static final FlowControl NONE = new FlowControl(List.of(), null, false, null, null, null);
 
     /**
@@ -60,7 +60,7 @@ public record FlowControl(
         return hasGates() && (exclusive || limits.stream().anyMatch(limit -> limit.period() == null));
     }
 
-    /** The limit of this name; null where there is none. */
+    /** Returns the limit with this name; null if there is none. */
     public @Nullable Limit limit(String name) {
         for (var limit : limits) {
             if (limit.name().equals(name)) {

@@ -22,7 +22,7 @@ import kontor.sdk.Rule;
 import kontor.sdk.words.Command;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a rule's {@link FlowControl} from its author's options, and refuses options that cannot work. */
+/** Builds a rule's {@link FlowControl} from its author's options, and refuses options that cannot work. */
 public final class FlowControls<P> {
     private static final int MAX_BATCH_SIZE = 1_000;
 
@@ -42,7 +42,7 @@ public final class FlowControls<P> {
         this.payload = payload;
     }
 
-    /** Of a rule that reacts to messages. Refused with KON-1740 or KON-1741. */
+    /** Returns the flow control of a rule that reacts to messages. Refused with KON-1740 or KON-1741. */
     public static <P> FlowControl of(String name, Rule.On<P> rule, Function<Message, P> payload) {
         var builder = new FlowControls<>(name, payload);
         var flow = builder.build(rule.flow());
@@ -60,7 +60,7 @@ public final class FlowControls<P> {
         return flow;
     }
 
-    /** Of a rule that runs by a schedule. Refused with KON-1740. */
+    /** Returns the flow control of a rule that runs by a schedule. Refused with KON-1740. */
     public static FlowControl of(String name, Rule.Every rule) {
         return new FlowControls<Object>(name, message -> message).build(rule.flow());
     }
@@ -168,13 +168,13 @@ public final class FlowControls<P> {
         return key == null ? null : message -> text(key.of(payload.apply(message)));
     }
 
-    /** A key as it is stored: a text itself, any other value as JSON. */
+    /** Returns a key as it is stored: a text as it is, any other value as JSON. */
     static String text(@Nullable Object key) {
         var text = key instanceof String plain ? plain : json(key);
         if (text.length() > MAX_KEY_LENGTH) {
             text = text.substring(0, MAX_KEY_LENGTH / 4) + "..." + Ids.hash(text);
         }
-        // Half a character, as substring leaves it, would come back from the store as another key.
+        // Half a surrogate pair, which substring can leave, would come back from the store as another key.
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 

@@ -11,25 +11,25 @@ import org.jspecify.annotations.Nullable;
  * The runs that flow control holds back, in one shard or in several.
  *
  * @param queues at the gates that these shards own
- * @param rules of the runs that these shards own; a rule may be there several times
- * @param complete false where a shard did not answer
+ * @param rules of the runs that these shards own; a rule may appear several times
+ * @param complete false if a shard did not answer
  */
 public record FlowFigures(List<Queue> queues, List<RuleCount> rules, boolean complete) {
     /** No run waits. */
     public static final FlowFigures NONE = new FlowFigures(List.of(), List.of(), true);
 
-    /** In place of the figures of a shard that did not answer. */
+    /** The placeholder for the metrics of a shard that did not answer. */
     public static final FlowFigures UNKNOWN = new FlowFigures(List.of(), List.of(), false);
 
     private static final int MAX_KEYS = 5;
 
-    /** So many runs of a rule wait at a gate. */
+    /** The number of a rule's runs that wait at a gate. */
     public record RuleCount(String rule, long queued) {}
 
-    /** So many runs wait at the gate of one key. */
+    /** The number of runs that wait at the gate of one key. */
     public record KeyCount(String key, long queued) {}
 
-    /** The gate at which one run waits; null where it waits at none. */
+    /** The gate at which one run waits; null if it waits at none. */
     public record Place(@Nullable GateId gate) {}
 
     /** The gates of one limit or turn, over all its keys; {@code longest} names the keys with the most runs. */
@@ -65,7 +65,7 @@ public record FlowFigures(List<Queue> queues, List<RuleCount> rules, boolean com
                 shards.stream().allMatch(FlowFigures::complete));
     }
 
-    /** The queue of a limit or turn; an empty one where no gate of it exists. */
+    /** The queue of a limit or turn; an empty one if no gate of it exists. */
     public Queue queue(String scope, String name) {
         return queues.stream()
                 .filter(queue -> queue.scope.equals(scope) && queue.name.equals(name))
@@ -73,7 +73,7 @@ public record FlowFigures(List<Queue> queues, List<RuleCount> rules, boolean com
                 .orElse(new Queue(scope, name, 0, 0, List.of()));
     }
 
-    /** How many runs wait of the rule that has or had these names. */
+    /** Returns how many runs are waiting for the rule that has or had these names. */
     public long queued(List<String> names) {
         return rules.stream()
                 .filter(one -> names.contains(one.rule))

@@ -17,18 +17,21 @@ import kontor.kernel.flow.GateSignal.Member;
 import kontor.kernel.model.Model;
 import org.jspecify.annotations.Nullable;
 
-/** A semaphore with a queue. Its numbers come from the newest rule of the entry in question, so a deployment changes them at once. */
+/**
+ * A semaphore with a queue. Its limits come from the newest rule of the entry in question, so a deployment changes them
+ * at once.
+ */
 final class Gate {
     final GateId id;
 
     /** Orders gates with the same due time. */
     final long serial;
 
-    /** When it has something to do without a signal; {@link Gates} keeps it. */
+    /** The time of its next decision unless a signal comes first; maintained by {@link Gates}. */
     @Nullable
     Instant due;
 
-    /** All entries but the cooling ones: a run may ask again while its earlier start is cooling. */
+    /** All entries but the cooling ones: a run may request a permit again while its earlier start is cooling. */
     private final Map<String, GateEntry> byRun = new HashMap<>(2);
 
     private final TreeMap<Long, GateEntry> collecting = new TreeMap<>();
@@ -102,7 +105,7 @@ final class Gate {
         put(request.item() == null ? entry.inRound(waiting.roundFor(request)) : entry, host);
     }
 
-    /** Gives a permit at once, where one is free and no run waits for it. */
+    /** Grants a permit at once, if one is free and no run waits for it. */
     boolean tryEnter(long number, GateRequest request, Model model, Instant now, Gates.Host host) {
         var free = request.item() == null && waiting.size() == 0 && hasRoom(request, model);
         if (free) {
@@ -207,7 +210,7 @@ final class Gate {
                 .toList();
     }
 
-    // --- what the rule says
+    // --- the rule's options
 
     private boolean hasRoom(GateRequest request, Model model) {
         return holding + cooling.size() < stage(request, model).permits();
@@ -241,7 +244,7 @@ final class Gate {
                 .plus(Objects.requireNonNullElse(stage(first.request(), model).period(), Duration.ZERO));
     }
 
-    /** When the collected messages run. While the turn is taken they go on being collected. */
+    /** When the collected messages run. While the turn is taken more are collected. */
     private @Nullable Instant collectedAt(Model model) {
         var collect = collect(model);
         if (collect == null || !hasRoom(oldest().request(), model)) {
@@ -264,7 +267,7 @@ final class Gate {
         return one.isBefore(other) ? one : other;
     }
 
-    /** The clock went back: waits that began in its future begin now. */
+    /** Handles a clock that went back: waits that began in its future begin now. */
     void rewind(Instant now) {
         Stream.concat(collecting.values().stream(), cooling.stream())
                 .filter(entry -> entry.at().isAfter(now))
@@ -275,7 +278,7 @@ final class Gate {
                 });
     }
 
-    // --- figures
+    // --- metrics
 
     boolean isEmpty() {
         return byRun.isEmpty() && cooling.isEmpty();

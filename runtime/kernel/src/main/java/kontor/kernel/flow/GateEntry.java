@@ -7,12 +7,12 @@ import java.time.Instant;
  *
  * @param number rises with each entry of the shard
  * @param round its place in the rotation of lanes
- * @param since when it came; after debouncing, when the first message that it replaces came
- * @param at when it came; while it is cooling, when its run started
+ * @param since when it arrived; after debouncing, when the first message that it replaces arrived
+ * @param at when it arrived; while it is cooling, when its run started
  */
 public record GateEntry(long number, GateRequest request, State state, long round, Instant since, Instant at)
         implements FlowRow {
-    /** Where an entry stands. */
+    /** The state of an entry. */
     public enum State {
         /** Its message is being debounced or batched. */
         COLLECTING,

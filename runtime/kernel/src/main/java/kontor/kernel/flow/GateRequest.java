@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  * A run's request for a permit.
  *
  * @param shard the run's shard
- * @param lane the gate serves its lanes in rotation
- * @param item the run's message, where that is to be debounced or batched
+ * @param lane the run's group for fairness; a gate serves its lanes in rotation
+ * @param item the run's message, if that is to be debounced or batched
  */
 public record GateRequest(
         Stage stage,
@@ -18,6 +18,6 @@ public record GateRequest(
         String lane,
         int priority,
         @Nullable Item item) {
-    /** A message without its data; {@code bytes} is what it adds to a batch. */
+    /** A message without its data; {@code bytes} is the size that it adds to a batch. */
     public record Item(String source, String id, Instant accepted, long bytes) {}
 }

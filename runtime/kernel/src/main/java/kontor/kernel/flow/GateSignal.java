@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
 
-/** What the shards of runs and the shards of gates tell each other: exactly once and in order, through the outbox. */
+/** A signal between the shard of a run and the shard of a gate. The outbox delivers it exactly once and in order. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 @JsonSubTypes({
     @JsonSubTypes.Type(value = GateSignal.Enter.class, name = "enter"),
@@ -14,7 +14,7 @@ import java.util.List;
     @JsonSubTypes.Type(value = GateSignal.Requeue.class, name = "requeue")
 })
 public sealed interface GateSignal {
-    /** To a gate: a run asks for a permit. */
+    /** To a gate: a run requests a permit. */
     record Enter(GateRequest request) implements GateSignal {}
 
     /** To a gate: a run returns its permit, or waits no longer. {@code used} starts the period of a throttle. */
@@ -26,13 +26,13 @@ public sealed interface GateSignal {
     /** To a run: the run {@code by} executes in its place, with a newer message or with a batch. */
     record Absorb(String run, String by, boolean batched) implements GateSignal {}
 
-    /** To a run: the first run of its batch was cancelled, so it asks again. */
+    /** To a run: the first run of its batch was cancelled, so it queues again. */
     record Requeue(String run) implements GateSignal {}
 
     /** A run of a batch, and its message. */
     record Member(String run, int shard, String source, String message) {}
 
-    /** Its bytes as JSON, about. */
+    /** Returns its approximate size as JSON, in bytes. */
     default long bytes() {
         return switch (this) {
             case Enter(var request) ->

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * shard can end a record between any two. A gate exists only while it has entries.
  */
 public final class Gates {
-    /** A clock that goes back by less only makes waits so much longer. */
+    /** A clock that goes back by less than this only lengthens waits by that amount. */
     private static final Duration TOLERANCE = Duration.ofSeconds(10);
 
     private final Map<GateId, Gate> gates = new LinkedHashMap<>();
@@ -39,7 +39,7 @@ public final class Gates {
         void send(int shard, GateSignal signal);
     }
 
-    /** Takes over a stored entry. */
+    /** Loads a stored entry. */
     public void recover(GateEntry entry) {
         numbers = Math.max(numbers, entry.number());
         touch(entry.request().stage().gate(), entry.at()).add(entry);
@@ -56,7 +56,7 @@ public final class Gates {
         touch(request.stage().gate(), now).enter(++numbers, request, now, host);
     }
 
-    /** Gives a permit without a signal, where one is free and no run waits for it. */
+    /** Grants a permit without a signal, if one is free and no run waits for it. */
     public boolean tryEnter(GateRequest request, Model model, Instant now, Host host) {
         return touch(request.stage().gate(), now).tryEnter(++numbers, request, model, now, host);
     }
@@ -65,7 +65,7 @@ public final class Gates {
         touch(leave.gate(), now).leave(leave.run(), leave.used(), now, host);
     }
 
-    /** Every gate looks at its rule again. */
+    /** Makes every gate check its rule again. */
     public void review() {
         changed.addAll(gates.values());
     }

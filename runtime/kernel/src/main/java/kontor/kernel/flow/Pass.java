@@ -6,10 +6,10 @@ import kontor.kernel.run.RunRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run's way through its gates, on the run's shard.
+ * A run's progress through its gates, on the run's shard.
  *
  * @param route the gates in the order in which it passes them
- * @param held it has the permits of so many of them
+ * @param held the number of gates whose permits it has
  * @param end how the run ends, while it is {@link Status#ENDING}
  */
 public record Pass(
@@ -20,7 +20,7 @@ public record Pass(
         Status status,
         Terms terms,
         @Nullable Outcome end) implements FlowRow {
-    /** Where a run stands. */
+    /** The status of a run at its gates. */
     public enum Status {
         /** It waits at the first gate whose permit it lacks. */
         QUEUED,
@@ -36,12 +36,12 @@ public record Pass(
     }
 
     /**
-     * What a run needs at its gates, so that it can stay out of memory.
+     * The data that the gates need, so that the run can stay out of memory.
      *
      * @param item its message, until that has been debounced or batched
-     * @param start how its attempt before has ended
-     * @param throttled whether an attempt starts, and not only continues after a sleep or wait
-     * @param exclusive as its rule said; it counts only when the rule is gone
+     * @param start how its previous attempt ended
+     * @param throttled whether an attempt starts, rather than continues after a sleep or wait
+     * @param exclusive the rule's option, which is used only if the rule is gone
      */
     public record Terms(
             String lane,
@@ -88,17 +88,17 @@ public record Pass(
         return new Pass(run, rule, route, held, next, terms, end);
     }
 
-    /** With the permit of the next gate. */
+    /** Returns a copy with the permit of the next gate. */
     public Pass advanced() {
         return new Pass(run, rule, route, held + 1, status, terms, end);
     }
 
-    /** With these permits only, and no gate ahead. */
+    /** Returns a copy with these permits only, and no gate ahead. */
     public Pass holding(List<Stage> stages, Status next) {
         return new Pass(run, rule, stages, stages.size(), next, terms, end);
     }
 
-    /** For a run that holds no permit. */
+    /** Returns the pass of a run that holds no permit, and is to end with this outcome. */
     public Pass ending(Outcome outcome) {
         return new Pass(run, rule, List.of(), 0, Status.ENDING, terms, outcome);
     }

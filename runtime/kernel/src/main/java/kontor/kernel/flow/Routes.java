@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Plans the gates of a run: first its turn, then its limits. All runs take them in this order, so they cannot deadlock. */
 public final class Routes {
-    /** What a message adds to the steps of a batch besides its data and identity. */
+    /** The bytes that a message adds to the steps of a batch, in addition to its data and identity. */
     private static final int OVERHEAD = 100;
 
     private Routes() {}
@@ -30,7 +30,7 @@ public final class Routes {
         return new Stage(gate, rule.options().parallel() ? Integer.MAX_VALUE : 1, null);
     }
 
-    /** The limits of a run; without its throttles where it only continues after a sleep or wait. */
+    /** Returns the limits of a run; without its throttles if it only continues after a sleep or wait. */
     public static List<Stage> limits(Model model, RuleModel rule, RunKeys keys, boolean throttled) {
         var scope = GateId.scopeOfLimits(model, rule);
         return rule.flow().limits().stream()
@@ -40,7 +40,7 @@ public final class Routes {
                 .toList();
     }
 
-    /** Whether a pass has the gates that the rule asks for now. Keys are not compared: an impure function would never agree. */
+    /** Whether a pass has the gates that the rule requires now. Keys are not compared: an impure function would never agree. */
     public static boolean isCurrent(Pass pass, Model model, RuleModel rule, RunRecord run) {
         var wanted = limits(model, rule, RunKeys.NONE, pass.terms().throttled()).stream()
                 .map(Stage::gate)
@@ -53,14 +53,17 @@ public final class Routes {
         return planned.equals(wanted) && (pass.holdsTurn() || !needsTurn(rule, run));
     }
 
-    /** The customer that a run belongs to, as far as its rule tells: the key of its first limit, else its subject. */
+    /**
+     * Returns the customer that a run belongs to, as far as its rule shows: the key of its first limit, otherwise its
+     * subject.
+     */
     public static String lane(List<Stage> limits, RunRecord run) {
         return limits.isEmpty() || limits.getFirst().gate().key().isEmpty()
                 ? run.subject()
                 : limits.getFirst().gate().key();
     }
 
-    /** A new run's message for the gate that debounces or batches it; null where the rule does neither. */
+    /** Returns a new run's message for the gate that debounces or batches it; null if the rule does neither. */
     public static GateRequest.@Nullable Item item(RuleModel rule, Message message) {
         if (rule.flow().collect() == null) {
             return null;

@@ -39,7 +39,7 @@ public record RunKeys(Map<String, String> keys, int priority) {
         return new RunKeys(keys, flow.priority() == null ? 0 : flow.priority().applyAsInt(message));
     }
 
-    /** The same for a run that has begun: it must go on, even where newer code cannot read its message. */
+    /** Like {@link #of}, for a run that has begun: it must continue, even if newer code cannot read its message. */
     public static RunKeys orDefault(Model model, RuleModel rule, Message message) {
         try {
             return of(model, rule, message);

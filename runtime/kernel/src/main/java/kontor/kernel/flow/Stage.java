@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A gate on a run's route. Its numbers are those of the time when the route was planned; they count only when the rule is gone.
+ * A gate on a run's route. Its limits date from when the route was planned, and are used only if the rule is gone.
  *
  * @param period for a throttle, how long after a start its permit returns
  */

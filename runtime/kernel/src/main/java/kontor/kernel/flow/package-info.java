@@ -1,4 +1,7 @@
-/** Flow control: the gates that a run passes before it executes. Described in docs/internals/flow-control.md. */
+/**
+ * Flow control: the gates that a run passes before it executes, as described in docs/internals/flow-control.md. Begin
+ * with {@link kontor.kernel.flow.Gates}.
+ */
 @NullMarked
 package kontor.kernel.flow;
 

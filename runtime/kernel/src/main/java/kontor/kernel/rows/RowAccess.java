@@ -13,9 +13,10 @@ import kontor.kernel.shard.ShardEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of one shard in a store. It only reads, puts and deletes: {@link RowChanges} decides what, and reads all it needs first.
+ * The rows of one shard in a store. It only reads, puts and deletes: {@link RowChanges} decides on the changes, and
+ * does all its reads first.
  *
- * @param <X> how the store fails
+ * @param <X> the store's exception type
  */
 public interface RowAccess<X extends Exception> {
     /** The shard's last record, and the epoch that wrote it; both 0 before the first. */
@@ -25,7 +26,7 @@ public interface RowAccess<X extends Exception> {
 
     Head head() throws X;
 
-    /** An entity's version, 0 where it has no row. */
+    /** An entity's version, 0 if it has no row. */
     long version(String noun, String id) throws X;
 
     boolean hasMessage(String source, String id) throws X;
@@ -35,10 +36,10 @@ public interface RowAccess<X extends Exception> {
 
     boolean hasRun(String id) throws X;
 
-    /** A run that is there. */
+    /** Reads a run that exists. */
     RunRecord run(String id) throws X;
 
-    /** A step of such a run; it may be null for one that has its outcome. */
+    /** Reads a step of a run that exists. May return null for a step that already has its outcome. */
     @Nullable
     StepRecord step(String run, int index) throws X;
 

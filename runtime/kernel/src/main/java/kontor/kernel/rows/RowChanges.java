@@ -21,8 +21,9 @@ import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 
 /**
- * What a write does to rows. All its events are checked and folded before the first row changes: a write that breaks the order is refused
- * with KON-3009 and changes nothing, and a run that begins and ends in one record is written once.
+ * Turns a write into changes of rows. All its events are checked and folded before the first row changes: a write that
+ * breaks the order is refused with KON-3009 and changes nothing, and a run that begins and ends in one record is
+ * written once.
  */
 public final class RowChanges<X extends Exception> {
     private final RowAccess<X> rows;
@@ -199,7 +200,7 @@ public final class RowChanges<X extends Exception> {
         }
     }
 
-    /** New runs as they stand at the end of the write. */
+    /** Returns the new runs in the state that they have at the end of the write. */
     private List<RunRecord> folded(List<RunRecord> started) {
         var folded = new ArrayList<>(started);
         folded.replaceAll(run -> newRuns.getOrDefault(run.id(), run));

@@ -29,7 +29,7 @@ public record StoredSchedule(
     /** A schedule without a row. */
     public static final StoredSchedule NONE = new StoredSchedule(null, null, false, List.of(), null, 0, List.of());
 
-    /** How many ticks are kept. */
+    /** How many ticks are retained. */
     public static final int KEPT_TICKS = 10;
 
     /** A tick, and its run if it had one. */

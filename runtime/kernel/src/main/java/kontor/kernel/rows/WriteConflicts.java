@@ -2,14 +2,14 @@ package kontor.kernel.rows;
 
 import kontor.sdk.KontorException;
 
-/** Refusals of single writes, in the same words by every store. */
+/** The errors for conflicting writes, so that every store uses the same words. */
 public class WriteConflicts {
-    /** The code that they have. */
+    /** The code of all these errors. */
     public static final String CODE = "KON-3009";
 
     protected WriteConflicts() {}
 
-    /** An entity is at another version. */
+    /** The entity is at another version. */
     public static KontorException version(String noun, String id, long kept, long written) {
         return new KontorException(
                 CODE,
@@ -17,7 +17,7 @@ public class WriteConflicts {
                         + " cannot follow. Read the entity again");
     }
 
-    /** A shard is at another record. */
+    /** The shard is at another record. */
     public static KontorException sequence(int shard, long kept, long written) {
         return new KontorException(
                 CODE,
@@ -25,30 +25,30 @@ public class WriteConflicts {
                         + " cannot follow. Recover the shard again");
     }
 
-    /** A record comes too late for its shard. */
+    /** The record is of an earlier epoch than its shard. */
     public static KontorException epoch(int shard, long kept, long written) {
         return new KontorException(
                 CODE,
                 "shard " + shard + " belongs to epoch " + kept + "; a record of epoch " + written + " comes too late");
     }
 
-    /** A message is there already. */
+    /** The message is already stored. */
     public static KontorException identity(String source, String id) {
         return new KontorException(
                 CODE, "a message '" + id + "' from '" + source + "' is in the store already; read it to compare");
     }
 
-    /** What a write goes on with is not there. */
+    /** The write refers to something that is not stored. */
     public static KontorException unknown(String what, String id) {
         return new KontorException(CODE, "there is no " + what + " '" + id + "' in the store to go on with");
     }
 
-    /** A run is there already. */
+    /** The run is already stored. */
     public static KontorException run(String id) {
         return new KontorException(CODE, "a run '" + id + "' is in the store already; read it to compare");
     }
 
-    /** A message waits for no runs. */
+    /** The message is not pending. */
     public static KontorException dispatched(String source, String id) {
         return new KontorException(
                 CODE, "the message '" + id + "' from '" + source + "' waits for no runs; recover the shard again");

@@ -1,4 +1,4 @@
-/** What a write does to the rows of a store, for all stores. Begin with {@link kontor.kernel.rows.RowChanges}. */
+/** The changes of rows that a write causes, shared by all stores. Begin with {@link kontor.kernel.rows.RowChanges}. */
 @NullMarked
 package kontor.kernel.rows;
 

@@ -13,7 +13,7 @@ import kontor.sdk.KontorException;
 interface AttemptBody {
     JsonNode run() throws Exception;
 
-    /** Runs it and says how it ended; {@code answers} tells whether anybody waits for what it answers. */
+    /** Runs the code and returns how it ended. {@code answers} says whether a caller waits for its result. */
     default End ended(boolean answers) {
         try {
             return returned(run());
@@ -22,7 +22,7 @@ interface AttemptBody {
         } catch (kontor.sdk.Refusal e) {
             return new End.Stopped(e.code(), detail(e));
         } catch (KontorException e) {
-            // The failure of a run that was asked is recorded: every further try would meet it again.
+            // The failure of the run that answered a command is recorded, so every retry would get it again.
             return e.code().startsWith("KON-5")
                     ? new End.Stopped(e.code(), detail(e))
                     : new End.Threw(e.code(), detail(e));

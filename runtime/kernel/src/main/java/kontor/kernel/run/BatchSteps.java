@@ -12,7 +12,7 @@ import kontor.kernel.model.Translation;
 import kontor.kernel.personal.Erasure;
 import kontor.kernel.personal.RunPersons;
 
-/** The two steps with which a batch's run begins: which messages it has, and their data. */
+/** The two steps with which a batch's run begins: the list of its messages, and their data. */
 public final class BatchSteps {
     /** The kind of the step that lists the messages. */
     public static final String MEMBERS = "batch";
@@ -22,7 +22,7 @@ public final class BatchSteps {
 
     private BatchSteps() {}
 
-    /** The first step, which the shard records when the gate closes a batch. */
+    /** Returns the first step, which the shard records when the gate closes a batch. */
     public static StepRecord members(List<Member> batch, Instant at) {
         var messages = Json.list();
         batch.forEach(member -> messages.add(identity(member.source(), member.message())));
@@ -35,7 +35,7 @@ public final class BatchSteps {
         return Json.object().put("source", source).put("id", id);
     }
 
-    /** The run's message with the list of all payloads as its data. A run that passed no gate is a batch of one. */
+    /** Returns the run's message with the list of all payloads as its data. A run that passed no gate is a batch of one. */
     static Message load(Steps steps, RunHost host) {
         var own = steps.message();
         var members = Values.done(steps.read(
@@ -67,7 +67,7 @@ public final class BatchSteps {
                                 + " before the batch ran; send the messages of its first step again, and dismiss this run");
             }
             var message = found.get().message();
-            // Its person was forgotten while it was queued. The others are still owed their run.
+            // Skips a message whose person was forgotten while it was queued. The others must still run.
             if (!message.hash().equals(Erasure.HASH)) {
                 payloads.add(RunPersons.member(message));
             }

@@ -5,13 +5,13 @@ import java.util.List;
 import kontor.sdk.Lambdas.Task;
 import org.jspecify.annotations.Nullable;
 
-/** What a try has learnt about undoing, and whether it is at it. */
+/** The compensations that an attempt has collected, and whether it is running them. */
 final class Compensations {
     private final @Nullable StepRecord marker;
     private final List<Task> registered = new ArrayList<>();
     private boolean begun;
 
-    /** A try of a run with these steps of its own. */
+    /** Looks for the marker among the run's own steps. */
     Compensations(List<StepRecord> steps) {
         marker = steps.stream()
                 .filter(step -> step.kind().equals(Undo.BEGUN))
@@ -19,17 +19,17 @@ final class Compensations {
                 .orElse(null);
     }
 
-    /** Whether the body is only replayed to learn what is to be undone: no step is carried out. */
+    /** Whether the body is only replayed to collect the compensations: no step is carried out. */
     boolean isReplaying() {
         return marker != null && !begun;
     }
 
-    /** Whether undoing goes on. */
+    /** Whether the compensations are running. */
     boolean isCompensating() {
         return begun;
     }
 
-    /** Whether a step of the body was not done when the run failed, whatever lies there by now. */
+    /** Whether a step of the body was not done when the run failed, whatever is recorded at its index by now. */
     boolean isBeyond(int step) {
         return marker != null && !begun && step >= Undo.open(marker);
     }
@@ -49,13 +49,13 @@ final class Compensations {
         return marker;
     }
 
-    /** Begins; answers the first step's index. */
+    /** Begins to compensate, and returns the index of the first compensating step. */
     int begin() {
         begun = true;
         return marker().index() + 1;
     }
 
-    /** Carries out what was registered, the last first. */
+    /** Runs the compensations in reverse order. */
     void runAll() throws Exception {
         for (var one : registered.reversed()) {
             one.run();

@@ -17,12 +17,12 @@ import kontor.kernel.run.RunHost.Suspension;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 
-/** Replays a run's past with other code and stops there: the host has no store, no entities and no connectors. */
+/** Replays a run's recorded steps with other code, and stops after them: the host has no store, no entities and no connectors. */
 public final class DryRun {
     private DryRun() {}
 
     /**
-     * Why a run cannot move to the code of a model; empty where it can.
+     * Returns the reason why a run cannot move to the code of a model; empty if it can.
      *
      * @param threads gives each replay a virtual thread, which is abandoned at its end
      */
@@ -38,7 +38,7 @@ public final class DryRun {
                 threads);
     }
 
-    /** The same where somebody insists: recorded steps count as done whatever their values were. */
+    /** Like {@link #obstacle}, for a forced move: recorded steps count as done, whatever their values were. */
     public static CompletableFuture<Optional<String>> obstacleToForcing(Model model, OpenRun open, Executor threads) {
         var run = open.run()
                 .following(
@@ -78,7 +78,7 @@ public final class DryRun {
 
         @Override
         public void checkpoint(Progress progress) {
-            // Nobody cancels a replay.
+            // A replay is never cancelled.
         }
 
         @Override

@@ -9,8 +9,9 @@ import kontor.kernel.shard.EachPage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a run stands among nested {@code each}s. A run of its own has no levels. A child's body is the parent's, from
- * the top: its prefix is replayed under the parent's id, until the {@code each} is reached whose row it is.
+ * A run's position in nested {@code each} steps. A run that is not a row has no levels. A row's run executes its
+ * parent's body from the top: it replays the parent's steps under the parent's id until it reaches the row's
+ * {@code each}.
  */
 final class EachLevels {
     private final Ticket ticket;
@@ -42,7 +43,7 @@ final class EachLevels {
                 parent.orElseThrow(), withParent(parent.orElseThrow().message(), host));
     }
 
-    /** The message whose rule this is: the outermost parent's. */
+    /** The message that triggered the rule; for a row, the outermost parent's. */
     Message message() {
         return levels.isEmpty() ? ticket.message() : levels.getFirst().message();
     }
@@ -52,14 +53,14 @@ final class EachLevels {
         if (!levels.isEmpty()) {
             return levels.getFirst().startedAt();
         }
-        // A tick's run lives at its tick, however late it is.
+        // The time of a tick's run is its tick, however late the run starts.
         var message = ticket.message();
         return message.source().equals(Message.SCHEDULES)
                 ? message.time()
                 : ticket.run().startedAt();
     }
 
-    /** What the parent had recorded. */
+    /** The steps that the parent had recorded. */
     List<StepRecord> prefix() {
         return levels.isEmpty()
                 ? List.of()
@@ -86,7 +87,7 @@ final class EachLevels {
         return level == levels.size();
     }
 
-    /** Goes into the row and returns its id. */
+    /** Enters the row and returns its id. */
     String enter() {
         level++;
         var row =

@@ -12,9 +12,9 @@ import kontor.sdk.Retry;
 import kontor.sdk.spi.Run;
 
 /**
- * The rule that keeps the meaning of entities with searchable fields. A write that changes one of these fields causes its
- * message; it embeds what the entity says by then. The vector goes into the store under the entity's version, so it does
- * no harm to do it twice, or after a later write was quicker.
+ * The rule that stores the embeddings of entities with searchable fields. A write that changes one of these fields
+ * causes its message, and the rule embeds the entity's text as it is by then. The vector is stored under the entity's
+ * version, so it is harmless to store it twice, or after the vector of a later write.
  */
 public final class EmbedRule {
     /** The rule's name. */
@@ -22,7 +22,7 @@ public final class EmbedRule {
 
     private EmbedRule() {}
 
-    /** The rule. */
+    /** Returns the rule's model. */
     public static RuleModel model() {
         return new RuleModel(
                 NAME,
@@ -34,13 +34,13 @@ public final class EmbedRule {
                 EmbedRule::embed);
     }
 
-    /** Its verb, which nobody sends by hand. */
+    /** Returns the rule's verb, which only the kernel sends. */
     public static VerbModel verb() {
         var shape = new Shape.Struct(Object.class, List.of(), true);
         return new VerbModel(Meaning.TYPE, VerbModel.Kind.EVENT, shape, "id", null, false);
     }
 
-    /** Answers {@code {"version","numbers"}}; 0 numbers where the entity says nothing or is gone. */
+    /** Returns {@code {"version","numbers"}}; 0 numbers if the entity has no text or does not exist. */
     private static JsonNode embed(Message message) {
         var run = (KernelRun) Run.current();
         var data = message.data();

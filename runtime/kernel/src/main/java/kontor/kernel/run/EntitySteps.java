@@ -37,7 +37,7 @@ import kontor.sdk.words.Where;
 
 /** The verbs of {@code db} as steps, in JSON. */
 final class EntitySteps {
-    /** Bytes of rows that are more than a step may answer: no more are read, and the answer is refused. */
+    /** A size in bytes above the limit of a step's answer. At this size no more rows are read, and the answer is refused. */
     private static final long OVER_LIMIT = Limits.VALUE + 1L;
 
     private final Ticket ticket;
@@ -116,7 +116,7 @@ final class EntitySteps {
                 (_, _) -> host.await(host.store().forget(steps.newest(noun).name(), id)));
     }
 
-    /** A write from outside: a refusal is an answer like any other. */
+    /** Carries out a write from outside. A refusal is returned, not thrown. */
     EntityAnswer write(NounModel noun, String id, EntityCommand command) {
         var answers = new ArrayList<EntityAnswer>();
         var outcome =
@@ -202,7 +202,7 @@ final class EntitySteps {
         }));
     }
 
-    /** The row of a child of an {@code each}, read when its turn comes; nothing when it does not match any more. */
+    /** Reads the row of an {@code each} when its run starts. Returns JSON null if the row no longer matches. */
     static JsonNode row(Steps steps, RunHost host, NounModel noun, Filter filter, String id) {
         return Values.done(steps.read("row", noun.name() + "/" + id, Json.of(null), _ -> {
             var state = current(host, steps.newest(noun), id);

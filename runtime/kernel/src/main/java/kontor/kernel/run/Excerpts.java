@@ -1,6 +1,6 @@
 package kontor.kernel.run;
 
-/** Texts that are kept of what went wrong. */
+/** Shortens texts and exceptions for the errors that are stored with runs. */
 final class Excerpts {
     private static final int MAX_EXCEPTION = 2_000;
 
@@ -8,12 +8,12 @@ final class Excerpts {
 
     private Excerpts() {}
 
-    /** A text of at most 300 characters. */
+    /** Shortens a text to at most 300 characters. */
     static String brief(String text) {
         return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT - 3) + "...";
     }
 
-    /** Of an exception: its kind, what it says, and where in the author's code it was thrown. */
+    /** Returns an exception's class, its message, and the place in the author's code where it was thrown. */
     static String brief(Throwable thrown) {
         var text = new StringBuilder(thrown.getClass().getSimpleName());
         if (thrown.getMessage() != null) {

@@ -51,13 +51,13 @@ import kontor.sdk.words.Verb;
 import kontor.sdk.words.Where;
 import org.jspecify.annotations.Nullable;
 
-/** The language's verbs as recorded steps: each answers from the record where it can, and is carried out where not. */
+/** The language's verbs as recorded steps: each returns its recorded outcome if there is one, and is carried out otherwise. */
 public final class KernelRun implements Run {
-    /** The most rows that {@code list} answers. */
+    /** The maximum number of rows that {@code list} returns. */
     public static final int MAX_ROWS = 10_000;
     /** The longest sleep. */
     public static final Duration MAX_SLEEP = Duration.ofDays(5 * 366);
-    /** The most sends that may lead to one another. */
+    /** The maximum length of a chain of sends in which each causes the next. */
     public static final int MAX_DEPTH = 64;
 
     private final RuleModel rule;
@@ -80,12 +80,15 @@ public final class KernelRun implements Run {
         this.queries = new QuerySteps(host, steps);
     }
 
-    /** Runs the rule's body on the calling thread. Never returns: the host is told how the try ended. */
+    /** Runs the rule's body on the calling thread. Never returns: the host is told how the attempt ended. */
     public static void execute(Ticket ticket, RuleModel rule, RunHost host) {
         execute(ticket, rule, host.model(), host, null);
     }
 
-    /** The same with the code of any release, which may be on trial. */
+    /**
+     * Runs the body with the code of any release. With a {@code trial}, it first checks that the code fits the recorded
+     * steps.
+     */
     static void execute(Ticket ticket, RuleModel rule, Model code, RunHost host, @Nullable Trial trial) {
         var run = new KernelRun(ticket, rule, code, host, trial);
         run.steps.personal().requireRecord(trial);
@@ -318,7 +321,7 @@ public final class KernelRun implements Run {
         return value(steps.call(connector, operation, Json.of(request), reply), reply);
     }
 
-    // --- models, figures, rates
+    // --- models, aggregates, rates
 
     @Override
     public <T> T generate(String prompt, Class<T> type, @Nullable String model, int maxTokens) {

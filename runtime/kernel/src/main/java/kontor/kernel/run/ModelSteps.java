@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** The verbs of {@code ai} as steps of the connector {@code ai}. */
 final class ModelSteps {
     private static final String CONNECTOR = "ai";
-    // A vector of another length than any model's: what has it is found by no text.
+    // No model's vectors have this length, so no search finds an entity with this one.
     private static final Outcome EMPTY_EMBEDDING =
             new Done(Json.object().set("embedding", Json.list().add(0)));
 
@@ -36,7 +36,7 @@ final class ModelSteps {
         this.steps = steps;
     }
 
-    /** What a model's answer is worth: a value, or what is wrong with it. */
+    /** A model's answer as a value, or the problems that it has. */
     private record Validation<T>(@Nullable T value, List<Problem> problems) {}
 
     <T> T generate(String prompt, Class<T> type, @Nullable String model, int maxTokens) {
@@ -48,7 +48,7 @@ final class ModelSteps {
         return validation.value() != null ? validation.value() : repair(request, first, validation.problems(), type);
     }
 
-    // Recorded as refused where it does not fit again: a further try of the run asks once more.
+    // A second answer that does not fit is recorded as refused, so that a retry of the run calls the model again.
     private <T> T repair(ObjectNode request, JsonNode answer, List<Problem> problems, Class<T> type) {
         var again = request.deepCopy();
         again.putObject("repair").<ObjectNode>set("answer", answer.get("value")).set("problems", Json.of(problems));
@@ -88,7 +88,7 @@ final class ModelSteps {
         try {
             return new Validation<>(Values.of(fit.value(), type), List.of());
         } catch (KontorException e) {
-            // The record's own constructor did not take it.
+            // The record's own constructor rejected the value.
             return new Validation<>(null, List.of(new Problem("", String.valueOf(e.getMessage()))));
         }
     }
@@ -104,7 +104,7 @@ final class ModelSteps {
         return Shapes.struct(type);
     }
 
-    // --- meaning
+    // --- embeddings
 
     Embedding embed(String text) {
         var answer = steps.call(CONNECTOR, "embed", Json.object().put("text", text), JsonNode.class);
@@ -127,8 +127,8 @@ final class ModelSteps {
     }
 
     /**
-     * Keeps the meaning of an entity's searchable text as it is now. One step, and the vector is not recorded: whatever is
-     * done twice comes to the same.
+     * Stores the embedding of an entity's current searchable text. This is one step, and the vector is not recorded,
+     * because repeating the step has the same result.
      */
     JsonNode storeEmbedding(NounModel noun, String id) {
         return Values.done(steps.effect(

@@ -12,25 +12,25 @@ import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 
 /**
- * A run with all that a replay needs away from its store: one line of {@code kontor export --runs}.
+ * A run with everything that a replay needs without the store: one line of {@code kontor export --runs}.
  *
  * @param run the run
  * @param message its message; the page of a row carries the parent's steps
  * @param steps its recorded steps
  */
 public record OpenRun(RunRecord run, Message message, List<StepRecord> steps) {
-    /** The states of runs that go on by themselves. */
+    /** The states of runs that have not ended. */
     public static final List<RunState> STATES =
             Arrays.stream(RunState.values()).filter(state -> !state.ended()).toList();
 
-    /** The run as it will be when its attempt has ended in order. */
+    /** Returns the run as it will be once its attempt has ended cleanly. */
     public OpenRun atRest() {
         return run.state() == RunState.RUNNING
                 ? new OpenRun(run.in(RunState.WAITING).withError(null), message, steps)
                 : this;
     }
 
-    /** Reads a run; empty where it is gone. */
+    /** Reads a run; empty if it does not exist. */
     public static CompletionStage<Optional<OpenRun>> read(Store store, String id) {
         return store.parked(id)
                 .thenCompose(found -> found.isEmpty()

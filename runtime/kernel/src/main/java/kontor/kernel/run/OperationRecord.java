@@ -5,10 +5,10 @@ import kontor.kernel.port.Gateway.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody did with a run.
+ * A manual operation on a run.
  *
- * @param operation what
- * @param by who, null when nobody is known
- * @param at when
+ * @param operation the kind of operation
+ * @param by the caller, null if unknown
+ * @param at the time of the operation
  */
 public record OperationRecord(Operation operation, @Nullable String by, Instant at) {}

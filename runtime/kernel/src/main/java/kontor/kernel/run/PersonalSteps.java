@@ -13,7 +13,7 @@ import kontor.kernel.personal.PersonalData;
 import kontor.kernel.personal.RunPersons;
 import org.jspecify.annotations.Nullable;
 
-/** Follows personal data through one attempt. It does nothing where no vocabulary has any. */
+/** Follows personal data through one attempt. It does nothing if no vocabulary has any. */
 final class PersonalSteps {
     private final RunHost host;
     private final PersonalData data;
@@ -37,7 +37,7 @@ final class PersonalSteps {
         this.erasure = Erasure.ofRun(levels.message(), steps, seen);
     }
 
-    /** Ends a run whose record has lost a person's data. Then it never returns. */
+    /** Ends a run whose record has lost a person's data. In that case it never returns. */
     void requireRecord(@Nullable Trial trial) {
         if (erasure != null) {
             if (trial != null) {
@@ -61,19 +61,19 @@ final class PersonalSteps {
         return outcome;
     }
 
-    /** The cause of a message, with the persons whose values were copied into it. */
+    /** Returns the cause of a message, with the persons whose values were copied into it. */
     Cause ofMessage(Cause cause, String type, JsonNode payload) {
         return persons == null ? cause : cause.about(persons.ofPayload(type, payload));
     }
 
-    /** The same for a write. Authors mark the fields of their own nouns. */
+    /** Like {@link #ofMessage}, for a write. Authors mark the fields of their own nouns. */
     Cause ofWrite(Cause cause, NounModel noun, EntityCommand command) {
         return persons == null || !PersonalData.holdsCopies(noun)
                 ? cause
                 : cause.about(persons.behind(Json.of(command)));
     }
 
-    /** The refusal of a write with values of a forgotten person, which could not be stored; null for any other write. */
+    /** Returns the refusal of a write with values of a forgotten person, which could not be stored; null for any other write. */
     Outcome.@Nullable Refused refusalOf(NounModel noun, String id, EntityCommand command) {
         var layout = data.ofNoun(noun.name());
         if (layout == null || PersonalData.holdsCopies(noun)) {

@@ -32,14 +32,14 @@ import kontor.sdk.KontorException;
 import kontor.sdk.words.Where;
 import org.jspecify.annotations.Nullable;
 
-/** Figures over many entities, and finding by meaning, as steps that only read. */
+/** Aggregates and semantic search, as steps that only read. */
 final class QuerySteps {
-    /** The most groups that {@code countBy} and {@code sumBy} answer. */
+    /** The maximum number of groups that {@code countBy} and {@code sumBy} return. */
     static final int MAX_GROUPS = 10_000;
-    /** The most entities that {@code search} answers. */
+    /** The maximum number of entities that {@code search} returns. */
     static final int MAX_FOUND = 1_000;
 
-    // What the store says about the question, not about itself: asking again changes nothing.
+    // These errors are about the query, not about the store, so a retry would change nothing.
     private static final Set<String> REFUSALS =
             Set.of("KON-3012", "KON-3013", "KON-3017", "KON-3413", "KON-3414", "KON-3415", "KON-3430", "KON-3431");
 
@@ -51,7 +51,7 @@ final class QuerySteps {
         this.steps = steps;
     }
 
-    // --- figures
+    // --- aggregates
 
     Optional<BigDecimal> aggregate(NounModel noun, Aggregation aggregation, Where<?> where) {
         var figures = figures(noun, aggregation, where, 1);
@@ -127,7 +127,7 @@ final class QuerySteps {
         });
     }
 
-    // As it is read back from the record: 1E+3 would come back as 1000.
+    // The form that a replay reads from the record: 1E+3 would come back as 1000.
     private static BigDecimal plain(BigDecimal value) {
         return value.scale() < 0 ? value.setScale(0) : value;
     }
@@ -140,7 +140,7 @@ final class QuerySteps {
         return node.isNull() ? null : node.decimalValue();
     }
 
-    // --- meaning
+    // --- semantic search
 
     <E> List<Found<E>> search(NounModel noun, Class<E> type, Embedding embedding, Where<E> where, int limit) {
         if (limit < 1 || limit > MAX_FOUND) {
@@ -149,7 +149,7 @@ final class QuerySteps {
         }
         var filter = Filters.of(noun, where);
         var request = Json.object().put("limit", limit);
-        // The vector itself says nothing to anybody.
+        // The vector itself would mean nothing to a reader of the step.
         request.put("embedding", Ids.hash(Json.text(Json.of(embedding.values()))));
         request.set("where", Filters.json(filter));
         var rows = Values.done(steps.read(
@@ -182,7 +182,7 @@ final class QuerySteps {
 
     // --- the store
 
-    /** What the store answers; a refusal of the question is an answer, anything else lets the run be tried again later. */
+    /** Waits for a query. A refusal of the query is the step's outcome; any other failure lets the run be retried later. */
     private <T> Outcome answer(CompletionStage<T> stage, Function<T, Outcome> made) {
         return host.await(stage.handle((value, failure) -> {
             if (failure == null) {

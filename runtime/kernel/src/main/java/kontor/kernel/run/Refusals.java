@@ -2,17 +2,17 @@ package kontor.kernel.run;
 
 import java.util.Set;
 
-/** Which refusals no further attempt can change, and whether they are a run's answer or its failure. */
+/** The refusals that no retry can change, and whether each is a run's answer or its failure. */
 public final class Refusals {
-    /** The data or a rule says no. */
+    /** Refused by the data or by a rule. */
     private static final Set<String> BY_BUSINESS =
             Set.of("KON-2409", "KON-2410", "KON-2411", "KON-2412", "KON-2422", "KON-2500", "KON-3601", "KON-3607");
-    /** A partner says no to what was asked. */
+    /** Refused by a partner. */
     private static final Set<String> BY_PARTNER = Set.of(
             "KON-4120", "KON-4125", "KON-4213", "KON-4220", "KON-4312", "KON-4313", "KON-4320", "KON-4408", "KON-4410");
-    /** What is missing may still come; whoever waits for an answer is told now. */
+    /** The missing thing may still appear, but a caller that waits for an answer is told now. */
     private static final Set<String> MISSING = Set.of("KON-2404", "KON-4214");
-    /** The code asks for what is never possible, or for an answer that will not come any more. */
+    /** The code requests something impossible, or an answer that will never come. */
     private static final Set<String> IMPOSSIBLE = Set.of(
             "KON-2301",
             "KON-2401",
@@ -38,13 +38,13 @@ public final class Refusals {
     /**
      * Whether the run ends with this refusal at once.
      *
-     * @param answers whether somebody waits for what the run answers
+     * @param answers whether a caller waits for the run's answer
      */
     public static boolean areFinal(String code, boolean answers) {
         return isAnswer(code, answers) || BY_PARTNER.contains(code) || IMPOSSIBLE.contains(code);
     }
 
-    /** Whether a run that ended with this has given its answer; else it has failed, and somebody must look at it. */
+    /** Whether this refusal is the run's answer. Otherwise the run has failed, and needs attention. */
     public static boolean isAnswer(String code, boolean answers) {
         return BY_BUSINESS.contains(code) || answers && (BY_PARTNER.contains(code) || MISSING.contains(code));
     }

@@ -9,8 +9,8 @@ import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Json;
 
 /**
- * What a run that has ended reads anew when it is retried by hand: everything behind its last effect. What it read before
- * that led to the effect, and stays. Steps cannot be deleted, so each is replaced by one that answers nothing.
+ * Selects the reads that a manual retry of an ended run repeats: all those after its last effect. Earlier reads led to
+ * that effect, and stay. Steps cannot be deleted, so each is replaced by a step that a replay ignores.
  */
 public final class Rereading {
     /** The kind of a step whose answer does not count any more. */
@@ -31,12 +31,12 @@ public final class Rereading {
             "sumBy",
             "minBy",
             "maxBy");
-    // A refusal had no effect. That of a command stays: its message was sent under the step's id.
+    // A refusal had no effect. A command's refusal stays, because its message was sent under the step's id.
     private static final Set<String> REFUSABLE = Set.of("create", "update", "upsert", "delete", "call");
 
     private Rereading() {}
 
-    /** What replaces the steps that are to be done anew. */
+    /** Returns the replacements of the steps that are to be repeated. */
     public static List<StepRecord> forget(List<StepRecord> steps, Instant now) {
         var forgotten = new ArrayList<StepRecord>();
         for (var step : steps.reversed()) {

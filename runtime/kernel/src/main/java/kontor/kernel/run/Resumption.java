@@ -15,8 +15,9 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the code with which a run goes on: the newest that its past fits, else that of its own release. Nothing is thrown through
- * an author's code, so the second choice is called from within the first, on the same thread.
+ * Chooses the code with which a run continues: the newest if the recorded steps fit it, otherwise that of the run's own
+ * release. Nothing may be thrown through an author's code, so the second choice is called from within the first, on the
+ * same thread.
  */
 public final class Resumption implements Trial {
     private final Ticket ticket;
@@ -41,7 +42,7 @@ public final class Resumption implements Trial {
         }
     }
 
-    /** Whether a run has this code already. The fingerprint alone does not tell: it covers neither records nor libraries. */
+    /** Whether a run already follows this code. The fingerprint alone is not enough: it covers neither records nor libraries. */
     public static boolean follows(RunRecord run, Model model) {
         return run.release().id().equals(model.release())
                 && run.release().stays() == null
@@ -60,7 +61,7 @@ public final class Resumption implements Trial {
         if (rule == null) {
             trial.differs("the rule is gone");
         }
-        // Other code might number the step otherwise, and so do it a second time.
+        // Other code might number the step differently, and so repeat it.
         else if (ticket.interrupted() && (model.keptRuleOf(run) != null || !hasFingerprint(run, model))) {
             trial.differs("it was at work, and a step that is not recorded may have taken effect");
         } else {
@@ -68,7 +69,7 @@ public final class Resumption implements Trial {
         }
     }
 
-    /** Why a rule cannot take the message that began a run; null where it can. */
+    /** Returns the reason why a rule cannot handle the message that began a run; null if it can. */
     static @Nullable String refusalOf(Model model, RuleModel rule, RunRecord run, Message message) {
         var hears = rule.listens() instanceof Listens.Ticks
                 ? message.source().equals(Message.SCHEDULES)
@@ -127,7 +128,7 @@ public final class Resumption implements Trial {
         host.finish(Progress.NONE, end);
     }
 
-    /** Says that a run's own code is not in the store. */
+    /** Returns the text that explains why a run's own code is not in the store. */
     public static String notKept(RunRecord run) {
         return run.release().id().isEmpty()
                 ? "it began before releases were kept"
@@ -135,7 +136,7 @@ public final class Resumption implements Trial {
                         + run.release().id();
     }
 
-    /** The error of a run that neither the newest code nor its own can go on with. */
+    /** Returns the error of a run that neither the newest code nor its own can continue. */
     public static Refused blocked(boolean interrupted, String newest, String own) {
         return new Refused(
                 interrupted ? "KON-5103" : "KON-5102",

@@ -24,20 +24,23 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a run needs of the world. Calls may block the run's thread. A call that cannot be answered because the host is
- * going away, or the run is not the host's any more, never returns: the thread is abandoned and collected, so that
- * nothing is thrown through the author's code.
+ * A run's access to everything outside it. Calls may block the run's thread. A call that cannot be answered because the
+ * host is stopping, or no longer owns the run, never returns: the thread is abandoned and collected, so that nothing is
+ * thrown through the author's code.
  */
 public interface RunHost {
     /** The newest release; the same throughout an attempt. */
     Model model();
 
-    /** Loads a kept release. Refused with KON-1035 where it cannot be had, KON-3xxx where the store does not answer. */
+    /**
+     * Loads a retained release. Fails with KON-1035 if the release is not available, and with KON-3xxx if the store
+     * does not respond.
+     */
     default Model release(String id) {
         throw new KontorException("KON-1035", "the release " + id + " is not kept");
     }
 
-    /** The store, once everything that the run's shard has decided is durable: a run sees what it wrote. */
+    /** Returns the store once everything that the run's shard has decided is durable, so that a run sees its own writes. */
     Store store();
 
     /** Reads an entity. One of the run's own shard needs no wait for the disk. */
@@ -50,10 +53,10 @@ public interface RunHost {
         return store().isForgotten(person);
     }
 
-    /** The time on the clock, for what is shown; the author's {@code now()} does not use it. */
+    /** The time on the clock, for display; the author's {@code now()} does not use it. */
     Instant clock();
 
-    /** Returns if the run may go on; a run that was cancelled or lost its shard never gets past here. */
+    /** Returns if the run may continue; a run that was cancelled or lost its shard never gets past here. */
     void checkpoint(Progress progress);
 
     /** Returns when progress has its place in the shard's log. */
@@ -62,32 +65,32 @@ public interface RunHost {
     /** Records progress and gives up the thread until the reason is over. Never returns. */
     void suspend(Progress progress, Suspension reason);
 
-    /** Ends the run's try. Never returns. */
+    /** Ends the run's attempt. Never returns. */
     void finish(Progress progress, End end);
 
     /** Waits for the answer to the command that was sent at this step; it is recorded when this returns. */
     Outcome reply(int step);
 
-    /** Waits for that answer no longer than {@link #PATIENCE}; returns whether it has come. */
+    /** Waits for that answer for at most {@link #PATIENCE}. Returns whether it has come. */
     default boolean repliesSoon(int step) {
         return true;
     }
 
-    /** Reads the run that a page of an {@code each} names. All rows of the page ask for it. */
+    /** Reads the run that a page of an {@code each} names. Every row of the page calls this. */
     default CompletionStage<Optional<ActiveRun>> parent(EachPage page) {
         return store().parked(page.parent());
     }
 
-    /** Asks an entity. On the way to another shard and back, each log is made durable first. */
+    /** Sends a request to an entity. On the way to another shard and back, each log is made durable first. */
     EntityAnswer entity(EntityRequest request);
 
     /** Waits for a stage of the store. */
     <T> T await(CompletionStage<T> stage);
 
-    /** A step is carried out that no record answers; for figures. */
+    /** Reports that a new step begins; for metrics. */
     default void began(String kind) {}
 
-    /** A step of the run was carried out: {@code outcome} is null where it has only begun, as a sleep has. */
+    /** Reports a step that was carried out. Its {@code outcome} is null if it has only begun, like a sleep. */
     default void stepped(StepRecord step) {}
 
     /** Whether a trace that begins on this node is to be recorded. */
@@ -95,15 +98,18 @@ public interface RunHost {
         return false;
     }
 
-    /** Whether a connector's operation only finds something out. */
+    /** Whether a connector's operation only reads. */
     default boolean reads(String connector, String operation) {
         return false;
     }
 
-    /** Calls a connector, once the shard's log is durable. Refusals come as {@link kontor.sdk.KontorException}; anything else means try again later. */
+    /**
+     * Calls a connector, once the shard's log is durable. Refusals are thrown as {@link kontor.sdk.KontorException};
+     * any other exception means retry later.
+     */
     JsonNode connector(String name, String operation, JsonNode request, String key) throws Exception;
 
-    /** What a run has done since its last record: the steps, what they sent, and the code that it has chosen. */
+    /** A run's progress since its last record: its steps, the messages that they sent, and the code that it has chosen. */
     record Progress(
             List<StepRecord> steps,
             List<Outgoing> sends,
@@ -111,7 +117,7 @@ public interface RunHost {
         /** No steps and no sends. */
         public static final Progress NONE = new Progress(List.of(), List.of());
 
-        /** Steps of a run that goes on with its code. */
+        /** The progress of a run that keeps its code. */
         public Progress(List<StepRecord> steps, List<Outgoing> sends) {
             this(steps, sends, null);
         }
@@ -132,10 +138,10 @@ public interface RunHost {
 
     /** Why a run gives up its thread. */
     sealed interface Suspension {
-        /** It sleeps until a time. */
+        /** The run sleeps until a time. */
         record Sleep(Instant until) implements Suspension {}
 
-        /** It waits for a message, no longer than until a time. */
+        /** The run waits for a message, at most until a time. */
         record Next(
                 int step,
                 String type,
@@ -143,42 +149,42 @@ public interface RunHost {
                 Instant since,
                 @Nullable Instant until) implements Suspension {}
 
-        /** It waits for the first of several messages; all have the same step and end. */
+        /** The run waits for the first of several messages; all have the same step and end. */
         record AnyOf(List<Next> waits) implements Suspension {}
 
         /** The answer to a command takes long. */
         record Reply(int step) implements Suspension {}
 
-        /** Its rows are visited. */
+        /** The run waits for the rows of an {@code each}. */
         record Each(int step, String noun, JsonNode where) implements Suspension {}
     }
 
-    /** How a try ends. */
+    /** How an attempt ends. */
     sealed interface End {
         /** The body returned. */
         record Returned(JsonNode value) implements End {}
 
-        /** The body threw, or a step did; to be tried again. */
+        /** The body or a step threw; the run is to be retried. */
         record Threw(String code, String detail) implements End {}
 
         /** The run must stop: its code does not fit its record, it passed a limit, or its author refused. */
         record Stopped(String code, String detail) implements End {}
 
-        /** No code can go on with the run. It is tried again after the next deployment. */
+        /** No code can continue the run. It is retried after the next deployment. */
         record Blocked(String code, String detail) implements End {}
 
-        /** The run had failed for good with this; what was to be undone is undone now. */
+        /** The run had failed permanently with this error, and its compensations have now run. */
         record Undone(Outcome.Refused error) implements End {}
 
-        /** The store or an entity could not be reached: to be tried again, without counting as a failure of the rule. */
+        /** The store or an entity was unreachable. The run is retried, and this does not count as a failure of the rule. */
         record Unreachable(String detail) implements End {}
     }
 
     /**
      * A step on an entity.
      *
-     * @param blind whether it is a fact, or a create under an id that this run has made itself: nobody else can know the
-     *     entity, so that one write does without loading it
+     * @param blind whether it is a fact, or a create under an id that this run has generated itself. Nothing else can
+     *     know the entity then, so it can be written without being loaded
      */
     record EntityRequest(
             NounModel noun,
@@ -190,25 +196,25 @@ public interface RunHost {
             int depth,
             Instant since,
             boolean blind) {
-        /** The same step for the noun as another release has it. */
+        /** Returns the same step, translated to another release's version of the noun. */
         public EntityRequest to(NounModel other) {
             return new EntityRequest(
                     other, id, CommandTranslation.to(other, command), key, first, cause, depth, since, blind);
         }
     }
 
-    /** What an entity answered. */
+    /** An entity's answer to a step. */
     sealed interface EntityAnswer {
-        /** Done; the state after it, null after a delete. */
+        /** The step is done. {@code state} is the entity after it, null after a delete. */
         record Done(@Nullable JsonNode state, long version) implements EntityAnswer {}
 
-        /** Refused. */
+        /** The step was refused. */
         record Refused(String code, String detail, List<Problem> problems) implements EntityAnswer {}
 
         /** The entity could not finish the step, which may have taken effect. The host ends the attempt, and the run is retried. */
         record Unavailable(String detail) implements EntityAnswer {}
     }
 
-    /** How long a run keeps its thread for the answer of an entity or a command. */
+    /** The timeout for which a run keeps its thread while it waits for the answer of an entity or a command. */
     Duration PATIENCE = Duration.ofSeconds(30);
 }

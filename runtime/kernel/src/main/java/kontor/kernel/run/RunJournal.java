@@ -26,14 +26,14 @@ import kontor.kernel.run.RunHost.Suspension;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record of one try: what is recorded answers, what is new waits to be recorded. No effect leaves before everything
- * the run has observed is durable.
+ * The journal of one attempt: it returns the recorded steps during a replay, and buffers new steps until they are
+ * recorded. No effect leaves the shard before everything that the run has observed is durable.
  */
 final class RunJournal {
-    /** The most steps of one run, and of its undoing. */
+    /** The maximum number of steps of a run, and separately of its compensation. */
     static final int MAX_STEPS = 10_000;
 
-    /** More ids than a run makes before it is undone, or while it is. */
+    /** More ids than a run generates before or during its compensation. */
     private static final int CHANCES = 1 << 20;
 
     private final RunHost host;
@@ -78,7 +78,7 @@ final class RunJournal {
         beginAt(0);
     }
 
-    // A run that was undone and then retried begins anew behind that: its steps and ids are others.
+    // A run that was compensated and then retried restarts after the compensation, with new step indexes and ids.
     private void beginAt(int from) {
         next = from;
         if (recorded.isEmpty()) {
@@ -104,14 +104,14 @@ final class RunJournal {
         return next;
     }
 
-    /** Goes from the {@code each} into its row; answers the row's id. */
+    /** Enters the row of the {@code each} at the next step, and returns the row's id. */
     String enterRow() {
         var id = levels.enter();
         beginAt(next + 1);
         return id;
     }
 
-    /** A number that no other call of this run gets. */
+    /** Returns a number that no other call of this run gets. */
     int chance() {
         return chance++;
     }
@@ -224,7 +224,7 @@ final class RunJournal {
         }
     }
 
-    /** Code on trial must find in a recorded entity all that its record requires. */
+    /** Checks, for code on trial, that a recorded entity has everything that the code's record type requires. */
     void requireComplete(Shape.Struct shape, JsonNode entity) {
         if (trial != null && hasOwnCode) {
             Misfits.unreadable(shape, entity)
@@ -233,7 +233,10 @@ final class RunJournal {
         }
     }
 
-    /** A row belongs to the {@code each} that its parent recorded, not to another one that now stands in its place. */
+    /**
+     * Checks, for code on trial, that this is the {@code each} that the row's parent recorded, and not another one in
+     * its place.
+     */
     void requireEach(String noun, JsonNode where) {
         var each = recorded.get(next);
         if (trial != null && each != null && !isEquivalent(each, "each", noun, where)) {
@@ -249,7 +252,7 @@ final class RunJournal {
         return levels.isNext(next) || (step != null && !step.kind().equals(kind));
     }
 
-    /** When the next step was first asked for: now, unless it is recorded. */
+    /** Returns the time when the next step first began: now, unless it is recorded. */
     Instant nextStartedAt() {
         var step = recorded.get(next);
         return step == null ? host.clock() : step.startedAt();
@@ -292,7 +295,7 @@ final class RunJournal {
         observed = true;
     }
 
-    /** Records what the run has observed. */
+    /** Records the new steps if the run has observed an outcome among them. */
     void flushObserved() {
         if (observed) {
             flush();
@@ -317,13 +320,13 @@ final class RunJournal {
         return progress;
     }
 
-    // --- undoing
+    // --- compensation
 
     Compensations compensations() {
         return compensations;
     }
 
-    // Leaves the body where it stands, for nothing is thrown through the author's code. Never returns.
+    // Abandons the body at this point, because nothing may be thrown through the author's code. Never returns.
     private void compensate() {
         next = compensations.begin();
         skipped = next;
@@ -340,7 +343,7 @@ final class RunJournal {
         finish(end);
     }
 
-    // --- the end of the try
+    // --- the end of the attempt
 
     /** Gives up the thread. Never returns. */
     void suspend(Suspension reason) {
@@ -348,7 +351,10 @@ final class RunJournal {
         throw new IllegalStateException("a suspended run went on");
     }
 
-    /** The body has come to its end, or to its limit. Never returns. */
+    /**
+     * Ends the body, which has finished or reached its limit. A replay for compensation continues with the
+     * compensations. Never returns.
+     */
     void end(End end) {
         if (compensations.isReplaying()) {
             requireAllReplayed(end);
@@ -357,11 +363,12 @@ final class RunJournal {
         finish(end);
     }
 
-    /** Ends the try. Never returns. */
+    /** Ends the attempt. Never returns. */
     void finish(End end) {
         requireAllReplayed(end);
         endOfRecord();
-        // What failed last is tried again, not replayed; what the author caught and went on after stays.
+        // A refused last step is retried, not replayed. A refusal that the author caught and continued after stays
+        // recorded.
         var failed = end instanceof End.Threw
                 && !unrecordedSteps.isEmpty()
                 && unrecordedSteps.getLast().outcome() instanceof Refused;

@@ -21,16 +21,16 @@ import org.jspecify.annotations.Nullable;
  * @param message the id of its message
  * @param type the type of its message
  * @param subject its subject
- * @param row the row of an {@code each} it is for, null for a run of its own
- * @param state where it stands
- * @param attempts how many tries have begun since it was accepted, or since it was last retried by hand
+ * @param row the row of an {@code each} that it runs for, null if it is not a row
+ * @param state its state
+ * @param attempts how many attempts have begun since it was accepted, or since it was last retried manually
  * @param fingerprint the fingerprint of the rule's code that it follows
  * @param startedAt when it was accepted
  * @param endedAt when it ended
- * @param wakeAt when it goes on by itself
- * @param error what went wrong last
- * @param result what the body returned
- * @param operations what people did with it, oldest first
+ * @param wakeAt when its timer is due
+ * @param error its last error
+ * @param result the body's return value
+ * @param operations the manual operations on it, oldest first
  * @param release the release whose code it follows
  */
 public record RunRecord(
@@ -53,12 +53,12 @@ public record RunRecord(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OperationRecord> operations,
         RunRelease release) {
     public RunRecord {
-        // What was stored before operations were has none.
+        // Runs that earlier releases stored may have no operations or release.
         operations = operations == null ? List.of() : List.copyOf(operations);
         release = release == null ? RunRelease.UNKNOWN : release;
     }
 
-    /** A run whose release is not known. */
+    /** Creates a run whose release is not known. */
     public RunRecord(
             String id,
             int shard,
@@ -98,7 +98,7 @@ public record RunRecord(
                 RunRelease.UNKNOWN);
     }
 
-    /** A run that nobody has operated. */
+    /** Creates a run without operations. */
     public RunRecord(
             String id,
             int shard,
@@ -246,7 +246,7 @@ public record RunRecord(
                 release);
     }
 
-    /** Whether its last attempt was cut off, so that a step may have taken effect without being recorded. */
+    /** Whether its last attempt was interrupted, so that a step may have taken effect without being recorded. */
     public boolean wasInterrupted() {
         return state == RunState.RUNNING
                 || (error != null
@@ -257,7 +257,7 @@ public record RunRecord(
                         });
     }
 
-    /** Who cancelled it, null when nobody did or nobody is known. */
+    /** Returns the caller that cancelled the run; null if it was not cancelled, or the caller is unknown. */
     public @Nullable String cancelledBy() {
         return operations.stream()
                 .filter(one -> one.operation() == Operation.CANCEL)
@@ -267,7 +267,7 @@ public record RunRecord(
                 .orElse(null);
     }
 
-    /** Whether it is to be cancelled, and only has not met that yet. */
+    /** Whether the run was cancelled but has not stopped yet. */
     public boolean isCancelling() {
         return !operations.isEmpty()
                 && !state.ended()

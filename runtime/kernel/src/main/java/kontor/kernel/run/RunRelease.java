@@ -9,10 +9,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The release whose code a run follows.
  *
- * @param id the release; empty where the run began before releases were kept
+ * @param id the release; empty if the run began before releases were retained
  * @param moves its last moves, oldest first
- * @param stays why it did not move to the newest code when it last woke; null where it follows that
- * @param forced how many of its steps count as done although the code asks for them with other values: somebody has insisted
+ * @param stays why it did not move to the newest code when it last woke; null if it follows that code
+ * @param forced how many of its steps count as done after a forced move, even if the code requests them with other
+ *     values
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record RunRelease(
@@ -33,12 +34,12 @@ public record RunRelease(
         moves = moves == null ? List.of() : List.copyOf(moves);
     }
 
-    /** Of a run that begins. */
+    /** Returns the release of a new run. */
     public static RunRelease of(String id) {
         return new RunRelease(id, List.of(), null, 0);
     }
 
-    /** Of the rows of this run's {@code each}, which replay its steps. */
+    /** Returns the release for the rows of this run's {@code each}, which replay its steps. */
     public RunRelease inherited() {
         return of(id).forcing(forced);
     }

@@ -2,7 +2,7 @@ package kontor.kernel.run;
 
 import java.util.Locale;
 
-/** Where a run stands. */
+/** The state of a run. {@link kontor.kernel.shard.RunLifecycle} has the transitions. */
 public enum RunState {
     RUNNING,
     SLEEPING,
@@ -15,7 +15,7 @@ public enum RunState {
     REFUSED,
     CANCELLED;
 
-    /** Whether it will not go on by itself. */
+    /** Whether the run has ended, and will not continue by itself. */
     public boolean ended() {
         return switch (this) {
             case COMPLETED, FAILED, REFUSED, CANCELLED -> true;

@@ -15,17 +15,18 @@ import kontor.kernel.shard.EachPage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run's part in a trace: the span of its message has the run below it, the run its tries, its steps and its calls of
- * connectors. What a step sends, or causes by writing an entity, has that step above it.
+ * A run's part in a trace. The span of its message is the parent of the run's span, which is the parent of its
+ * attempts, steps and connector calls. A message that a step sends, or causes by writing an entity, has that step as
+ * its parent.
  *
- * @param run the run, as it stood when it was looked at
- * @param message the message whose rule this is; for a row of an {@code each} the outermost parent's
+ * @param run the run at the time when this object was created
+ * @param message the message that triggered the rule; for a row of an {@code each}, the outermost parent's
  * @param place the run's own span
- * @param above the span above it
+ * @param above the parent span
  */
 public record RunTrace(RunRecord run, Message message, TraceContext place, String above) {
     /**
-     * The part of a run in its message's trace.
+     * Returns the part of a run in its message's trace.
      *
      * @param run the run
      * @param message its message, or the page that it is a row of
@@ -42,7 +43,7 @@ public record RunTrace(RunRecord run, Message message, TraceContext place, Strin
         return new RunTrace(run, root, place, above);
     }
 
-    /** The message that began it all: of a page of an {@code each}, the outermost parent's. */
+    /** Returns the message itself or, for a page of an {@code each}, the outermost parent's message. */
     public static Message root(Message message) {
         if (!message.type().equals(EachPage.TYPE)) {
             return message;
@@ -54,7 +55,7 @@ public record RunTrace(RunRecord run, Message message, TraceContext place, Strin
         return Wire.of(page.get("message"), Message.class);
     }
 
-    /** A message was accepted. */
+    /** Returns the span of a message that was accepted. */
     public static Span accepted(Message message, TraceContext above, Instant now) {
         var kind = switch (message.source()) {
             case Message.RUNS, Message.DB -> Kind.CONSUMER;
@@ -77,7 +78,7 @@ public record RunTrace(RunRecord run, Message message, TraceContext place, Strin
                 null);
     }
 
-    /** The run is over for good. */
+    /** Returns the span of the run, once it has ended. */
     public Span over(RunRecord ended, Instant now) {
         var until = ended.endedAt() == null ? now : ended.endedAt();
         var attributes = attributes();
@@ -88,18 +89,18 @@ public record RunTrace(RunRecord run, Message message, TraceContext place, Strin
         return new Span(place, above, "run " + run.rule(), Kind.INTERNAL, run.startedAt(), until, attributes, failed);
     }
 
-    /** A try is over: it ended, or gave up its thread. */
+    /** Returns the span of an attempt that has ended or given up its thread. */
     public Span attempt(String how, Instant from, Instant until, @Nullable String error) {
         var attributes = attributes();
         attributes.put("kontor.attempt", Integer.toString(run.attempts()));
         attributes.put("kontor.end", how);
-        // Nothing belongs to it, so that it need not be found again; a try that goes on after a sleep has the same
-        // number.
+        // The span has no children, so its id need not be reproducible. An attempt that continues after a sleep has the
+        // same number.
         var span = TraceContext.spanOf("attempt", run.id(), from.toString(), Integer.toString(run.attempts()));
         return below(span, "attempt " + run.rule(), Kind.INTERNAL, from, until, attributes, error);
     }
 
-    /** A step was carried out, or has only begun: that takes no time. */
+    /** Returns the span of a step. A step that has only begun has no duration. */
     public Span step(StepRecord step) {
         var attributes = attributes();
         attributes.put("kontor.step", Integer.toString(step.index()));
@@ -122,12 +123,12 @@ public record RunTrace(RunRecord run, Message message, TraceContext place, Strin
                 step.outcome() instanceof Refused(var code, var _) ? code : null);
     }
 
-    /** The place of a connector's call, which each try has its own of. */
+    /** Returns the trace context of a connector call. Each attempt has its own. */
     public TraceContext call(String key, Instant from) {
         return place.at(TraceContext.spanOf("call", key, Integer.toString(run.attempts()), from.toString()));
     }
 
-    /** A connector was called. */
+    /** Returns the span of a connector call. */
     public Span called(TraceContext call, String target, Instant from, Instant until, @Nullable String error) {
         return below(call.span(), target, Kind.CLIENT, from, until, attributes(), error);
     }

@@ -8,32 +8,32 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The messages that a run has met: each is taken by one {@code next} at most. */
+/** The messages that a run has seen: each is taken by one {@code next} at most. */
 final class SeenMessages {
     /**
      * How much later a message may become visible than one that was accepted after it: far more than a write takes, or
      * the clocks of two nodes differ.
      */
     static final Duration MAX_VISIBILITY_DELAY = Duration.ofMinutes(5);
-    /** The most that a new wait names; more are met once more, and passed over. */
+    /** The maximum number of seen messages that a new wait lists. Others match again, and are skipped. */
     private static final int MAX_LISTED = 100;
 
     private final Map<String, Entry> taken = new LinkedHashMap<>();
 
     private record Entry(String id, String type, Instant accepted) {}
 
-    /** Takes a message; false when it had been taken before. */
+    /** Takes a message; returns false if it was taken before. */
     boolean take(String message, String type, Instant accepted) {
         return taken.putIfAbsent(message, new Entry(message, type, accepted)) == null;
     }
 
-    /** The latest ones of a type, for a wait that begins. */
+    /** Returns the latest messages of a type, for a new wait. */
     private List<Entry> latest(String type) {
         var all = taken.values().stream().filter(one -> one.type().equals(type)).toList();
         return all.subList(Math.max(0, all.size() - MAX_LISTED), all.size());
     }
 
-    /** One wait: from when on it looks at messages, and which of them it has met. */
+    /** One wait: the time from which messages count, and the messages that it has already seen. */
     final class Wait {
         private final Instant start;
         private final Map<String, Instant> met = new LinkedHashMap<>();
@@ -53,10 +53,10 @@ final class SeenMessages {
             return new ArrayList<>(met.keySet());
         }
 
-        /** It has met a message that it does not want. */
+        /** Skips a message that the wait has seen and does not want. */
         void passOver(String message, Instant accepted) {
             met.put(message, accepted);
-            // The wait is stored with each message that it names, so only a long list is cut by time.
+            // The wait is stored with each message that it lists, so only a long list is cut by time.
             if (met.size() > MAX_LISTED) {
                 var slowest = accepted.minus(MAX_VISIBILITY_DELAY);
                 since = slowest.isAfter(start) ? slowest : start;

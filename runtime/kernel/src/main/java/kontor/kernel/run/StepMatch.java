@@ -16,7 +16,7 @@ import kontor.kernel.where.FilterTranslation;
 import kontor.kernel.where.Wanted;
 import org.jspecify.annotations.Nullable;
 
-/** Compares a recorded step with the one that code asks for. A step is recorded in the names of the release that took it. */
+/** Compares a recorded step with the step that the code requests. A step is recorded in the names of the release that took it. */
 final class StepMatch {
     private final Model code;
 
@@ -117,7 +117,7 @@ final class StepMatch {
         return verb;
     }
 
-    /** Says how two steps differ. Values are in the run's record, and stay out of logs. */
+    /** Describes how two steps differ. Values are in the run's record, and stay out of logs. */
     String difference(StepRecord recorded, String kind, String target, JsonNode request) {
         var was = "step " + recorded.index() + " was " + brief(recorded.kind(), recorded.target());
         if (!isSameAction(recorded, kind, target)) {

@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
  * One recorded step of a run.
  *
  * @param index its place in the run, from 0
- * @param kind what the author wrote: {@code create}, {@code send}, {@code sleep}, …
- * @param target on what: a noun and id, a verb, a connector
+ * @param kind the verb that the author wrote: {@code create}, {@code send}, {@code sleep}, …
+ * @param target the verb's object: a noun and id, a verb, a connector
  * @param hash the hash of the request
  * @param request the request, as far as it is worth showing
- * @param outcome how it came out; null while it is under way (asleep, waiting, a connector being called)
- * @param startedAt when it was first asked for
+ * @param outcome its outcome; null while it is under way (asleep, waiting, a connector being called)
+ * @param startedAt when it first began
  * @param endedAt when its outcome was known
- * @param attempts how often it was tried
+ * @param attempts the number of its attempts
  */
 public record StepRecord(
         int index,
@@ -34,7 +34,7 @@ public record StepRecord(
         return new StepRecord(index, kind, target, hash, request, null, startedAt, null, attempts);
     }
 
-    /** The same step, with its outcome known. */
+    /** Returns a copy with this outcome. */
     public StepRecord ended(Outcome known, Instant at) {
         return new StepRecord(index, kind, target, hash, request, known, startedAt, at, attempts);
     }

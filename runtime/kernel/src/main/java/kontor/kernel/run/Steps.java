@@ -33,7 +33,10 @@ import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.Task;
 import org.jspecify.annotations.Nullable;
 
-/** The kinds of steps of one try: what is recorded answers, what is not is carried out and waits to be recorded. */
+/**
+ * The kinds of steps that the verbs are built from. Each returns its recorded outcome during a replay; otherwise it is
+ * carried out and added to the {@link RunJournal}.
+ */
 final class Steps {
     private final Ticket ticket;
     private final RuleModel rule;
@@ -72,7 +75,7 @@ final class Steps {
         return code;
     }
 
-    /** An entity from the answer to a step, in that release's names. */
+    /** Translates an entity from a step's answer into the names of the running code. */
     JsonNode entity(NounModel noun, JsonNode state) {
         journal.requireComplete(noun.shape(), state);
         return Translation.value(noun.shape(), state);
@@ -83,7 +86,7 @@ final class Steps {
         return !code.release().equals(host.model().release());
     }
 
-    /** A noun of the running code as the newest release has it. */
+    /** Returns the newest release's version of a noun of the running code. */
     NounModel newest(NounModel noun) {
         var newest = host.model().noun(noun.name());
         if (newest == null) {
@@ -92,7 +95,7 @@ final class Steps {
         return newest;
     }
 
-    /** Blocks the run where its kept code writes a value that the newest release could not read. */
+    /** Blocks the run if its old code writes a value that the newest release could not read. */
     void requireReadable(String name, List<Misfits.Misfit> misfits) {
         if (!misfits.isEmpty()) {
             throw block("in its " + name + ", " + misfits.getFirst().path() + " "
@@ -100,7 +103,7 @@ final class Steps {
         }
     }
 
-    /** Blocks a run whose kept code needs what the newest release lacks. Never returns. */
+    /** Blocks a run whose old code needs something that the newest release lacks. Never returns. */
     IllegalStateException block(String reason) {
         journal.finish(new End.Blocked(
                 "KON-5110",
@@ -117,24 +120,24 @@ final class Steps {
         return now;
     }
 
-    /** A new id: a function of the run and of how many it has made. */
+    /** Returns a new id: a function of the run and of how many ids it has generated. */
     String newId(String what) {
         var id = Ids.ofStep(runId(), chance(), what);
         generatedIds.add(id);
         return id;
     }
 
-    /** Whether this run has made the id itself. */
+    /** Whether this run has generated the id itself. */
     boolean hasGenerated(String id) {
         return generatedIds.contains(id);
     }
 
-    /** A number that no other call of this run gets. */
+    /** Returns a number that no other call of this run gets. */
     int chance() {
         return journal.chance();
     }
 
-    /** The run whose steps these are just now: a parent's while its prefix is replayed. */
+    /** The run that the current steps belong to: a parent while its steps are replayed. */
     String runId() {
         return levels.runId();
     }
@@ -154,7 +157,7 @@ final class Steps {
         return new Cause(message.id(), message.type(), run, rule.name(), step, by).at(place);
     }
 
-    /** Whether a step beyond the record is surely tried for the first time. */
+    /** Whether this is certainly the first attempt at any unrecorded step. */
     boolean first() {
         return ticket.first();
     }
@@ -163,7 +166,7 @@ final class Steps {
         journal.outgoing(send);
     }
 
-    /** The messages that it has met. */
+    /** The messages that the run has seen. */
     SeenMessages seen() {
         return seen;
     }
@@ -246,7 +249,10 @@ final class Steps {
         return new Deadline(now.plus(duration), journal.nextStartedAt().plus(duration));
     }
 
-    /** Sets the run's time to the clock's, as a step. A run that an earlier release has taken past here has no such step. */
+    /**
+     * Sets the run's time to the clock's, as a step. A run that an earlier release has executed past this point has no
+     * such step.
+     */
     void readClock() {
         if (!journal.continuesOtherThan("clock")) {
             now = Instant.parse(Values.done(read("clock", "", Json.object(), _ -> new Done(Json.of(host.clock()))))
@@ -300,7 +306,7 @@ final class Steps {
         throw new IllegalStateException("a suspended run went on");
     }
 
-    // A child of an each: the parent's prefix is replayed up to here, now comes this run's own row.
+    // The parent's steps have been replayed up to here; the rest of this run is its own row.
     private void row(NounModel noun, Filter filter, RowBody body) {
         var id = journal.enterRow();
         var row = EntitySteps.row(this, host, noun, filter, id);
@@ -312,9 +318,9 @@ final class Steps {
         });
     }
 
-    // --- undoing
+    // --- compensation
 
-    /** Notes how to undo; recorded at once, so that it is known however the run fails. */
+    /** Registers a compensation. The step is recorded at once, so that the shard knows of it however the run fails. */
     void undo(Task compensation) {
         var compensations = journal.compensations();
         if (compensations.isCompensating()) {
@@ -358,7 +364,7 @@ final class Steps {
         return outcome;
     }
 
-    /** Calls a connector within a step; where it fails, the try ends. */
+    /** Calls a connector within a step; if the call fails, the attempt ends. */
     Outcome called(int step, String connector, String operation, JsonNode request) {
         var key = Ids.ofStep(runId(), step, connector + "." + operation);
         try {
@@ -379,7 +385,7 @@ final class Steps {
 
     // --- the end
 
-    /** Runs the body, and ends the try as it ends. Never returns. */
+    /** Runs the body, and ends the attempt with its result. Never returns. */
     void end(boolean answers, AttemptBody body) {
         journal.end(body.ended(answers));
     }

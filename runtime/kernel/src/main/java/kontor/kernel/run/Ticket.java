@@ -9,8 +9,9 @@ import kontor.kernel.message.Message;
  * @param run the run
  * @param message its message
  * @param steps its recorded steps by index
- * @param first whether nothing past the recorded steps can have been tried before
- * @param interrupted whether the attempt before was cut off, so that a step may have taken effect without being recorded
+ * @param first whether no unrecorded step can have been attempted before
+ * @param interrupted whether the previous attempt was interrupted, so that a step may have taken effect without being
+ *     recorded
  */
 public record Ticket(RunRecord run, Message message, List<StepRecord> steps, boolean first, boolean interrupted) {
     /** A run that was not interrupted. */

@@ -1,10 +1,10 @@
 package kontor.kernel.run;
 
-/** Is told, before any effect, whether a run's recorded steps fit the code that replays them. */
+/** A listener that learns, before any effect, whether a run's recorded steps fit the code that replays them. */
 interface Trial {
-    /** All recorded steps were asked for again. If this returns, the run goes on with the code. */
+    /** Reports that the code has requested all recorded steps. If this returns, the run continues with that code. */
     void fits();
 
-    /** The code asks for other steps. Never returns. */
+    /** Reports that the code requests other steps. Never returns. */
     void differs(String reason);
 }

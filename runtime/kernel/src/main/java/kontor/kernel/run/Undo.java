@@ -7,33 +7,34 @@ import kontor.kernel.model.Json;
 import kontor.kernel.personal.Erasure;
 
 /**
- * The marks that undoing leaves among a run's steps. What the author registers with {@code undo} is a step; when the run
- * has failed for good, a mark follows its last step, and the steps that undo follow the mark. Once all is undone the mark
- * says so, and a run that is then retried by hand counts its steps on from there: to everything outside they are new ones.
+ * The markers that compensation leaves among a run's steps. Each {@code undo} that the author registers is a step. When
+ * the run has failed permanently, a marker follows its last step, and the compensating steps follow the marker. Once
+ * they are done the marker says so, and a manual retry numbers its steps on from there, so they are new to everything
+ * outside.
  */
 public final class Undo {
-    /** The kind of the step that says how to undo. */
+    /** The kind of the step that registers a compensation. */
     public static final String REGISTERED = "undo";
-    /** The kind of the mark while undoing goes on. */
+    /** The kind of the marker while the compensations run. */
     public static final String BEGUN = "undoing";
-    /** The kind of the mark once all is undone. */
+    /** The kind of the marker once the compensations are done. */
     public static final String DONE = "undone";
 
-    // Where the code is not what it was, nobody knows what it would undo.
+    // After a change of code, it is unknown what the compensations would reverse.
     private static final Set<String> CODE_CHANGED = Set.of("KON-5102", "KON-5103", "KON-5106");
 
     private Undo() {}
 
-    /** Whether a run that failed for good like this is undone. */
+    /** Whether a run that failed permanently with this error is compensated. */
     public static boolean follows(Refused error) {
         return !CODE_CHANGED.contains(error.code()) && !error.code().equals(Erasure.RUN_FAILED);
     }
 
     /**
-     * The mark behind a run's last step; its outcome is what the run failed with.
+     * Returns the marker that follows a run's last step. Its outcome is the run's error.
      *
-     * @param open the first step whose outcome is not known, or the mark's own index: what becomes known later must not
-     *     change what is undone
+     * @param open the first step whose outcome is not known, or the marker's own index: outcomes that arrive later must
+     *     not change what is compensated
      */
     public static StepRecord begun(int index, int open, Refused error, Instant at) {
         return new StepRecord(index, BEGUN, "", "", Json.object().put("open", open), error, at, at, 1);
@@ -43,14 +44,14 @@ public final class Undo {
         return begun.request().path("open").asInt();
     }
 
-    /** The mark once all is undone; {@code next} is where a retried run counts on. */
+    /** Returns the marker of a finished compensation. {@code next} is the first step index of a retry. */
     static StepRecord done(StepRecord begun, int undos, int next, Instant at) {
         var request = Json.object().put("undos", undos).put("next", next);
         return new StepRecord(
                 begun.index(), DONE, "", "", request, error(begun), begun.startedAt(), at, begun.attempts());
     }
 
-    /** What the run failed with before it was undone. */
+    /** Returns the error that caused the compensation. */
     public static Refused error(StepRecord marker) {
         return marker.outcome() instanceof Refused refused
                 ? refused

@@ -18,7 +18,7 @@ import kontor.sdk.KontorException;
 final class Values {
     private Values() {}
 
-    /** The value; an answer of nothing is only right where nothing is expected. */
+    /** Converts JSON to a value. Null is only accepted for {@code Void}. */
     @SuppressWarnings("NullAway") // Void has only null.
     static <T> T of(JsonNode json, Class<T> type) {
         var value = Json.as(json, type);
@@ -28,7 +28,7 @@ final class Values {
         return value;
     }
 
-    /** What came of a step; thrown where it was refused. */
+    /** Returns the value of an outcome, or throws its refusal. */
     static JsonNode done(Outcome outcome) {
         return switch (outcome) {
             case Done(var value) -> value;
@@ -36,18 +36,21 @@ final class Values {
         };
     }
 
-    /** An object as a map, its members in order. */
+    /** Converts an object to a map, with its members in order. */
     @SuppressWarnings("unchecked")
     static Map<String, Object> map(JsonNode object) {
         return of(object, Map.class);
     }
 
-    /** A value that somebody else made: members that a record does not have are dropped; KON-2422 where it does not fit. */
+    /**
+     * Converts JSON from outside. Members that a record does not have are dropped; fails with KON-2422 if the JSON does
+     * not fit.
+     */
     static <T> T read(JsonNode json, Class<T> type) {
         return of(fitting(json, Shapes.of(type), type), type);
     }
 
-    /** The same for each of a list. */
+    /** Like {@link #read}, for each element of a list. */
     static <T> List<T> readAll(JsonNode json, Class<T> element) {
         var list = fitting(json, new Shape.ListOf(Shapes.of(element)), element);
         return IntStream.range(0, list.size())

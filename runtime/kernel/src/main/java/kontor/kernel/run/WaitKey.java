@@ -7,8 +7,9 @@ import kontor.kernel.model.Json;
 import kontor.sdk.Unless;
 
 /**
- * The number under which a wait is stored. A step that waits for the first of several messages has a stored wait for each, and every
- * number tells of all, so that one match can end them. A wait on its own has the index of its step.
+ * The number under which a wait is stored. A step that waits for the first of several messages has a stored wait for
+ * each, and each number identifies all of them, so that one match can end them. A wait on its own has the index of its
+ * step.
  *
  * @param step the index of the step
  * @param which its place among the step's waits
@@ -41,7 +42,7 @@ public record WaitKey(int step, int which, int count) {
         return IntStream.range(0, count).map(one -> new WaitKey(step, one, count).number());
     }
 
-    /** The outcome of the step when this wait meets a message. */
+    /** The outcome of the step when this wait matches a message. */
     public JsonNode outcome(Message message) {
         var found = Json.object()
                 .put("id", message.id())

@@ -75,7 +75,7 @@ public final class WaitSteps {
         if (!first(cases, until, _ -> true).isNull()) {
             return false;
         }
-        // A time that has passed already rings before the search for earlier messages has ended.
+        // The timer of a time in the past fires before the search for earlier messages has ended.
         var late = Values.done(steps.read("arrived", "", Json.object(), step -> new Done(arrived(step, cases))));
         return late.isNull() || !take(cases, late);
     }
@@ -98,7 +98,7 @@ public final class WaitSteps {
         return Json.of(null);
     }
 
-    /** The first new message; one of the first case must pass the test. JSON null after the deadline. */
+    /** Waits for the first new message; one of the first case must pass the test. Returns JSON null after the deadline. */
     private JsonNode first(List<Case> cases, Steps.@Nullable Deadline until, Predicate<JsonNode> test) {
         var request =
                 Json.object().<ObjectNode>set("where", Json.of(cases.getFirst().where()));
@@ -180,7 +180,7 @@ public final class WaitSteps {
 
     // --- waits that can never match
 
-    /** For each type that an open step waits for in vain under a model, the reason. */
+    /** Returns, for each type whose wait in an open step can never match under a model, the reason. */
     public static Map<String, String> inVain(Model model, StepRecord step) {
         var reasons = new TreeMap<String, String>();
         if (step.kind().equals("next") && step.outcome() == null) {

@@ -22,7 +22,7 @@ public final class WriteRule {
 
     private WriteRule() {}
 
-    /** The rule. */
+    /** Returns the rule's model. */
     public static RuleModel model() {
         return new RuleModel(
                 NAME,
@@ -34,7 +34,7 @@ public final class WriteRule {
                 WriteRule::write);
     }
 
-    /** Answers {@code {"status":201,"id","version","state"}}, or {@code {"status":409,"code","detail","errors"}}. */
+    /** Returns {@code {"status":201,"id","version","state"}}, or {@code {"status":409,"code","detail","errors"}}. */
     private static JsonNode write(Message message) {
         var run = (KernelRun) Run.current();
         var data = message.data();
@@ -59,7 +59,7 @@ public final class WriteRule {
 
     private static JsonNode forget(KernelRun run, NounModel noun, JsonNode data) {
         var id = data.get("id").asText();
-        // An entity that is gone already still has a history to forget.
+        // An entity that is already deleted still has a history to forget.
         if (!data.get("op").asText().equals(HttpWrite.FORGET)
                 && run.write(noun, id, HttpWrite.command(data)) instanceof EntityAnswer.Refused refused
                 && !refused.code().equals("KON-2404")

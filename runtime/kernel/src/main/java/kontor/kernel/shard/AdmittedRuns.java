@@ -6,8 +6,8 @@ import java.util.SequencedSet;
 import java.util.Set;
 
 /**
- * The runs whose gates are done with them, until they leave memory. They do not go through the {@link Backlog} while they are
- * few: its window would be a lower limit than their rule's, and their permits would lie idle behind a flood.
+ * The runs that have passed their gates, until they leave memory. While they are few they bypass the {@link Backlog}:
+ * its window would be a lower limit than their rule's, and their permits would sit idle behind a flood.
  */
 final class AdmittedRuns {
     private static final int WINDOW = 64;
@@ -33,7 +33,7 @@ final class AdmittedRuns {
         ending.remove(run);
     }
 
-    /** Reads those that have room. */
+    /** Reads the runs for which the window has room. */
     void read(Out out) {
         while (!toExecute.isEmpty()) {
             var run = toExecute.removeFirst();

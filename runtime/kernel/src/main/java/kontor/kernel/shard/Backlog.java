@@ -13,13 +13,16 @@ import org.jspecify.annotations.Nullable;
  * fast as earlier ones finish, so that memory stays bounded and new messages are served in the meantime.
  */
 final class Backlog {
-    /** So many windows are no flood yet. */
+    /** A backlog of up to this many windows is not a flood. */
     private static final int BURST_WINDOWS = 4;
 
-    /** A flood waits while the shard has so many windows of work, such as the runs that the woken ones have caused. */
+    /** A flood pauses while the shard has this many windows of work, such as the runs that the woken ones have caused. */
     private static final int BUSY_WINDOWS = 8;
 
-    /** After so many nudges without a beginning another window begins: the runs at work may be waiting for one in the backlog. */
+    /**
+     * After this many nudges without a start, another window starts: the executing runs may be waiting for one in the
+     * backlog.
+     */
     private static final int STALLED_NUDGES = 3;
 
     private final int window;
@@ -38,9 +41,9 @@ final class Backlog {
     }
 
     /**
-     * Takes the next one that may begin; null when none may.
+     * Removes and returns the next item that may begin; null if none may.
      *
-     * @param load the shard's runs at work and envelopes under way
+     * @param load the shard's executing runs and envelopes under way
      */
     @Nullable
     Due next(IntSupplier load) {
@@ -62,7 +65,7 @@ final class Backlog {
                 || (begun.size() < window && load.getAsInt() < BUSY_WINDOWS * window);
     }
 
-    /** A run is out of memory again. */
+    /** Notes that a run has left memory again. */
     void finished(String run) {
         begun.remove(run);
     }

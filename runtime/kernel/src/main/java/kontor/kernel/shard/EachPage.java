@@ -13,8 +13,8 @@ import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One page of an {@code each}: what a shard needs to run the body for some rows. It is the data of a message of type
- * {@link #TYPE}; the receiver replays the parent's recorded prefix to reach the body.
+ * One page of an {@code each}: everything that a shard needs to run the body for some rows. It is the data of a message
+ * of type {@link #TYPE}; the receiver replays the parent's recorded prefix to reach the body.
  *
  * @param parent the run that has the {@code each}
  * @param shard that run's shard
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param message the parent's message; without a prefix the outermost parent's, for its trace, and without data
  * @param prefix the parent's recorded steps up to the {@code each}; null where the page only names its parent
  * @param startedAt when the parent began: its {@code now()}
- * @param within the page that the parent itself is a row of, null when it is none
+ * @param within the page that the parent itself is a row of, null if there is none
  * @param row the parent's row in that page
  * @param ids the rows
  * @param code the code that the parent follows; null in a page of a version without releases
@@ -45,7 +45,7 @@ public record EachPage(
     /** The type of the message that carries a page. */
     public static final String TYPE = "kontor.each";
 
-    /** A page whose rows run with the newest code. */
+    /** Creates a page whose rows run with the newest code. */
     public EachPage(
             String parent,
             int shard,
@@ -83,13 +83,13 @@ public record EachPage(
         return Ids.run(message.source(), message.id(), rule, row, message.accepted());
     }
 
-    /** The page that a message carries; null for any other message. */
+    /** Returns the page that a message carries; null for any other message. */
     public static @Nullable EachPage in(Message message) {
         return message.type().equals(TYPE) ? Wire.of(message.data(), EachPage.class) : null;
     }
 
     /**
-     * The same page with its parent's message and steps.
+     * Returns a copy that carries its parent's message and steps.
      *
      * @param above the page that the parent is a row of, with its own parent; null when there is none
      */

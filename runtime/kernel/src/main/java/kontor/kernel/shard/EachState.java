@@ -9,7 +9,7 @@ import kontor.kernel.message.RowFailure;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far an {@code each} has come.
+ * The progress of an {@code each}.
  *
  * @param noun the noun whose rows it visits, in the order of their ids
  * @param where the filter as JSON, empty object for all
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param inFlight pages that are not done yet
  * @param completed rows whose run completed
  * @param failed rows whose run did not complete
- * @param failures some of them
+ * @param failures a sample of the failed rows
  */
 public record EachState(
         String noun,
@@ -32,11 +32,11 @@ public record EachState(
         long failed,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RowFailure> failures) {
     public EachState {
-        // What was stored before they were named has none.
+        // States that earlier releases stored have no such list.
         failures = failures == null ? List.of() : List.copyOf(failures);
     }
 
-    /** None of those that failed is named. */
+    /** Creates a state that names no failed rows. */
     public EachState(
             String noun,
             JsonNode where,

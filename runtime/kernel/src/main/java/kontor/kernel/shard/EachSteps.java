@@ -69,7 +69,7 @@ final class EachSteps {
         }
     }
 
-    /** The run was cancelled: no more pages are handed out, and those under way are cancelled too. */
+    /** Cancels a step: no more pages are handed out, and the pages under way are cancelled too. */
     void cancel(String run, int step, @Nullable String by, Instant now, Out out) {
         var each = open.get(key(run, step));
         if (each == null) {
@@ -102,7 +102,7 @@ final class EachSteps {
         }
     }
 
-    /** The next ids have been read. */
+    /** Hands out the ids that were read as the next page. */
     void read(ActiveRun parent, int step, List<String> ids, Instant now, Out out) {
         var each = open.get(key(parent.run().id(), step));
         if (each == null) {

@@ -13,7 +13,10 @@ import kontor.kernel.shard.ShardSnapshot.Outgoing;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** What a shard wants done. An effect waits until the decisions before it are durable, unless it stays {@link Inside}. */
+/**
+ * An action that a shard's host must carry out. An effect waits until the decisions before it are durable, unless it
+ * stays {@link Inside}.
+ */
 public sealed interface Effect {
     /** An effect on the shard's own runs. It needs no disk: these runs end with the incarnation that loses a decision. */
     sealed interface Inside extends Effect {}
@@ -24,7 +27,7 @@ public sealed interface Effect {
     /** Start a run's body. */
     record Start(Ticket ticket, long token) implements Inside {}
 
-    /** Let a run go on: its progress has its place in the log. */
+    /** Let a run continue: its progress has its place in the log. */
     record Recorded(String run, long token) implements Inside {}
 
     /** Give a run the answer to its command. */
@@ -36,10 +39,10 @@ public sealed interface Effect {
     /** Forget a run's thread. */
     record Abandon(String run, long token) implements Inside {}
 
-    /** Answer whoever submitted messages. */
+    /** Answer the caller that submitted messages. */
     record Submitted(Object waiter, List<Result> results) implements Effect {}
 
-    /** Answer whoever operated a run or a schedule. */
+    /** Answer the caller that operated on a run or a schedule. */
     record Operated(
             Object waiter,
             @Nullable RunState state,
@@ -62,22 +65,25 @@ public sealed interface Effect {
     /** Send envelopes to another shard. */
     record Post(int to, List<Outgoing> envelopes) implements Effect {}
 
-    /** Tell another shard how far its envelopes have been taken. */
+    /** Tell another shard up to which sequence its envelopes have been received. */
     record Acknowledge(int to, long sequence) implements Effect {}
 
-    /** Come back at a time; times beyond the horizon may be dropped, the store has them. */
+    /** Set a timer. A time beyond the horizon may be dropped, because the store has it. */
     record Timer(Due due) implements Effect {}
 
-    /** Come back for a rule's schedule at a time. */
+    /** Set the timer of a rule's schedule. */
     record TickTimer(String rule, Instant at) implements Effect {}
 
-    /** Look whether a tick has run before: the clock has come to it a second time. {@code number} tells two such questions apart. */
+    /**
+     * Check whether a tick has already run: the clock has reached it a second time. {@code number} distinguishes two
+     * such lookups.
+     */
     record FindTick(String rule, Instant tick, long number) implements Effect {}
 
-    /** Read a parked run from the store. */
+    /** Read a suspended run from the store. */
     record Load(String run) implements Effect {}
 
-    /** Read a parked run and the next ids of its {@code each} from the store. */
+    /** Read a suspended run and the next ids of its {@code each} from the store. */
     record ReadPage(String run, int step, EachState state, int size) implements Effect {}
 
     /** Look for a message that arrived before the wait was written. */
@@ -86,22 +92,21 @@ public sealed interface Effect {
     /** Tell listeners about a message, and look for runs that wait for it. */
     record Announce(Message message) implements Effect {}
 
-    /** What became of a submitted message. */
+    /** The result of submitting a message. */
     sealed interface Result {
-        /** The message. */
         Message message();
 
-        /** Accepted; {@code answer} is the answering rule's outcome where it has ended. */
+        /** The message was accepted. {@code answer} is the answering rule's outcome, if its run has ended. */
         record Taken(
                 Message message,
                 boolean done,
                 List<RunView> runs,
                 @Nullable Outcome answer) implements Result {}
 
-        /** It was accepted before; the store knows the rest. */
+        /** The message was accepted earlier; the store has the details. */
         record Duplicate(Message message) implements Result {}
 
-        /** Another message has its identity. */
+        /** A different message has the same identity. */
         record Conflict(Message message) implements Result {}
 
         /** The shard is full. */

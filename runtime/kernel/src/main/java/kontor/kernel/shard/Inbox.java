@@ -52,7 +52,7 @@ final class Inbox {
         this.chance = chance;
     }
 
-    /** Messages from outside. */
+    /** Accepts messages from outside. */
     void submit(ShardCommand.Submit submit, Instant now, Out out) {
 
         var results = waiters.collect(submit.waiter(), submit.untilDone());
@@ -80,8 +80,8 @@ final class Inbox {
     }
 
     /**
-     * Accepts a message with the runs it starts. These hear all messages from the sender's stamp on: also one that was sent with
-     * it or after it, and reached another shard sooner.
+     * Accepts a message with the runs that it starts. These runs can wait for all messages from the sender's stamp on,
+     * including one that was sent with or after this message but reached another shard sooner.
      */
     ShardEvent.Accepted accept(Message given, @Nullable Instant sent, Instant now, Out out) {
         if (sent != null) {
@@ -96,7 +96,7 @@ final class Inbox {
         return accepted;
     }
 
-    /** Starts the runs of a message that was pending when the shard was taken up. */
+    /** Starts the runs of a message that was pending at recovery. */
     void recover(Message message, Instant now, Out out) {
         dispatch(message, now, out);
         recovered.add(message.identity());
@@ -104,7 +104,7 @@ final class Inbox {
 
     /** Starts the runs of a message that an entity's write has stored. */
     void dispatch(Message message, Instant now, Out out) {
-        // Its entity may tell of it once more although it was found pending when the shard was taken up.
+        // Its entity may report the message again, although recovery has already found it pending.
         if (recovered.remove(message.identity())) {
             return;
         }
@@ -137,7 +137,7 @@ final class Inbox {
         return started;
     }
 
-    // A wildcard rule never hears what it caused itself, or it would never come to an end.
+    // A wildcard rule never receives a message that it caused itself; otherwise it would loop forever.
     private boolean causedItself(RuleModel rule, Message message) {
         return rule.listens() instanceof RuleModel.Listens.ToAny
                 && message.cause() != null
@@ -184,7 +184,7 @@ final class Inbox {
 
     private Message tickOf(String rule, Instant tick, @Nullable String by, Instant now) {
         var id = Ticks.id(rule, tick);
-        // Other nodes have the same ticks at the same time: chance tells their traces apart.
+        // Other nodes have the same ticks at the same time: the random number keeps their traces distinct.
         var trace = TraceContext.root("tick", id, now.toString(), Double.toString(chance.getAsDouble()));
         var cause = new Cause(null, null, null, null, null, by, trace.traceparent());
         var data = Json.of(Map.of("rule", rule, "tick", tick.toString()));

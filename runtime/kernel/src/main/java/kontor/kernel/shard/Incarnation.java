@@ -19,8 +19,9 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One life of a shard in memory, as its entities and runs see it. They append to its log, read each other's writes before these are durable,
- * and wait here before anything leaves the shard. It ends with its {@link ShardDriver}. Safe for all threads.
+ * One lifetime of a shard in memory, as its entities and runs see it. They append to its log, read each other's writes
+ * before these are durable, and wait here before anything leaves the shard. It ends with its {@link ShardDriver}. Safe
+ * for all threads.
  */
 public final class Incarnation {
     private final int shard;
@@ -38,13 +39,13 @@ public final class Incarnation {
 
     private record Waiter(CompletableFuture<Void> durable, boolean waitsForRoom) {}
 
-    /** A run that asks an entity of its own shard. */
+    /** A run that calls an entity of its own shard. */
     public record Insider(Incarnation incarnation, Object replyTo) {}
 
     /** An entity's write on its way through the persistence plugin. */
     public record Entry(Incarnation incarnation, Stored stored) {}
 
-    /** An incarnation whose {@code front} takes commands in the order in which it is given them. */
+    /** Creates an incarnation. {@code mailbox} must deliver commands to the shard in the order in which it receives them. */
     public Incarnation(int shard, int shards, Store store, Consumer<ShardCommand> mailbox) {
         this.shard = shard;
         this.shards = shards;
@@ -54,7 +55,7 @@ public final class Incarnation {
 
     // --- inside
 
-    /** Whether the entities with this id are the shard's. */
+    /** Whether the entities with this id belong to this shard. */
     public boolean contains(String id) {
         return Ids.shard(id, shards) == shard;
     }
@@ -64,13 +65,13 @@ public final class Incarnation {
         return !(caller instanceof Insider insider) || insider.incarnation() == this;
     }
 
-    /** Gives a write its place in the log, before anybody can read it. */
+    /** Appends a write to the log, before it becomes readable. */
     public synchronized void append(Stored stored) {
         pendingWrites.put(new Key(stored.noun(), stored.id()), stored);
         mailbox.accept(new ShardCommand.Append(stored));
     }
 
-    /** Any shard's entity; one of this shard with the writes that are not durable yet. */
+    /** Reads an entity of any shard. An entity of this shard includes the writes that are not durable yet. */
     public CompletionStage<Optional<EntityState>> entity(NounModel noun, String id) {
         var last = lastWrite(noun, id);
         return last == null
@@ -90,17 +91,17 @@ public final class Incarnation {
 
     // --- outside
 
-    /** Completes when everything that has a place now is durable; fails with KON-1507 when the incarnation ends first. */
+    /** Completes when everything that is now in the log is durable; fails with KON-1507 when the incarnation ends first. */
     public CompletionStage<Void> durable() {
         return sync(true);
     }
 
-    /** The same for somebody who keeps a caller waiting: also fails when the disk is full. */
+    /** Like {@link #durable()}, for use while a caller is waiting: also fails when the disk is full. */
     public CompletionStage<Void> durableSoon() {
         return sync(false);
     }
 
-    /** The store, once it has everything that the shard has decided. */
+    /** Completes with the store once it has everything that the shard has decided. */
     public CompletionStage<Store> store() {
         return durable().thenApply(_ -> store);
     }
@@ -122,9 +123,9 @@ public final class Incarnation {
         return waiter.durable();
     }
 
-    // --- what the front reports
+    // --- reports from the shard
 
-    /** The store has a record. */
+    /** Notes that a record is durable. */
     public synchronized void written(ShardRecord record) {
         for (var stored : record.entities()) {
             pendingWrites.computeIfPresent(
@@ -142,20 +143,20 @@ public final class Incarnation {
         waiter.durable().complete(null);
     }
 
-    /** The store has refused a record; the driver decides whether that is the end. */
+    /** Notes that the store has refused a record. The driver decides whether that ends the incarnation. */
     public void refused(Throwable cause) {
         if (cause instanceof KontorException full && full.code().equals(Store.DISK_FULL)) {
             fail(waiter -> !waiter.waitsForRoom(), full);
         }
     }
 
-    /** Everything that is not durable is lost. */
+    /** Ends the incarnation. Everything that is not durable is lost. */
     public void end() {
         over = true;
         fail(_ -> true, ended());
     }
 
-    /** Whether it has ended. Its entities may then be ahead of the store, and are to be loaded again. */
+    /** Whether the incarnation has ended. Its entities may then be ahead of the store, and must be reloaded. */
     public boolean isOver() {
         return over;
     }

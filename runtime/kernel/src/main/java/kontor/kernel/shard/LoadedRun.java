@@ -9,7 +9,7 @@ import kontor.kernel.run.Ticket;
 import kontor.kernel.run.Undo;
 import org.jspecify.annotations.Nullable;
 
-/** A run in memory: at work, or waiting for its turn. */
+/** A run in memory: executing, or waiting for its turn. */
 final class LoadedRun {
     RunRecord run;
     final Message message;
@@ -23,13 +23,13 @@ final class LoadedRun {
     private boolean undos;
     private @Nullable StepRecord compensationMarker;
 
-    /** How the attempt before has ended. */
+    /** How the previous attempt ended. */
     enum Start {
-        /** There was none, or it was suspended: nothing past the record was tried. */
+        /** There was none, or it was suspended: no unrecorded step was attempted. */
         FIRST,
-        /** It failed, and has recorded what it did. */
+        /** It failed, and recorded its steps. */
         RETRY,
-        /** It was cut off. */
+        /** It was interrupted. */
         INTERRUPTED
     }
 
@@ -45,7 +45,7 @@ final class LoadedRun {
         return new Ticket(run, message, steps, start == Start.FIRST, start == Start.INTERRUPTED);
     }
 
-    /** A step was recorded. */
+    /** Notes a recorded step. */
     void note(StepRecord step) {
         last = Math.max(last, step.index());
         if (step.outcome() == null) {
@@ -57,18 +57,18 @@ final class LoadedRun {
             case Undo.REGISTERED -> undos = true;
             case Undo.BEGUN -> compensationMarker = step;
             case Undo.DONE -> {
-                // What came before is over, whether it was ever known or not.
+                // All earlier steps are closed, whether or not their outcome is known.
                 open.clear();
                 undos = false;
                 compensationMarker = null;
             }
             default -> {
-                // Nothing to do with undoing.
+                // Other kinds do not concern compensation.
             }
         }
     }
 
-    /** The outcome of a step that was under way has come. */
+    /** Notes that an open step has its outcome. */
     void answered(int step) {
         open.remove(step);
     }
@@ -77,23 +77,23 @@ final class LoadedRun {
         return open.contains(step);
     }
 
-    /** Whether the author has said how to undo what was done. */
+    /** Whether the run has registered compensations. */
     boolean hasUndos() {
         return undos;
     }
 
-    /** The mark of its undoing, null when it is not being undone. */
+    /** The marker that began its compensation; null if the run is not compensating. */
     @Nullable
     StepRecord compensationMarker() {
         return compensationMarker;
     }
 
-    /** Where the mark of its undoing goes. */
+    /** The index after its last step, which a new marker takes. */
     int nextStep() {
         return last + 1;
     }
 
-    /** The first step whose outcome is not known; where the next one goes when all are. */
+    /** The first step whose outcome is not known; the next index if all are known. */
     int firstOpen() {
         return open.isEmpty() ? nextStep() : open.first();
     }

@@ -29,19 +29,19 @@ final class OpenPages {
             this.open = open;
             this.completed = completed;
             this.failed = failed;
-            // After a crash only their number is known.
+            // After a crash only the number is known.
             this.failures = failed == 0 ? List.of() : List.of(RowFailure.UNKNOWN);
         }
     }
 
-    /** A page whose runs have all ended, and the shard that wants to know. */
+    /** A page whose runs have all ended, and the shard to report that to. */
     record Report(int shard, Envelope.PageDone done) {}
 
     void open(Message message, int open, int completed, int failed) {
         pages.put(message.id(), new Page(message, open, completed, failed));
     }
 
-    /** The runs of a page that is still open, ended ones too. */
+    /** Returns all runs of a page that is still open, including those that have ended. */
     List<String> runs(Envelope.PageCancelled cancelled) {
         var page = pages.get(EachPage.id(cancelled.run(), cancelled.step(), cancelled.page()));
         return page == null
@@ -51,7 +51,7 @@ final class OpenPages {
                         .toList();
     }
 
-    /** A run has ended; its page where that was the last of it, else null. */
+    /** Counts a run that has ended. Returns the report of its page if it was the last run, otherwise null. */
     @Nullable
     Report ended(RunRecord run) {
         var page = run.row() == null ? null : pages.get(run.message());
@@ -76,7 +76,7 @@ final class OpenPages {
                         each.parent(), each.step(), each.page(), page.completed, page.failed, page.failures));
     }
 
-    // A row that somebody has cancelled is what they wanted.
+    // A cancelled row has no error and is not listed: the cancellation was deliberate.
     private static List<RowFailure> failures(RunRecord run) {
         return run.error() == null || run.row() == null
                 ? List.of()

@@ -20,7 +20,10 @@ import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** Retries, wakes and cancels runs by hand. Each operation is part of the run's record before it is answered. */
+/**
+ * The manual operations on runs: retry, move to the newest code, wake, cancel. Each operation is part of the run's
+ * record before it is answered.
+ */
 final class Operations {
     private final Supplier<Model> model;
     private final Runs runs;
@@ -36,7 +39,7 @@ final class Operations {
         this.suspended = suspended;
     }
 
-    /** Operates a run: at once where it is in memory, else when it has been read. */
+    /** Applies an operation: at once if the run is in memory, otherwise when it has been read. */
     void operate(String run, OperationRecord operation, Object waiter, Out out) {
         pending.computeIfAbsent(run, _ -> new ArrayDeque<>()).add(new PendingOperation(operation, waiter));
         if (!applyIfLoaded(run, out)) {
@@ -44,7 +47,7 @@ final class Operations {
         }
     }
 
-    /** Carries out the next operation of a run that is in memory: every read of a busy one would be stale. */
+    /** Applies the next operation if the run is in memory, and returns whether it is. Every read of a busy run would be stale. */
     boolean applyIfLoaded(String run, Out out) {
         var loaded = runs.find(run);
         if (loaded != null) {
@@ -61,7 +64,7 @@ final class Operations {
         }
     }
 
-    /** Carries out what waited for a run to be read; whether that changed anything. */
+    /** Applies the next operation that waited for this read. Returns whether that changed anything. */
     boolean loaded(ActiveRun active, Out out) {
         var run = active.run().id();
         var waiting = pending.get(run);
@@ -107,7 +110,7 @@ final class Operations {
             return next;
         }
         var after = runs.find(run.id());
-        // Not in memory: it has no rule to go on with.
+        // A run that was not loaded has no rule to continue with.
         return after == null ? RunState.BLOCKED : after.run.state();
     }
 
@@ -129,7 +132,7 @@ final class Operations {
 
     // --- retry
 
-    // One that has ended looks again at what it had read; its attempts are counted anew.
+    // A run that has ended repeats its last reads, and its attempts are counted from 1 again.
     private void retry(ActiveRun active, Instant now, Out out) {
         var run = active.run();
         if (!run.state().ended()) {
@@ -185,7 +188,7 @@ final class Operations {
         }
     }
 
-    /** Ends a run that is not in memory, and what it waits for. */
+    /** Cancels a run that is not in memory, together with its waits and pages. */
     void end(ActiveRun active, Instant now, Out out) {
         var run = active.run();
         for (var step : active.steps()) {

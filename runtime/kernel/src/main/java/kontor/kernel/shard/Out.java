@@ -10,7 +10,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.RunRecord;
 
-/** What a shard decided in one batch: events to be made durable, then effects. */
+/** The decisions of a shard in one batch: events to be made durable, then effects. */
 public final class Out {
     private final List<ShardEvent> events = new ArrayList<>();
     private final List<Effect> effects = new ArrayList<>();
@@ -23,24 +23,24 @@ public final class Out {
     /** None of the effects before this index stays inside the shard. */
     private int sorted;
 
-    /** Decisions that become one record, whatever their size. */
+    /** Creates decisions that become one record, whatever their size. */
     public Out() {
         this(false);
     }
 
-    /** With {@code split}, decisions that are taken {@linkplain #takeRecord() record by record}. */
+    /** With {@code split}, the decisions are taken {@linkplain #takeRecord() record by record}. */
     Out(boolean split) {
         this.split = split;
     }
 
-    /** A run that has ended for good, and its message. */
+    /** A run that has ended, and its message. */
     public record Over(RunRecord run, Message message) {}
 
     void over(RunRecord run, Message message) {
         over.add(new Over(run, message));
     }
 
-    /** The runs that have ended for good, for traces. */
+    /** Returns the runs that have ended, for traces. */
     public List<Over> over() {
         return over;
     }

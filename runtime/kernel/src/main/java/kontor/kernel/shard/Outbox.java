@@ -21,11 +21,12 @@ import kontor.kernel.shard.ShardSnapshot.DelayedMessage;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
 
 /**
- * What a shard sends to others and takes from them: each envelope has a sequence for its destination, and the receiver
- * keeps a watermark for each source, so that every envelope takes effect once, in order, for ever.
+ * The envelopes that a shard sends to other shards and receives from them. Each envelope has a sequence number for its
+ * destination, and the receiver keeps a watermark for each source forever, so every envelope takes effect once and in
+ * order.
  */
 final class Outbox {
-    /** How many envelopes go to one shard in one go. */
+    /** The maximum number of envelopes under way to one shard. */
     static final int WINDOW = 256;
 
     private final Settings settings;
@@ -35,14 +36,14 @@ final class Outbox {
     private final Map<Integer, Long> watermarks = new HashMap<>();
     private final Map<Integer, Long> delivered = new TreeMap<>();
     private final Map<Integer, Long> oldestAtLastNudge = new HashMap<>();
-    // Its timer may have been set twice: from the record that delayed it, and from the store.
+    // A delayed message's timer may have been set twice: from the record that delayed it, and from the store.
     private final RecentValues undelayed = new RecentValues();
     private final Set<String> backlogged = new HashSet<>();
     private final LogicalClock clock;
     private Consumer<Arrival> receiver = _ -> {};
     private int size;
 
-    /** An envelope that has come to its shard. */
+    /** An envelope that has arrived at its shard. */
     record Arrival(Envelope envelope, Instant now, Out out) {}
 
     Outbox(Settings settings, ShardSnapshot snapshot, LogicalClock clock) {
@@ -96,7 +97,7 @@ final class Outbox {
         out.effect(new Effect.Timer(new Due(delayed.due(), null, delayed.message())));
     }
 
-    /** A delayed message's time has come; false when it has come before. */
+    /** Notes that a delayed message is due. Returns false if that was already noted. */
     boolean isNewlyDue(Message message) {
         return undelayed.get(message.id()) == null && backlogged.add(message.id());
     }
@@ -108,7 +109,7 @@ final class Outbox {
         route(message, message.subject().equals(message.id()), now, out);
     }
 
-    /** Puts an envelope on its way; one for this shard is taken in the same record. */
+    /** Posts an envelope. An envelope for this shard is received in the same record. */
     void post(int to, Envelope envelope, Instant now, Out out) {
         if (to == settings.shard()) {
             receiver.accept(new Arrival(envelope, now, out));
@@ -152,13 +153,13 @@ final class Outbox {
         pump(by, out);
     }
 
-    /** Adds to a record that is written anyway what has been delivered meanwhile; it only saves a resend. */
+    /** Adds the deferred acknowledgements to a record that is written anyway. They only save a resend. */
     void addDeferred(Out out) {
         delivered.forEach((to, sequence) -> out.event(new ShardEvent.Delivered(to, sequence)));
         delivered.clear();
     }
 
-    /** Sends again, from the oldest, what stood unacknowledged at the last nudge too, and puts down what was put off. */
+    /** Resends envelopes that were already unacknowledged at the previous nudge, and records deferred acknowledgements. */
     void nudge(Out out) {
         undelayed.nudge();
         waiting.forEach((to, queue) -> {
@@ -175,7 +176,7 @@ final class Outbox {
         List.copyOf(waiting.keySet()).forEach(to -> pump(to, out));
     }
 
-    // --- taking
+    // --- receiving
 
     void deliver(int from, List<Outgoing> envelopes, Instant now, Out out) {
         long watermark = watermarks.getOrDefault(from, 0L);

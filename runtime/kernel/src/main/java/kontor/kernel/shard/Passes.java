@@ -41,7 +41,7 @@ final class Passes {
     /** The name of the gates' timer among those of the schedules. No rule has it. */
     static final String TIMER = "flow control";
 
-    /** So many decisions of gates follow one command; the rest follows the next ones. */
+    /** The maximum number of gate decisions after one command; the rest follow later commands. */
     private static final int MAX_DECISIONS = 2_000;
 
     private final Settings settings;
@@ -63,12 +63,12 @@ final class Passes {
         this.admitted = new AdmittedRuns(runs.suspended());
     }
 
-    /** The shard begins to decide something at this time. */
+    /** Sets the time of the decisions that follow. */
     void at(Instant time) {
         now = time;
     }
 
-    // --- a run comes
+    // --- entering
 
     /** Whether a run that is about to execute has to pass gates. */
     boolean controls(RunRecord run, @Nullable RuleModel rule) {
@@ -155,7 +155,10 @@ final class Passes {
                         + "; it must be a pure function of the payload. Fix it, and retry the run");
     }
 
-    /** Takes the permits that this shard has free, and asks for the next one. The caller saves a pass that has all. */
+    /**
+     * Takes the permits that are free on this shard, and requests the next one. The caller saves a pass that has all
+     * its permits.
+     */
     private Pass advance(Pass from, Out out) {
         if (from.status() == Status.ENDING) {
             return due(from, out);
@@ -181,7 +184,7 @@ final class Passes {
         return pass;
     }
 
-    /** Continues with a run that was read because its gates are done with it; false for any other run. */
+    /** Continues a run that was read because it has passed its gates. Returns false for any other run. */
     boolean resumes(ActiveRun active, Out out) {
         var run = active.run();
         var pass = passes.isEmpty() ? null : passes.get(run.id());
@@ -206,7 +209,7 @@ final class Passes {
         return false;
     }
 
-    /** Reads a run again whose read was used up by an operation. */
+    /** Reads an admitted run again, after an operation has consumed its read. */
     void reloadIfDue(String run, Out out) {
         var pass = passes.get(run);
         if (pass != null && (pass.status() == Status.ADMITTED || pass.status() == Status.ENDING)) {
@@ -214,9 +217,9 @@ final class Passes {
         }
     }
 
-    // --- a run goes
+    // --- leaving
 
-    /** A run has left memory in this state. It returns all permits but a turn that it may keep. */
+    /** Releases the permits of a run that has left memory in this state, except a turn that it may keep. */
     void left(RunRecord run, Out out) {
         var pass = passes.isEmpty() ? null : passes.get(run.id());
         if (pass == null) {
@@ -297,7 +300,7 @@ final class Passes {
         }
     }
 
-    /** Null where the run was cancelled: then its {@code Leave} is on the way to the gate. */
+    /** Returns null if the run was cancelled: its {@code Leave} is then on the way to the gate. */
     private @Nullable Pass queuedPass(String run) {
         var pass = passes.get(run);
         return pass != null && pass.status() == Status.QUEUED ? pass : null;
@@ -365,7 +368,7 @@ final class Passes {
         review(out);
     }
 
-    /** The rules may have changed: a run that rests gives up a turn that it may keep no longer. */
+    /** Applies changed rules: a suspended or retrying run releases a turn that it may no longer keep. */
     void review(Out out) {
         gates.review();
         for (var pass : List.copyOf(passes.values())) {
@@ -402,7 +405,7 @@ final class Passes {
         return gates.isBusy();
     }
 
-    // --- figures
+    // --- metrics
 
     /** How many of this shard's runs wait at a gate, by rule. */
     Map<String, Long> queued() {
@@ -422,7 +425,7 @@ final class Passes {
                 pass == null ? null : pass.route().get(pass.held()).gate());
     }
 
-    /** The data of a page of a run's {@code each}, with the keys that its rows inherit. */
+    /** Returns the data of a page of a run's {@code each}, with the keys that its rows inherit. */
     JsonNode withKeys(JsonNode page, ActiveRun parent) {
         var rule = model.get().rule(parent.run().rule());
         return rule == null || rule.flow().limits().isEmpty()

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The runs that are being read from the store, one read for each. A run has a revision while it is read, which every change raises.
- * A read of an older revision is stale: continuing from it would repeat steps.
+ * The runs that are being read from the store, with at most one read per run. If a run changes while it is being read,
+ * its revision rises and it is read again: continuing from a stale read would repeat steps.
  */
 final class PendingReads {
     private final Map<String, Read> reads = new HashMap<>();
@@ -32,7 +32,7 @@ final class PendingReads {
         }
     }
 
-    /** A read has returned: whether it shows the run as it is. A stale one is repeated. */
+    /** Returns whether a finished read shows the run's current state. A stale read is repeated. */
     boolean isCurrent(String run, Out out) {
         var read = reads.get(run);
         if (read == null) {

@@ -10,11 +10,11 @@ import kontor.kernel.message.RowFailure;
 import kontor.kernel.run.StepRecord;
 import org.jspecify.annotations.Nullable;
 
-/** What the rows of a run's {@code each} steps say about the run: it has not done its work where one of them has not. */
+/** Derives a run's error from its {@code each} steps: if a row has failed, so has the run. */
 final class RowFailures {
     private RowFailures() {}
 
-    /** Both lists, as far as they are kept. */
+    /** Joins two lists, up to the number of failures that are stored. */
     static List<RowFailure> joined(List<RowFailure> one, List<RowFailure> other) {
         return Stream.concat(one.stream(), other.stream())
                 .distinct()
@@ -22,7 +22,7 @@ final class RowFailures {
                 .toList();
     }
 
-    /** What a run with these steps ends with, null when no row has failed. */
+    /** Returns the error of a run with these steps; null if no row has failed. */
     static @Nullable Refused of(List<StepRecord> steps) {
         long all = 0;
         long failed = 0;

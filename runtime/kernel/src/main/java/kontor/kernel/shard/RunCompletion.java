@@ -13,9 +13,9 @@ import kontor.kernel.run.Undo;
 import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.sdk.Retry;
 
-/** How tries end: well, to be tried again, or for good; and then first with what makes up for what was done. */
+/** Decides what follows an attempt: completion, a retry, or failure, which runs the compensations first. */
 final class RunCompletion {
-    /** The longest pause of a run that keeps its turn: others wait for it, and a crash must not forget that they do. */
+    /** The longest pause of a run that keeps its turn: other runs wait for it, and that order must survive a crash. */
     private static final Duration MAX_IN_ORDER_PAUSE = Duration.ofMinutes(30);
 
     private static final Duration UNREACHABLE_PAUSE = Duration.ofSeconds(1);
@@ -33,7 +33,8 @@ final class RunCompletion {
     void ended(LoadedRun loaded, End end, Instant now, Out out) {
         switch (end) {
             case End.Returned(var value) -> {
-                // Whoever waits for an answer has it; else the run tells which rows are left.
+                // A rule that answers a caller completes regardless. Any other run fails, and names the rows that did
+                // not complete.
                 var rows = answers(loaded) ? null : RowFailures.of(loaded.steps);
                 runs.end(loaded, rows == null ? Input.COMPLETE : Input.FAIL, rows, value, now, out);
             }
@@ -52,7 +53,7 @@ final class RunCompletion {
     private void threw(LoadedRun loaded, Refused error, Instant now, Out out) {
         var rule = model.get().ruleOf(loaded.run);
         var retry = rule == null ? Retry.DEFAULT : rule.options().retry();
-        // What undoes is tried again whatever it meets: nobody else makes up for what was done.
+        // A compensation is retried after any error: nothing else would reverse the run's effects.
         var isFinal = loaded.compensationMarker() == null && Refusals.areFinal(error.code(), answers(loaded));
         if (isFinal || loaded.run.attempts() >= retry.attempts()) {
             failed(loaded, error, now, out);
@@ -66,7 +67,7 @@ final class RunCompletion {
         runs.retry(loaded, loaded.run, error, now.plusMillis(pause), out);
     }
 
-    /** A run has failed for good. */
+    /** Handles a permanent failure. */
     private void failed(LoadedRun loaded, Refused error, Instant now, Out out) {
         var marker = loaded.compensationMarker();
         if (marker != null) {
@@ -82,7 +83,7 @@ final class RunCompletion {
         return Refusals.isAnswer(error.code(), answers(loaded)) ? Input.REFUSE : Input.FAIL;
     }
 
-    // A row of an each answers nobody.
+    // The run of a row has no caller to answer.
     private boolean answers(LoadedRun loaded) {
         var rule = model.get().ruleOf(loaded.run);
         return rule != null && rule.answers() && loaded.run.row() == null;
@@ -96,7 +97,7 @@ final class RunCompletion {
                         + "); mend that and retry the run, which then goes on with the undoing");
     }
 
-    // The run is tried once more at once, with attempts of its own: the mark tells it to undo.
+    // The run is retried at once, with a new count of attempts. The marker tells that attempt to compensate.
     private void beginCompensation(LoadedRun loaded, Refused error, Instant now, Out out) {
         var marker = Undo.begun(loaded.nextStep(), loaded.firstOpen(), error, now);
         out.event(new ShardEvent.Stepped(loaded.run.id(), List.of(marker)));

@@ -15,7 +15,10 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.shard.Effect.Result;
 import org.jspecify.annotations.Nullable;
 
-/** Who waits for the runs of messages to end. Only in memory: after a crash the caller asks again. */
+/**
+ * The callers that wait for the runs of their messages to end. They are only in memory: after a crash a caller repeats
+ * its request.
+ */
 final class RunWaiters {
     private final Supplier<Model> model;
     private final Map<Object, Submission> byWaiter = new IdentityHashMap<>();
@@ -102,7 +105,7 @@ final class RunWaiters {
         return new RunView(run.id(), run.rule(), run.state(), run.error());
     }
 
-    /** A run has gone on; when it ended, whoever waits for it learns how. */
+    /** Notes a run's new state. If the run has ended, answers the callers that wait for it. */
     void moved(RunRecord run, @Nullable Outcome outcome, Out out) {
         if (run.state().ended()) {
             ended(run.id(), out);
@@ -126,7 +129,7 @@ final class RunWaiters {
         }
     }
 
-    /** Somebody who has sent a message again waits for a run of the first one. */
+    /** Registers a caller that has resent a message, and waits for a run of the original. */
     void watch(String run, Object waiter) {
         watchers.computeIfAbsent(run, _ -> new ArrayList<>()).add(waiter);
         watched.put(waiter, run);

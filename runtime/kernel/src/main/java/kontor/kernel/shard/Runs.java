@@ -28,7 +28,10 @@ import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.shard.ShardMachine.Settings;
 import org.jspecify.annotations.Nullable;
 
-/** The runs of a shard: started in turn, recorded, suspended, tried again, ended. */
+/**
+ * The runs of a shard: starts them in turn, records their progress, and suspends, retries and ends them as
+ * {@link RunLifecycle} says.
+ */
 final class Runs {
     private final Settings settings;
     private final Supplier<Model> model;
@@ -96,7 +99,7 @@ final class Runs {
 
     // --- starting
 
-    /** A run that has just been accepted. */
+    /** Starts a run that has just been accepted. */
     void begin(RunRecord run, Message message, Instant now, Out out) {
         if (run.state() == RunState.BLOCKED) {
             suspended.blocked(run.id());
@@ -105,7 +108,7 @@ final class Runs {
         }
     }
 
-    /** A run comes into memory: it is started when its turn comes. */
+    /** Loads a run into memory. It starts when its turn comes. */
     void enter(LoadedRun loaded, Out out) {
         enter(loaded, false, out);
     }
@@ -137,7 +140,7 @@ final class Runs {
         out.effect(new Effect.Start(loaded.ticket(), loaded.token));
     }
 
-    // --- going on
+    // --- executing
 
     private @Nullable LoadedRun current(String run, long token) {
         var loaded = loadedRuns.get(run);
@@ -240,7 +243,7 @@ final class Runs {
         waiters.moved(run, outcome, out);
     }
 
-    // The run is not in memory any more; the next of its turn begins.
+    // Unloads a run, and starts the next one that waits for its turn.
     private void leave(LoadedRun loaded, Out out) {
         unload(loaded);
         passes.left(loaded.run, out);
@@ -287,7 +290,7 @@ final class Runs {
             return;
         }
         saveProgress(loaded, progress, now, out);
-        // Whoever cancelled it was told so, even where nothing but its end was left.
+        // The cancellation was acknowledged, so it holds even if the body has finished.
         if (loaded.run.isCancelling()) {
             endCancelled(loaded, now, out);
             return;
@@ -295,7 +298,7 @@ final class Runs {
         completion.ended(loaded, end, now, out);
     }
 
-    /** Lets a run try again at a time. */
+    /** Schedules a run's next attempt. */
     void retry(LoadedRun loaded, RunRecord run, Refused error, Instant at, Out out) {
         var next = run.until(RunLifecycle.next(run.state(), Input.BACK_OFF), at).withError(error);
         moved(loaded, next, null, out);
@@ -308,7 +311,7 @@ final class Runs {
         }
     }
 
-    /** No code can go on with a run. */
+    /** Blocks a run that no code can continue. */
     void block(LoadedRun loaded, Refused error, Out out) {
         moved(
                 loaded,
@@ -326,7 +329,7 @@ final class Runs {
         return rule != null && rule.options().inOrder() && run.row() == null && !passes.has(run.id());
     }
 
-    /** A run that is tried again later has its turn back after a crash. */
+    /** Restores, after a crash, the turn of a run that waits for a retry. */
     void restoreTurn(RunRecord run) {
         if (isInOrder(run)) {
             turns.take(key(run), run.id());
@@ -342,7 +345,7 @@ final class Runs {
         }
     }
 
-    /** A run has ended for good. */
+    /** Ends a run in the state that follows the input. */
     void end(LoadedRun loaded, Input input, @Nullable Refused error, @Nullable JsonNode value, Instant now, Out out) {
         var state = RunLifecycle.next(loaded.run.state(), input);
         var rule = model.get().ruleOf(loaded.run);
@@ -385,7 +388,7 @@ final class Runs {
 
     // --- cancelling
 
-    /** Cancels a run in memory: at its next step, or now when it only waits for its turn. */
+    /** Cancels a run in memory: at its next step, or now if it only waits for its turn. */
     void cancel(LoadedRun loaded, OperationRecord operation, Out out) {
         loaded.run = loaded.run.operated(operation);
         if (loaded.token > 0) {
@@ -396,14 +399,14 @@ final class Runs {
         }
     }
 
-    /** A run that has failed is nobody's business any more; its error stays to be read. */
+    /** Cancels a failed run, so that it needs no more attention. Its error stays readable. */
     void dismiss(RunRecord run, Instant now, Out out) {
         var dismissed = run.ended(RunLifecycle.next(run.state(), Input.CANCEL), now, run.error(), run.result());
         suspended.changed(run.id());
         out.event(new ShardEvent.Moved(dismissed));
     }
 
-    /** Cancels the runs of a page that have not ended. Those that are not in memory meet it when they are read. */
+    /** Cancels the runs of a page that have not ended. A run that is not in memory is cancelled when it is read. */
     void cancelPage(Envelope.PageCancelled cancelled, Instant now, Out out) {
         var operation = new OperationRecord(Operation.CANCEL, cancelled.by(), now);
         for (var run : pages.runs(cancelled)) {
@@ -420,7 +423,7 @@ final class Runs {
 
     // --- for the other parts
 
-    /** A run in memory, null when it is not. */
+    /** Returns a run that is in memory; null for any other. */
     @Nullable
     LoadedRun find(String run) {
         return loadedRuns.get(run);

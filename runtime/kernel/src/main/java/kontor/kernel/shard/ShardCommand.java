@@ -13,14 +13,18 @@ import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
 import org.jspecify.annotations.Nullable;
 
-/** What can be asked of a shard, or happen to it. A {@code waiter} is whoever wants to know; the machine hands it back. */
+/**
+ * A request to a shard, or something that happens to it. A {@code waiter} identifies the caller; the machine returns it
+ * with the answer.
+ */
 public sealed interface ShardCommand {
     /**
-     * Messages from outside, checked.
+     * Messages from outside that have been validated.
      *
      * @param untilDone whether the answer comes once their runs have ended
      * @param stamp when their batch came, by the logical clock; null for a message on its own
-     * @param once whether nobody can submit their ids again before they are durable, so that the shard need not remember them
+     * @param once whether their ids cannot be submitted again before they are durable, so that the shard need not
+     *     remember them
      */
     record Submit(
             List<Message> messages,
@@ -42,13 +46,13 @@ public sealed interface ShardCommand {
     /** Answer with {@link Effect.Operated} once a run has ended. */
     record Watch(String run, Object waiter) implements ShardCommand {}
 
-    /** Stop waiting for runs and answer with what is known. */
+    /** Stop waiting for runs and answer with their current states. */
     record StopWaiting(Object waiter) implements ShardCommand {}
 
     /** Envelopes from another shard's outbox, in order of sequence. */
     record Deliver(int from, List<Outgoing> envelopes) implements ShardCommand {}
 
-    /** Another shard has taken this shard's envelopes up to a sequence. */
+    /** Another shard has received this shard's envelopes up to a sequence. */
     record Acknowledged(int by, long sequence) implements ShardCommand {}
 
     /** A second has passed: unacknowledged envelopes and failed reads are repeated, and deferred events are written. */
@@ -69,57 +73,57 @@ public sealed interface ShardCommand {
     /** A run gives up its thread. */
     record Suspend(String run, long token, Progress progress, Suspension reason) implements ShardCommand {}
 
-    /** A run's try has ended. */
+    /** A run's attempt has ended. */
     record Finish(String run, long token, Progress progress, End end) implements ShardCommand {}
 
-    /** A run has met its cancellation at a step. */
+    /** A cancelled run has stopped at a step. */
     record Cancelled(String run, long token, Progress progress) implements ShardCommand {}
 
     /** The time of a run or of a delayed message has come. */
     record Woken(Due due) implements ShardCommand {}
 
-    /** A parked run, as asked for by {@link Effect.Load}. */
+    /** A suspended run, as requested by {@link Effect.Load}. */
     record Loaded(@Nullable ActiveRun run) implements ShardCommand {}
 
     /** The run that {@link Effect.Load} asked for is {@code missing}, or the store has failed. */
     record NotLoaded(String run, boolean missing) implements ShardCommand {}
 
-    /** The next ids of an {@code each}, as asked for by {@link Effect.ReadPage}. */
+    /** The next ids of an {@code each}, as requested by {@link Effect.ReadPage}. */
     record PageRead(ActiveRun parent, int step, List<String> ids) implements ShardCommand {}
 
     /** A message that a run waits for. */
     record Matched(String run, int step, Message message) implements ShardCommand {}
 
-    /** Somebody operates a run. */
+    /** A manual operation on a run. */
     record OperateRun(
             String run, Operation operation, @Nullable String by, Object waiter) implements ShardCommand {}
 
-    /** The same for a caller who has read the run; that read may be stale, and only the id counts. */
+    /** Like {@link OperateRun}, from a caller that has read the run. That read may be stale, so only the id is used. */
     record Operate(
             ActiveRun run, Operation operation, @Nullable String by, Object waiter) implements ShardCommand {
-        /** Nobody knows who. */
+        /** A request by an unknown caller. */
         public Operate(ActiveRun run, Operation operation, Object waiter) {
             this(run, operation, null, waiter);
         }
     }
 
-    /** It is time to look at a rule's schedule. */
+    /** The timer of a rule's schedule has fired. */
     record TickDue(String rule) implements ShardCommand {}
 
     /** The answer to {@link Effect.FindTick}. */
     record TickFound(Effect.FindTick asked, boolean found) implements ShardCommand {}
 
-    /** Somebody runs a schedule's rule now. */
+    /** Run a schedule's rule now. */
     record TickNow(String rule, @Nullable String by, Object waiter) implements ShardCommand {
-        /** Nobody knows who. */
+        /** A request by an unknown caller. */
         public TickNow(String rule, Object waiter) {
             this(rule, null, waiter);
         }
     }
 
-    /** Somebody pauses or resumes a schedule. */
+    /** Pause or resume a schedule. */
     record Pause(String rule, boolean paused, @Nullable String by, Object waiter) implements ShardCommand {
-        /** Nobody knows who. */
+        /** A request by an unknown caller. */
         public Pause(String rule, boolean paused, Object waiter) {
             this(rule, paused, null, waiter);
         }

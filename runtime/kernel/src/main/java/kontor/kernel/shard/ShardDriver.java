@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  * Single-threaded, without clock or I/O: the actor and the simulator are its two hosts.
  */
 public final class ShardDriver {
-    /** Past this many full records that wait, messages from outside are refused. */
+    /** While more full records than this are waiting, messages from outside are refused. */
     private static final int MAX_WAITING_RECORDS = 64;
 
-    /** Past this many full records that wait, runs wait for the store, too. */
+    /** While more full records than this are waiting, runs wait for the store too. */
     private static final int MAX_RECORDS_AHEAD = 1;
 
-    /** So many events do not wait for more. */
+    /** This many events are written without waiting for more. */
     private static final int FLUSH_EVENTS = 128;
 
     private final int shard;
@@ -34,7 +34,7 @@ public final class ShardDriver {
     private boolean stopping;
     private long sequence;
 
-    /** Carries out what the driver decides. */
+    /** Carries out the driver's decisions. */
     public interface Host {
         /** Writes a record, and reports {@link #written} or {@link #refused} later. */
         void write(ShardRecord record);
@@ -55,14 +55,17 @@ public final class ShardDriver {
     private sealed interface Phase {
         record Idle() implements Phase {}
 
-        /** A record is under way; {@code full} is why the store had no room for it the last time. */
+        /** A record is under way; {@code full} is the error if the store had no room for it at the last attempt. */
         record Writing(
                 ShardRecord record, Out decisions, @Nullable KontorException full) implements Phase {}
 
         record Stopped() implements Phase {}
     }
 
-    /** A driver for a machine that was made from the snapshot. Its first {@link #flush} writes what the recovery decided. */
+    /**
+     * Creates a driver for a machine that was built from the snapshot. Its first {@link #flush} writes what the
+     * recovery decided.
+     */
     public ShardDriver(ShardMachine machine, ShardSnapshot snapshot, long epoch, Instant now, Host host) {
         this.shard = snapshot.shard();
         this.sequence = snapshot.sequence();
@@ -72,12 +75,12 @@ public final class ShardDriver {
         machine.recover(snapshot, now, decided);
     }
 
-    /** The machine, for its figures. */
+    /** Returns the machine, for its metrics. */
     public ShardMachine machine() {
         return machine;
     }
 
-    /** Decides about a command. Nothing is written before the next {@link #proceed} or {@link #flush}. */
+    /** Handles a command. Nothing is written before the next {@link #proceed} or {@link #flush}. */
     public void handle(ShardCommand command, Instant now) {
         var caller = callerOf(command);
         if (stopping) {
@@ -98,7 +101,7 @@ public final class ShardDriver {
         decided.urgency().commandEnded();
     }
 
-    /** Goes on with this release; returns whether it had another. */
+    /** Switches to this release. Returns whether the shard had another one. */
     public boolean deploy(Model model, Instant now) {
         var isNew = !stopping && model != machine.model();
         if (isNew) {
@@ -137,9 +140,9 @@ public final class ShardDriver {
     }
 
     /**
-     * Lets the runs continue, and writes the decisions unless more are near ({@link Urgency}).
+     * Lets the runs continue, and writes the decisions unless more are about to follow ({@link Urgency}).
      *
-     * @return whether decisions were kept back: then the host calls {@link #flush} within some milliseconds
+     * @return whether decisions were held back; the host must then call {@link #flush} within a few milliseconds
      */
     public boolean proceed() {
         if (!machine.hasExecutingRuns()
@@ -205,7 +208,7 @@ public final class ShardDriver {
         host.release(decisions);
     }
 
-    /** The record under way is durable. */
+    /** Reports that the record under way is durable. */
     public void written() {
         if (phase instanceof Phase.Writing writing) {
             phase = new Phase.Idle();
@@ -214,7 +217,10 @@ public final class ShardDriver {
         }
     }
 
-    /** The store has refused the record under way. Unless it only lacks room, it knows better than the shard's memory. */
+    /**
+     * Reports that the store has refused the record under way. Unless the store only lacks room, its state overrides
+     * the shard's memory, and the incarnation ends.
+     */
     public void refused(Throwable cause) {
         if (stopping
                 || !(phase instanceof Phase.Writing writing)
@@ -232,7 +238,7 @@ public final class ShardDriver {
         host.retryLater();
     }
 
-    /** Writes the record again that the store had no room for. */
+    /** Retries the record that the store had no room for. */
     public void retry() {
         if (phase instanceof Phase.Writing writing) {
             host.write(writing.record());
@@ -249,7 +255,10 @@ public final class ShardDriver {
         return phase instanceof Phase.Writing writing && writing.full() != null;
     }
 
-    /** The shard moves: decisions are still written, so that their callers are answered, and no more are made. */
+    /**
+     * Stops the shard so that it can move. Its decisions are still written, so that their callers are answered, but no
+     * more are made.
+     */
     public void stop() {
         stopping = true;
         if (isFull()) {

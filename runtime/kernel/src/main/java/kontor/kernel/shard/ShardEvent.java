@@ -14,7 +14,7 @@ import kontor.kernel.run.StepRecord;
 import kontor.kernel.schedule.ScheduleChange;
 import org.jspecify.annotations.Nullable;
 
-/** What happens to a shard: each is a small change of the store's tables, several make one {@link ShardRecord}. */
+/** A fact that a shard records. Each event is a small change of the store's tables, and several make one {@link ShardRecord}. */
 public sealed interface ShardEvent {
     /** A message was accepted, with the runs it starts. */
     record Accepted(Message message, List<RunRecord> runs) implements ShardEvent {}
@@ -25,13 +25,13 @@ public sealed interface ShardEvent {
     /** An entity of the shard has changed. */
     record EntityWritten(Stored stored) implements ShardEvent {}
 
-    /** All envelopes from another shard up to this sequence have been taken: the watermark. */
+    /** All envelopes from another shard up to this sequence have been received: the watermark. */
     record Taken(int from, long sequence) implements ShardEvent {}
 
     /** An envelope was put into the outbox. */
     record Posted(int to, long sequence, Envelope envelope) implements ShardEvent {}
 
-    /** The other shard has taken all envelopes up to this sequence. */
+    /** The other shard has received all envelopes up to this sequence. */
     record Delivered(int to, long sequence) implements ShardEvent {}
 
     /** A message is to be sent later. */
@@ -40,19 +40,19 @@ public sealed interface ShardEvent {
     /** A delayed message's time has come; it is accepted or posted in the same record. */
     record Undelayed(String message) implements ShardEvent {}
 
-    /** Steps of a run were recorded; one with the same index replaces what was there. */
+    /** Steps of a run were recorded; one with the same index replaces the earlier one. */
     record Stepped(String run, List<StepRecord> steps) implements ShardEvent {}
 
     /**
-     * The outcome of a step that was under way became known (a reply, an awaited message, an {@code each}). Ignored where
-     * the step has one already. A run that waited for it is running again.
+     * The outcome of a step that was under way became known (a reply, an awaited message, an {@code each}). Ignored if
+     * the step already has an outcome. A run that waited for it is running again.
      */
     record Answered(String run, int step, Outcome outcome, Instant at) implements ShardEvent {}
 
-    /** A run went on to another state. */
+    /** A run has changed: its state, its code or its operations. */
     record Moved(RunRecord run) implements ShardEvent {}
 
-    /** Somebody cancels a run that is not in memory. Ignored where it has ended, or is not there. */
+    /** A run that is not in memory was cancelled. Ignored if the run has ended or does not exist. */
     record Cancelling(String run, OperationRecord operation) implements ShardEvent {}
 
     /**
@@ -68,13 +68,13 @@ public sealed interface ShardEvent {
     /** A run does not wait any longer. */
     record AwaitingOver(String run, int step) implements ShardEvent {}
 
-    /** How far an {@code each} has come; null state when it is over. */
+    /** The progress of an {@code each}; the state is null when the step is over. */
     record EachMoved(String run, int step, @Nullable EachState state) implements ShardEvent {}
 
-    /** A row of flow control was put, or deleted where it is null. */
+    /** A row of flow control was put, or deleted if it is null. */
     record FlowMoved(String name, @Nullable FlowRow row) implements ShardEvent {}
 
-    /** A rule's tick was run, or left out on purpose. */
+    /** A rule's tick was run, or deliberately omitted. */
     record Ticked(String rule, Instant tick, @Nullable String run) implements ShardEvent {}
 
     /**
@@ -82,22 +82,22 @@ public sealed interface ShardEvent {
      *
      * @param rule the rule
      * @param times the times ({@code Cron.text()}), empty when no loaded business has the rule any more
-     * @param from ticks count from here on; null to count on from the last one
+     * @param from ticks count from here on; null to continue from the last one
      */
     record Scheduled(String rule, String times, @Nullable Instant from) implements ShardEvent {}
 
     /**
-     * A tick was skipped, because the run of an earlier one is still going on and a later one is due.
+     * A tick was skipped, because the run of an earlier one has not ended and a later one is due.
      *
      * @param rule the rule
      * @param tick the tick
-     * @param count how many ticks this run has cost so far
+     * @param count how many ticks were skipped for this run so far
      */
     record Skipped(String rule, Instant tick, int count) implements ShardEvent {}
 
-    /** A rule's schedule was paused or resumed; {@code change} tells by whom. */
+    /** A rule's schedule was paused or resumed; {@code change} says by whom. */
     record Paused(String rule, boolean paused, @Nullable ScheduleChange change) implements ShardEvent {
-        /** Nobody did so: nothing is noted of it. */
+        /** An event that adds nothing to the schedule's list of changes. */
         public Paused(String rule, boolean paused) {
             this(rule, paused, null);
         }

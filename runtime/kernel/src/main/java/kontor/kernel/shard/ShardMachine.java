@@ -16,8 +16,9 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shard's front as a state machine: deterministic, single-threaded, without clock or I/O. Its state moves on at once. The {@link ShardDriver}
- * makes its decisions durable; if that fails, the machine is thrown away, and another one is made from the store.
+ * A shard as a state machine: deterministic, single-threaded, without clock or I/O. Its state changes at once, and the
+ * {@link ShardDriver} makes its decisions durable. If that fails, the machine is discarded, and another one is built
+ * from the store.
  */
 public final class ShardMachine {
     private final Inbox inbox;
@@ -31,18 +32,18 @@ public final class ShardMachine {
     private Model model;
 
     /**
-     * A machine from its snapshot.
+     * Creates a machine from its snapshot.
      *
      * @param settings the shard's number and limits
-     * @param model what the node knows of its businesses
-     * @param snapshot where the shard stands
+     * @param model the node's model of its businesses
+     * @param snapshot the shard's stored state
      * @param jitter numbers from 0 to 1 that spread retries
      */
     public ShardMachine(Settings settings, Model model, ShardSnapshot snapshot, DoubleSupplier jitter) {
         this(settings, model, snapshot, jitter, new LogicalClock());
     }
 
-    /** A machine that stamps messages by the clock that all shards of its node share. */
+    /** Creates a machine that stamps messages by the clock that all shards of its node share. */
     public ShardMachine(
             Settings settings, Model model, ShardSnapshot snapshot, DoubleSupplier jitter, LogicalClock clock) {
         this.clock = clock;
@@ -67,23 +68,23 @@ public final class ShardMachine {
      * @param maxRuns past this many runs in memory, messages from outside are refused
      * @param pageSize how many rows of an {@code each} go together
      * @param pagesInFlight how many pages of one {@code each} are under way at most
-     * @param wakeWindow how many runs of a flood that is due are at work at a time
+     * @param wakeWindow how many runs of a flood that is due execute at a time
      */
     public record Settings(int shard, int shards, int maxRuns, int pageSize, int pagesInFlight, int wakeWindow) {
-        /** Woken runs at work in all shards together: enough to fill the store's batches. */
+        /** The number of woken runs that execute in all shards together: enough to fill the store's batches. */
         private static final int WOKEN = 512;
 
-        /** With the shard's share of the woken runs. */
+        /** Creates settings with the shard's share of the woken runs. */
         public Settings(int shard, int shards, int maxRuns, int pageSize, int pagesInFlight) {
             this(shard, shards, maxRuns, pageSize, pagesInFlight, Math.max(2, WOKEN / shards));
         }
     }
 
-    /** Takes up what was going on when the snapshot was taken. */
+    /** Resumes the work that was under way when the snapshot was taken. */
     public void recover(ShardSnapshot snapshot, Instant now, Out out) {
         runs.passes().at(now);
         runs.passes().recover(snapshot.flow(), out);
-        // Pages first: a run of theirs may end while it is taken up.
+        // Pages first: one of their runs may end while it is recovered.
         snapshot.pages().forEach(page -> runs.openPage(page.message(), page.open(), page.completed(), page.failed()));
         snapshot.waiting().forEach(waiting -> clock.observe(waiting.since()));
         for (var run : snapshot.active()) {
@@ -106,7 +107,7 @@ public final class ShardMachine {
         return model;
     }
 
-    /** Goes on with another release. */
+    /** Switches to another release. */
     public void deploy(Model next, Instant now, Out out) {
         model = next;
         runs.passes().at(now);
@@ -116,7 +117,7 @@ public final class ShardMachine {
         beginDue(now, out);
     }
 
-    /** Decides about a command. */
+    /** Handles a command, and adds the decisions to {@code out}. */
     public void handle(ShardCommand command, Instant now, Out out) {
         runs.passes().at(now);
         switch (command) {
@@ -214,7 +215,7 @@ public final class ShardMachine {
         }
     }
 
-    /** Adds to a record that is written anyway what was put off. */
+    /** Adds the deferred events to a record that is written anyway. */
     public void addDeferred(Out out) {
         outbox.addDeferred(out);
     }
@@ -239,12 +240,12 @@ public final class ShardMachine {
         return outbox.size();
     }
 
-    /** Schedules of this shard, as rule and whether it is paused. */
+    /** Returns the states of this shard's schedules. */
     public List<ShardSnapshot.ScheduleState> schedules() {
         return ticks.states();
     }
 
-    /** Whether a run is at work, for tests. */
+    /** Whether a run is in memory; for tests. */
     public boolean isLive(String run) {
         return runs.isLoaded(run);
     }
@@ -259,7 +260,7 @@ public final class ShardMachine {
         return runs.passes().queued();
     }
 
-    /** The same with the queues at the gates that the shard owns. */
+    /** Returns the {@linkplain #queued() queued runs} together with the queues at the gates that the shard owns. */
     public FlowFigures flowFigures() {
         return runs.passes().figures();
     }
@@ -277,7 +278,7 @@ public final class ShardMachine {
                 || runs.passes().needsNudge();
     }
 
-    /** The refusal of a run that is not there. */
+    /** Returns the error for a run that does not exist. */
     public static KontorException noRun(String run) {
         return new KontorException("KON-1404", "there is no run '" + run + "'; GET /runs lists them");
     }

@@ -8,7 +8,7 @@ import kontor.kernel.where.FilterTranslation;
 import kontor.kernel.where.Filters;
 import kontor.sdk.KontorException;
 
-/** Answers the effects with which a shard reads the store, as its next commands. */
+/** Carries out the effects with which a shard reads the store. Each result is a command for the shard. */
 public final class ShardQueries {
     private final Model model;
     private final Store store;
@@ -26,7 +26,7 @@ public final class ShardQueries {
                         : new ShardCommand.NotLoaded(run, true));
     }
 
-    /** Reads the next ids of an {@code each}; KON-1111 where no vocabulary has its noun. */
+    /** Reads the next ids of an {@code each}; fails with KON-1111 if no vocabulary has its noun. */
     public CompletionStage<ShardCommand> page(Effect.ReadPage page) {
         var noun = model.noun(page.state().noun());
         if (noun == null) {

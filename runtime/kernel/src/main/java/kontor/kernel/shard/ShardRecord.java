@@ -6,7 +6,7 @@ import kontor.kernel.entity.Stored;
 import kontor.kernel.port.Write;
 
 /**
- * One atomic write of a shard: everything that its front and its entities have decided since the record before.
+ * One atomic write of a shard: everything that the shard and its entities have decided since the previous record.
  *
  * @param shard the shard
  * @param sequence the record's number in the shard, from 1 without a gap

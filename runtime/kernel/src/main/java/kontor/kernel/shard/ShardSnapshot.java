@@ -13,7 +13,8 @@ import kontor.kernel.run.StepRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shard as its rows tell it, for recovery: what must be in memory, and nothing that can stay parked.
+ * A shard's state as read from its rows for recovery: everything that must be in memory, and nothing that can stay in
+ * the store.
  *
  * @param shard the shard
  * @param sequence the number of its last record, 0 when there is none
@@ -28,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param waiting runs of this shard that wait for a message
  * @param pages pages of {@code each} steps with runs that are not ended
  * @param flow all rows of flow control, in any order
- * @param sleepers the timers of sleeping runs that the store has left out of {@code active}. A million may be due within the horizon,
- *     and nothing else of them is needed before then
+ * @param sleepers the timers of sleeping runs that the store has left out of {@code active}. A million may be due
+ *     within the horizon, and nothing else of them is needed before then
  */
 public record ShardSnapshot(
         int shard,
@@ -66,7 +67,7 @@ public record ShardSnapshot(
     }
 
     /**
-     * A run with all that is needed to go on with it.
+     * A run with everything that is needed to continue it.
      *
      * @param run the run
      * @param message its message
@@ -98,7 +99,7 @@ public record ShardSnapshot(
             boolean paused,
             @Nullable String open,
             @Nullable String times) {
-        /** A schedule as it was stored before its times were. */
+        /** A schedule that was stored without its times. */
         public ScheduleState(String rule, Instant lastTick, boolean paused, @Nullable String open) {
             this(rule, lastTick, paused, open, null);
         }

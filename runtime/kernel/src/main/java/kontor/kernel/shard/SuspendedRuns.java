@@ -19,7 +19,7 @@ import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.sdk.KontorException;
 
-/** Runs that are in the store only: taken up after a crash, when their time has come, or when an answer is there. */
+/** The runs that are only in the store. They resume after a crash, when their time has come, or when an answer arrives. */
 final class SuspendedRuns {
     private final Supplier<Model> model;
     private final Runs runs;
@@ -41,7 +41,7 @@ final class SuspendedRuns {
         return operations;
     }
 
-    /** Takes up a run after a crash. */
+    /** Recovers a run after a crash. */
     void recover(ActiveRun active, Instant now, Out out) {
         var run = active.run();
         if (run.isCancelling()) {
@@ -66,7 +66,7 @@ final class SuspendedRuns {
         blocked.add(run);
     }
 
-    /** Another release may have what the blocked runs need. */
+    /** Retries the blocked runs: another release may have the code that they need. */
     void unblock() {
         blocked.forEach(this::answered);
         blocked.clear();
@@ -76,7 +76,7 @@ final class SuspendedRuns {
         return run.starting(attempt, run.fingerprint());
     }
 
-    /** Comes back for a run when its time has come. */
+    /** Sets a run's timer, if it has a time to wake. */
     static void timer(RunRecord run, Out out) {
         if (run.wakeAt() != null) {
             out.effect(new Effect.Timer(new Due(run.wakeAt(), run.id(), null)));
@@ -101,7 +101,7 @@ final class SuspendedRuns {
         runs.enter(new LoadedRun(run, active.message(), active.steps(), start), out);
     }
 
-    /** Lets a run begin another try. */
+    /** Starts another attempt. */
     void retry(ActiveRun active, int attempt, Out out) {
         resume(
                 active,
@@ -112,23 +112,23 @@ final class SuspendedRuns {
 
     // --- reading
 
-    /** Reads a run, in order to continue with it. */
+    /** Reads a run, in order to resume it. */
     void load(String run, Out out) {
         reads.request(run, out);
     }
 
-    /** A run has changed: a read that is under way is stale. */
+    /** Notes that a run has changed, which makes a read under way stale. */
     void changed(String run) {
         reads.changed(run);
     }
 
-    /** The outcome that a run waits for is recorded: it continues when the shard has room. */
+    /** Notes that the outcome that a run waits for is recorded. The run continues when the shard has room. */
     void answered(String run) {
         changed(run);
         backlog.add(new Due(Instant.MIN, run, null));
     }
 
-    /** A run has been read. */
+    /** Handles a run that has been read. */
     void loaded(ActiveRun active, Instant now, Out out) {
         var run = active.run().id();
         if (!reads.isCurrent(run, out)) {
@@ -146,7 +146,7 @@ final class SuspendedRuns {
         }
     }
 
-    /** A run is not in the store, or the store has failed. */
+    /** Handles a read that found no run, or that failed. */
     void notLoaded(String run, boolean missing, Out out) {
         if (!missing) {
             reads.failed(run);
@@ -167,7 +167,7 @@ final class SuspendedRuns {
         return reads;
     }
 
-    // Goes on with a run whose time has come, or whose answer is there.
+    // Resumes a run whose time has come, or whose answer has arrived.
     private void wake(ActiveRun active, Instant now, Out out) {
         var run = active.run();
         if (runs.isLoaded(run.id())) {
@@ -206,7 +206,7 @@ final class SuspendedRuns {
     private void endWait(ActiveRun active, Instant now, Out out) {
         var run = active.run();
         var steps = new ArrayList<>(active.steps());
-        // The last one: what failed before it was undone may have left others open.
+        // Only the last open step: a failed attempt that was compensated may have left earlier ones open.
         for (int i = steps.size() - 1; i >= 0; i--) {
             if (steps.get(i).outcome() == null) {
                 var done = steps.get(i).ended(new Done(Json.of(null)), now);

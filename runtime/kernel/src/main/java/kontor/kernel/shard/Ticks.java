@@ -18,21 +18,21 @@ import kontor.sdk.Missed;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The schedules whose rules' names hash to a shard. Each rule's last tick is kept for ever, so that a tick runs exactly
- * once across restarts and long outages.
+ * The schedules whose rules' names hash to a shard. Each rule's last tick is stored forever, so that a tick runs
+ * exactly once across restarts and long outages.
  */
 final class Ticks {
     /** The type of a tick's message. */
     static final String TYPE = "kontor.tick";
-    /** The most ticks that begin at once, where they may overlap. */
+    /** The maximum number of ticks that begin at once, if they may overlap. */
     private static final int MAX_AT_ONCE = 1_000;
-    /** The pause before further ticks that are owed begin. */
+    /** The pause before further missed ticks begin. */
     private static final Duration CATCH_UP_PAUSE = Duration.ofSeconds(1);
 
-    /** A tick that is later than this was missed: the process stood still, or the clock jumped. */
+    /** A tick that is later than this was missed: the process was stalled, or the clock jumped. */
     private static final Duration LATE = Duration.ofMinutes(1);
 
-    /** The same for a tick whose successor is due, too. */
+    /** Replaces {@link #LATE} for a tick whose successor is also due. */
     private static final Duration OVERTAKEN = Duration.ofSeconds(5);
 
     private final Map<String, Schedule> schedules = new TreeMap<>();
@@ -62,7 +62,7 @@ final class Ticks {
         @Nullable
         Instant waiting;
 
-        /** How many ticks the open run has cost. */
+        /** How many ticks were skipped because of the open run. */
         int skipped;
 
         /** The times as they are stored, null when they are not known. */
@@ -75,7 +75,7 @@ final class Ticks {
         /** The clock's time when the timer was set. */
         Instant planned = Instant.MIN;
 
-        /** The question whether a tick has run before, while it is under way. */
+        /** The lookup of whether a tick has already run, while it is under way. */
         Effect.@Nullable FindTick lookup;
 
         Schedule(String rule, Listens.Ticks ticks) {
@@ -88,7 +88,7 @@ final class Ticks {
             last = last == null || last.isBefore(tick) ? tick : last;
         }
 
-        /** The first tick after the last one that has come. */
+        /** Returns the first tick after the last one, if it is due. */
         Optional<Instant> owed(Instant now) {
             return last == null ? Optional.empty() : ticks.cron().next(last).filter(tick -> !tick.isAfter(now));
         }
@@ -126,7 +126,7 @@ final class Ticks {
         return schedule;
     }
 
-    /** Goes on with another release. A schedule whose times are the same does not notice. */
+    /** Switches to another release. A schedule with unchanged times is not affected. */
     void deploy(Model next, Instant now, Out out) {
         model = next;
         var wanted = wanted();
@@ -206,7 +206,7 @@ final class Ticks {
         out.event(new ShardEvent.Scheduled(schedule.rule, schedule.ticks.cron().text(), now));
     }
 
-    // A new time is not a missed one: what the rule had before and has now may have been missed.
+    // Only a time that is in both the old and the new schedule can have been missed.
     private void change(Schedule schedule, String stored, Instant now, Out out) {
         var since = schedule.last;
         var before = Cron.read(stored);
@@ -256,7 +256,7 @@ final class Ticks {
         }
     }
 
-    /** The clock has come to a rule's tick. */
+    /** Handles the timer of a rule's tick. */
     void due(String rule, Instant now, Out out) {
         var schedule = schedules.get(rule);
         if (schedule == null || schedule.last == null) {
@@ -265,7 +265,7 @@ final class Ticks {
         if (!schedule.paused) {
             var last = schedule.last;
             if (!schedule.next.isAfter(last) && !schedule.next.isAfter(now) && schedule.planned.isBefore(last)) {
-                // The clock went back, or was ahead and has passed this tick over: the store knows which.
+                // The clock went back, or was ahead and skipped this tick: only the store can tell which.
                 schedule.lookup = new Effect.FindTick(rule, schedule.next, ++lookups);
                 out.effect(schedule.lookup);
             }
@@ -299,7 +299,7 @@ final class Ticks {
         }
     }
 
-    /** Runs the ticks that are owed, from the oldest: one after the other, or many at once where they may overlap. */
+    /** Runs the missed ticks, oldest first: one after the other, or many at once if they may overlap. */
     private void catchUp(Schedule schedule, Instant now, Out out) {
         int max = schedule.ticks.overlap() ? MAX_AT_ONCE : schedule.open == null ? 1 : 0;
         for (int i = 0; i < max; i++) {
@@ -338,7 +338,7 @@ final class Ticks {
         out.event(new ShardEvent.Ticked(schedule.rule, tick, run.id()));
     }
 
-    /** A run has ended: the tick that waited for it begins. */
+    /** Starts the tick that waited for a run to end. */
     void ended(RunRecord run, Instant now, Out out) {
         var rule = model.firstNameOf(run.rule());
         unloaded.computeIfPresent(
@@ -353,7 +353,7 @@ final class Ticks {
         schedule.open = null;
         var waiting = schedule.waiting;
         schedule.waiting = null;
-        // What a run that ends while the shard is taken up leaves open is found by recover.
+        // If the run ends during recovery, recover() finds the ticks that are due.
         if (schedule.paused || !recovered) {
             return;
         }
@@ -375,7 +375,7 @@ final class Ticks {
             schedule.paused = paused;
             out.event(new ShardEvent.Paused(rule, paused, change));
             if (!paused) {
-                // What passed while it was paused is not made up for.
+                // Ticks that fell into the pause are not caught up.
                 begin(schedule, now, out);
                 timer(schedule, now, out);
             }

@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Who is at work for a key, and who waits for their turn, in order. */
+/** For each key, the run that has the turn and the runs that wait for it, in order. */
 final class Turns {
     private final Map<String, Deque<String>> queues = new HashMap<>();
     private final Set<String> suspended = new HashSet<>();
 
-    /** Takes the turn, or a place in the queue for it; whether it is one's turn now. */
+    /** Takes the turn, or a place in its queue. Returns whether the run has the turn. */
     boolean take(String key, String run) {
         var queue = queues.computeIfAbsent(key, _ -> new ArrayDeque<>(2));
         if (!suspended.remove(run)) {
@@ -22,17 +22,17 @@ final class Turns {
         return run.equals(queue.peek());
     }
 
-    /** Goes away for a while, and keeps the turn or the place. */
+    /** Keeps the turn or place of a run that leaves memory for a while. */
     void keep(String run) {
         suspended.add(run);
     }
 
-    /** Whether a run is away, and has kept its turn or place. */
+    /** Whether a run has left memory but kept its turn or place. */
     boolean isKept(String run) {
         return suspended.contains(run);
     }
 
-    /** Leaves the turn or the queue; who is next, null when nobody is or somebody else is still at work. */
+    /** Releases a run's turn or place. Returns the run that gets the turn; null if none waits, or another run still has it. */
     @Nullable
     String leave(String key, String run) {
         suspended.remove(run);

@@ -1,8 +1,8 @@
 package kontor.kernel.shard;
 
 /**
- * Whether a shard's decisions are to be written now. While a run is at work inside the shard its next decision is near, and can share
- * the record: so a message is one commit, from its acceptance to the end of its run.
+ * Whether a shard's decisions are to be written now. While a run executes inside the shard, its next decision follows
+ * soon and can share the record: so a message is one commit, from its acceptance to the end of its run.
  */
 final class Urgency {
     private boolean due;
@@ -33,7 +33,7 @@ final class Urgency {
         due = true;
     }
 
-    /** A command has been decided. An answer waits only as long as each command lets a run continue. */
+    /** Notes the end of a command. An answer waits only as long as each command lets a run continue. */
     void commandEnded() {
         due |= answerWaits && !runContinues;
         runContinues = false;
@@ -43,7 +43,7 @@ final class Urgency {
         return due;
     }
 
-    /** All decisions are on their way to the store. */
+    /** Notes that all decisions are on their way to the store. */
     void reset() {
         due = false;
         answerWaits = false;

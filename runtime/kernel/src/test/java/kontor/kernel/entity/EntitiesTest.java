@@ -77,7 +77,7 @@ class EntitiesTest {
     }
 
     @Test
-    void versionsGoOnAcrossADeleteAndACreation() {
+    void versionsContinueAcrossADeleteAndACreation() {
         var life = gone();
         life.now = life.now.plusSeconds(60);
         life.tell(EntityFixture.create("{'stock':1}"));
@@ -151,7 +151,7 @@ class EntitiesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("misfits")
-    void whatDoesNotFitIsRefusedWithItsPlaceAndChangesNothing(String change, String pointer, String detail) {
+    void aChangeThatDoesNotFitIsRefusedWithItsPointerAndHasNoEffect(String change, String pointer, String detail) {
         var life = EntityFixture.with("{'stock':5,'tags':['a']}");
 
         assertThat(life.tell(EntityFixture.update("set color 'red'", change)))
@@ -191,7 +191,7 @@ class EntitiesTest {
     }
 
     @Test
-    void theSameAmountWrittenOtherwiseIsNoChange() {
+    void theSameAmountWrittenDifferentlyIsNoChange() {
         var life = EntityFixture.with("{'price':1.0}");
 
         assertThat(life.tell(EntityFixture.update("set price 1.00"))).isInstanceOf(Decision.Unchanged.class);

@@ -10,7 +10,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.words.Warehouse;
 import kontor.sdk.words.Change;
 
-/** An item that is told what to do, and remembers what happened to it. */
+/** An item that takes commands and remembers its events. */
 final class EntityFixture {
     private static final Map<String, Change.Kind> KINDS = Map.of(
             "set", Change.Kind.SET,

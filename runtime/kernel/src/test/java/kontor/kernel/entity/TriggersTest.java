@@ -106,7 +106,7 @@ class TriggersTest {
     }
 
     @Test
-    void theSameAmountWrittenOtherwiseIsNoChange() {
+    void theSameAmountWrittenDifferentlyIsNoChange() {
         assertThat(fires($.Item.price.changes(), "price", "1.0", "1.00", "1.01"))
                 .containsExactly(2);
         assertThat(fires($.Item.price.becomes(java.math.BigDecimal.ONE), "price", "2", "1.00"))
@@ -189,7 +189,7 @@ class TriggersTest {
     }
 
     @Test
-    void aCausedMessageTellsTheEntityAfterTheWriteAndHowDeepItIs() {
+    void aCausedMessageHasTheEntityAfterTheWriteAndItsDepth() {
         var life = EntityFixture.with("{'stock':12}");
         var message = Triggers.caused(
                         Warehouse.model(Watching.class),

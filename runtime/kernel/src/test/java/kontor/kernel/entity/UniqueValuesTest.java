@@ -62,7 +62,7 @@ class UniqueValuesTest {
     }
 
     @Test
-    void aWriteGainsWhatIsNewAndGivesUpWhatWasBefore() {
+    void aWriteGainsTheNewValuesAndGivesUpTheOldOnes() {
         var before = member("a@example.com", "1", null);
         var after = member("b@example.com", "1.0", "2026-11-01T00:00:00Z");
         assertThat(UniqueValues.gained(MEMBER, before, after))
@@ -71,7 +71,7 @@ class UniqueValuesTest {
     }
 
     @Test
-    void whatIsCreatedGainsAllAndWhatIsDeletedGivesUpAll() {
+    void aCreationGainsAllValuesAndADeletionGivesUpAll() {
         var state = member("a@example.com", "1", null);
         assertThat(UniqueValues.gained(MEMBER, EntityState.NONE, state)).hasSize(2);
         assertThat(UniqueValues.givenUp(MEMBER, EntityState.NONE, state)).isEmpty();
@@ -90,7 +90,7 @@ class UniqueValuesTest {
     }
 
     @Test
-    void aRefusalSaysWhoHasWhat() {
+    void aRefusalNamesTheValueAndItsOwner() {
         var refused = UniqueValues.taken(MEMBER, "b", new Value("email", "x"), "a");
         assertThat(refused.code()).isEqualTo("KON-2411");
         assertThat(refused.detail()).startsWith("Member 'b': email 'x' is taken by 'a'");

@@ -74,7 +74,7 @@ class FlowControlsTest {
     }
 
     @Test
-    void theLastWordAboutTurnsCounts() {
+    void theLastOptionAboutTurnsWins() {
         assertThat(flow(rule().exclusive().parallel()).hasGates()).isFalse();
         assertThat(rule().parallel().exclusive().isParallel()).isFalse();
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A replayed step is the recorded one where it means the same. */
+/** A replayed step is the recorded one if both are equivalent. */
 class EqualStepsTest {
     private final ScriptedHost host = new ScriptedHost(Warehouse.model());
 
@@ -26,7 +26,7 @@ class EqualStepsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{'b':99,'a':'1'}", "{'a':'1','b':99.0}", "{'a':'1','b':99,'added':null}"})
-    void aRunGoesOnWhoseRequestIsWrittenOtherwise(String request) {
+    void aRunContinuesIfItsRequestIsOnlyWrittenDifferently(String request) {
         assertThat(replayedAs(request)).isInstanceOf(End.Returned.class);
         assertThat(host.begun).containsExactly("call");
     }
@@ -37,7 +37,7 @@ class EqualStepsTest {
     }
 
     @Test
-    void aRunOfAnEarlierReleaseGoesOnWithoutTheStepThatReadsTheClock() {
+    void aRunOfAnEarlierReleaseContinuesWithoutTheStepThatReadsTheClock() {
         host.attempt(() -> sleep(days(1)));
         host.attempt(() -> {
             Run.current().readClock();

@@ -99,7 +99,7 @@ class ModelStepsTest {
     }
 
     @Test
-    void whatTheRecordItselfRefusesIsSentBackToo() {
+    void anAnswerThatTheRecordItselfRefusesIsSentBackToo() {
         answers("{'approved':false}", "{'approved':false,'reason':'dull'}");
         host.attempt(() -> seen.add(ai.generate("Review it", Review.class)));
 
@@ -109,7 +109,7 @@ class ModelStepsTest {
     }
 
     @Test
-    void anAnswerThatDoesNotFitTwiceIsRefusedAndAFurtherTryAsksOnceMore() {
+    void anAnswerThatDoesNotFitTwiceIsRefusedAndARetryAsksAgain() {
         answers("7", "8");
         Task body = () -> seen.add(ai.generate("Review it", Review.class));
         host.attempt(body);
@@ -126,7 +126,7 @@ class ModelStepsTest {
     }
 
     @Test
-    void theAuthorMayGoOnWithoutTheModel() {
+    void theAuthorMayContinueWithoutTheModel() {
         answers("7", "8");
         host.attempt(() -> {
             try {
@@ -160,7 +160,7 @@ class ModelStepsTest {
     }
 
     @Test
-    void theMeaningOfAnEntityIsKeptInOneStepUnderItsVersion() {
+    void theEmbeddingOfAnEntityIsStoredInOneStepUnderItsVersion() {
         assertThat(keep("crate")).containsExactly("read Item/i1", "call ai.embed", "finish [0 embed done]");
 
         assertThat(seen).containsExactly("{\"version\":1,\"numbers\":2}");
@@ -169,7 +169,7 @@ class ModelStepsTest {
     }
 
     @Test
-    void anEntityThatSaysNothingIsFoundByNothing() {
+    void anEntityWithoutTextIsFoundByNoSearch() {
         assertThat(keep("-")).containsExactly("read Item/i1", "finish [0 embed done]");
 
         assertThat(seen).containsExactly("{\"version\":1,\"numbers\":0}");

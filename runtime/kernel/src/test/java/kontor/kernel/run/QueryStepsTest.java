@@ -48,7 +48,7 @@ class QueryStepsTest {
     }
 
     @Test
-    void figuresAreExactAndTheSameFromTheRecord() {
+    void aggregatesAreExactAndTheSameOnAReplay() {
         figures(new Figure(null, new BigDecimal("0.30").add(new BigDecimal("1E+3"))));
         Task body = () -> seen.add(db.sum($.Item.price, where($.Item.stock.above(0))));
 
@@ -73,7 +73,7 @@ class QueryStepsTest {
     }
 
     @Test
-    void theLeastOfNothingIsNothingAndTheSumIsZero() {
+    void theMinimumOfNoRowsIsEmptyAndTheSumIsZero() {
         figures(new Figure(null, null));
         host.attempt(() -> {
             seen.add(db.min($.Item.price, where()));
@@ -117,7 +117,7 @@ class QueryStepsTest {
     }
 
     @Test
-    void whatTheStoreRefusesIsRefusedAndWhatItCannotDoNowIsTriedAgain() {
+    void aRefusedQueryIsARefusalAndAFailedOneIsRetried() {
         var tooMany = new KontorException("KON-3414", "too many");
         host.storeAnswers.put("aggregate", CompletableFuture.failedFuture(tooMany));
         host.attempt(() -> db.countBy($.Item.name, where()));
@@ -129,7 +129,7 @@ class QueryStepsTest {
     }
 
     @Test
-    void whatIsFoundIsRecordedWithItsScores() {
+    void searchResultsAreRecordedWithTheirScores() {
         var state = (ObjectNode) Warehouse.item("{'id':'i7','name':'crate'}");
         var row = new EntityRow("i7", new EntityState(1, BEGAN, BEGAN, false, state, "h"));
         host.storeAnswers.put("nearest", CompletableFuture.completedFuture(List.of(new Scored(row, 0.75))));

@@ -21,7 +21,7 @@ class RefusalsTest {
         "KON-5001, tried again, tried again",
         "KON-5002, tried again, tried again"
     })
-    void whatNoFurtherAttemptCanChangeEndsTheRun(String code, String asked, String listening) {
+    void aRefusalThatNoRetryCanChangeEndsTheRun(String code, String asked, String listening) {
         assertThat(end(code, true)).isEqualTo(asked);
         assertThat(end(code, false)).isEqualTo(listening);
     }

@@ -28,7 +28,7 @@ class RereadingTest {
 
     @ParameterizedTest
     @MethodSource("records")
-    void whatIsBehindTheLastEffectIsForgotten(List<String> kinds, List<Integer> forgotten) {
+    void readsAfterTheLastEffectAreForgotten(List<String> kinds, List<Integer> forgotten) {
         var steps = Stream.iterate(0, i -> i < kinds.size(), i -> i + 1)
                 .map(i -> step(i, kinds.get(i).split(" ")))
                 .toList();

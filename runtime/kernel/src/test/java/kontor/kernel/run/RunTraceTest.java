@@ -32,7 +32,7 @@ import kontor.sdk.Rule;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Which span is above which, through sends, entities, sleeps and the rows of an {@code each}. */
+/** The parent of each span, through sends, entities, sleeps and the rows of an {@code each}. */
 class RunTraceTest {
     static final class Shop implements Business {
         final Rule quote = on($.Item.seen, seen -> {});
@@ -58,7 +58,7 @@ class RunTraceTest {
     }
 
     @Test
-    void whatAStepSendsOrWritesHasThatStepAboveIt() {
+    void aStepIsTheParentOfItsSendsAndWrites() {
         host.message = given();
         Task body = () -> {
             send($.Item.seen, new Seen("i2", null));
@@ -74,7 +74,7 @@ class RunTraceTest {
     }
 
     @Test
-    void whatIsSentAfterASleepIsInTheSameTrace() {
+    void aMessageSentAfterASleepIsInTheSameTrace() {
         host.message = given();
         Task body = () -> {
             sleep(hours(1));
@@ -92,14 +92,14 @@ class RunTraceTest {
     }
 
     @Test
-    void whatIsSentInATraceThatBeganHereStaysInIt() {
+    void aMessageSentInATraceThatBeganHereStaysInIt() {
         host.attempt(() -> send($.Item.seen, new Seen("i2", null)));
         var sent = host.sent.getFirst().message();
         assertThat(TraceContext.idOf(sent)).isEqualTo(TraceContext.idOf(host.message));
     }
 
     @Test
-    void whatAnEntitysWriteCausesHasTheWriteAboveIt() {
+    void aWriteIsTheParentOfTheMessagesThatItCauses() {
         var noun = Objects.requireNonNull(host.model().noun("Item"));
         var cause = new Cause("m1", "Item.seen", "r1", "Shop.quote", 1, null, place(CALLER));
         var state = new EntityState(1, BEGAN, BEGAN, false, Warehouse.item("{'id':'i1'}"), "h");
@@ -115,7 +115,7 @@ class RunTraceTest {
     // --- spans
 
     @Test
-    void messageRunAndStepsLieBelowOneAnother() {
+    void theSpansOfMessageRunAndStepsAreNested() {
         var message = given();
         var trace = RunTrace.of(run(message, "r1", null), message, _ -> false);
         var accepted = RunTrace.accepted(message, TraceContext.above(message, _ -> false), BEGAN);
@@ -147,7 +147,7 @@ class RunTraceTest {
     }
 
     @Test
-    void triesAndCallsHaveSpansOfTheirOwn() {
+    void attemptsAndCallsHaveSpansOfTheirOwn() {
         var trace = RunTrace.of(run(given(), "r1", null), given(), _ -> false);
         var one = trace.attempt("sleep", BEGAN, BEGAN.plusMillis(1), null);
         var other = trace.attempt("returned", BEGAN.plusSeconds(5), BEGAN.plusSeconds(6), null);

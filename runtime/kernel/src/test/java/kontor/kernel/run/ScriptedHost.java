@@ -32,11 +32,11 @@ import kontor.sdk.Lambdas.Task;
 import kontor.sdk.Retry;
 import org.jspecify.annotations.Nullable;
 
-/** A host for one run: it answers by script, keeps what the run records, and writes down what it is asked. */
+/** A host for one run: it answers from a script, keeps the recorded steps, and logs the calls that it gets. */
 final class ScriptedHost implements RunHost {
     static final Instant BEGAN = Instant.parse("2026-11-01T10:00:00Z");
 
-    /** Unwinds a try that is over; the real host abandons the thread. */
+    /** Unwinds an attempt that has ended; the real host abandons the thread. */
     private static final class AttemptEnded extends Error {
         private static final long serialVersionUID = 1L;
     }
@@ -45,32 +45,32 @@ final class ScriptedHost implements RunHost {
     private final TreeMap<Integer, StepRecord> kept = new TreeMap<>();
     private final List<String> lines = new ArrayList<>();
     final Map<String, JsonNode> items = new HashMap<>();
-    /** What the store answers, by method. */
+    /** The store's results, by method. */
     final Map<String, CompletableFuture<?>> storeAnswers = new HashMap<>();
 
-    /** With what the store was asked for these. */
+    /** The arguments of those calls. */
     final List<Object> storeAsked = new ArrayList<>();
 
-    /** What entities with these ids refuse. */
+    /** The refusals of entities, by id. */
     final Map<String, EntityAnswer> refusals = new HashMap<>();
 
-    /** Whether the try is lost after it has recorded something. */
+    /** Whether the attempt is lost after it has recorded something. */
     boolean dieAfterRecord;
 
-    /** The steps that were carried out, in all tries. */
+    /** The steps that were carried out, in all attempts. */
     final List<String> begun = new ArrayList<>();
 
     final Map<Integer, Outcome> replies = new HashMap<>();
     final List<Outgoing> sent = new ArrayList<>();
-    /** What entities were told to be the causes of their writes. */
+    /** The causes that entities were given for their writes. */
     final List<Cause> causes = new ArrayList<>();
 
-    /** The steps that were carried out, as they were told of. */
+    /** The steps that were carried out, as they were reported. */
     final List<StepRecord> stepped = new ArrayList<>();
 
     EntityAnswer entityAnswers = new EntityAnswer.Done(Warehouse.item("{}"), 1);
     JsonNode connectorAnswers = Json.of(null);
-    /** What the connector answers to its next calls, before {@link #connectorAnswers}. */
+    /** The connector's answers to its next calls, before {@link #connectorAnswers}. */
     final Deque<JsonNode> answersInTurn = new ArrayDeque<>();
 
     /** Whether the rule answers a command. */
@@ -93,7 +93,7 @@ final class ScriptedHost implements RunHost {
         return new Message(id, Message.EVENTS, "Item.seen", subject, BEGAN, BEGAN, data, "h", null, depth, null);
     }
 
-    /** Tries the body with what has been kept so far; answers what the host was asked. */
+    /** Runs an attempt with the steps recorded so far, and returns the calls that the host got. */
     List<String> attempt(Task body) {
         lines.clear();
         over = false;
@@ -131,12 +131,12 @@ final class ScriptedHost implements RunHost {
         return kept.size();
     }
 
-    /** What was recorded goes through JSON, as it does in a store. */
+    /** Passes the recorded steps through JSON, as a store does. */
     void readsBackRecord() {
         kept.replaceAll((_, step) -> Wire.of(Wire.tree(step), StepRecord.class));
     }
 
-    /** What a step waited for has come. */
+    /** Gives an open step its outcome. */
     void answered(int index, JsonNode value, Instant at) {
         var step = step(index);
         kept.put(
@@ -153,7 +153,7 @@ final class ScriptedHost implements RunHost {
                         step.attempts()));
     }
 
-    /** The run has failed for good: the shard's mark goes behind its last step. */
+    /** Fails the run permanently: adds the shard's marker after its last step. */
     void marks(Outcome.Refused error) {
         int next = kept.lastKey() + 1;
         int open = kept.values().stream()
@@ -219,7 +219,7 @@ final class ScriptedHost implements RunHost {
 
     @Override
     public void checkpoint(Progress progress) {
-        // Nobody cancels.
+        // The run is never cancelled.
     }
 
     @Override

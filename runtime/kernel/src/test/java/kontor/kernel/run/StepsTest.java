@@ -76,7 +76,7 @@ class StepsTest {
         returns();
         assertThat(seen).containsExactly("box", "r1.1", Optional.empty(), "box", "r1.1", Optional.empty());
         assertThat(host.sent).hasSize(1);
-        assertThat(host.begun).as("steps that were carried out, for figures").containsExactly("upsert", "send", "find");
+        assertThat(host.begun).as("steps that were carried out, for metrics").containsExactly("upsert", "send", "find");
     }
 
     @Test
@@ -92,7 +92,7 @@ class StepsTest {
     }
 
     @Test
-    void whatWasObservedIsRecordedBeforeTheNextEffect() {
+    void anObservationIsRecordedBeforeTheNextEffect() {
         var lines = host.attempt(() -> {
             db.find($.Item, "i1");
             db.find($.Item, "i2");
@@ -123,7 +123,7 @@ class StepsTest {
     }
 
     @Test
-    void aRefusedLastStepIsDroppedSoThatItIsTriedAgain() {
+    void aRefusedLastStepIsDroppedSoThatItIsRetried() {
         host.entityAnswers = new EntityAnswer.Refused("KON-2404", "there is none", List.of());
         Task body = () -> db.update($.Item, "i1", $.Item.stock.to(1));
 
@@ -136,7 +136,7 @@ class StepsTest {
     }
 
     @Test
-    void aRefusalThatTheAuthorCaughtAndWentOnAfterStays() {
+    void aRefusalThatTheAuthorCaughtStaysRecorded() {
         var lines = host.attempt(() -> {
             try {
                 db.get($.Item, "i1");
@@ -153,7 +153,7 @@ class StepsTest {
     }
 
     @Test
-    void aSleepSuspendsAndTheRunGoesOnAtItsEnd() {
+    void aSleepSuspendsAndTheRunContinuesAtItsEnd() {
         Task body = () -> {
             sleep(hours(1));
             seen.add(now());
@@ -225,7 +225,7 @@ class StepsTest {
     }
 
     @Test
-    void eachSuspendsAndTheRunGoesOnWhenAllRowsAreDone() {
+    void eachSuspendsAndTheRunContinuesWhenAllRowsAreDone() {
         Task body = () -> {
             each($.Item, where($.Item.stock.atLeast(1)), item -> seen.add(item.id()));
             seen.add("after");

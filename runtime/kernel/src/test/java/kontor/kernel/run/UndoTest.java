@@ -54,7 +54,7 @@ class UndoTest {
     }
 
     @Test
-    void howToUndoIsDurableBeforeTheNextStep() {
+    void aCompensationIsRecordedBeforeTheNextStep() {
         assertThat(host.attempt(saga))
                 .containsExactly(
                         "entity Item/a",
@@ -66,7 +66,7 @@ class UndoTest {
     }
 
     @Test
-    void aFailedRunUndoesInReverseAndEndsWithWhatItFailedWith() {
+    void aFailedRunCompensatesInReverseAndEndsWithItsOriginalError() {
         host.attempt(saga);
         failsForGood();
 
@@ -80,7 +80,7 @@ class UndoTest {
     }
 
     @Test
-    void aCrashWhileItUndoesDoesNothingTwice() {
+    void aCrashDuringCompensationRepeatsNothing() {
         host.attempt(saga);
         failsForGood();
         host.dieAfterRecord = true;
@@ -114,7 +114,7 @@ class UndoTest {
     }
 
     @Test
-    void whatBecomesKnownAfterTheFailureChangesNothing() {
+    void anOutcomeThatArrivesAfterTheFailureChangesNothing() {
         Task body = () -> {
             db.upsert($.Item, "a", $.Item.stock.minus(1));
             undo(() -> seen.add("a"));
@@ -132,7 +132,7 @@ class UndoTest {
     }
 
     @Test
-    void anUndoThatFailsIsTriedAgainFromWhereItFailed() {
+    void anUndoThatFailsIsRetriedFromWhereItFailed() {
         host.attempt(saga);
         failsForGood();
         host.refusals.put("a", new EntityAnswer.Refused("KON-2404", "it is gone", List.of()));
@@ -165,7 +165,7 @@ class UndoTest {
     }
 
     @Test
-    void aRunThatWasUndoneAndIsRetriedBeginsAnewWithNewStepsAndIds() {
+    void aCompensatedRunThatIsRetriedRestartsWithNewStepsAndIds() {
         Task body = () -> {
             seen.add(newId());
             seen.add(send($.Item.seen, new Seen("a", null)).id());
@@ -213,7 +213,7 @@ class UndoTest {
     }
 
     @Test
-    void neitherEachNorUndoGoesIntoAnUndo() {
+    void neitherEachNorUndoIsAllowedInAnUndo() {
         Task body = () -> {
             undo(() -> {
                 for (var one : List.<Task>of(() -> each($.Item, item -> {}), () -> undo(() -> {}))) {
@@ -234,7 +234,7 @@ class UndoTest {
     }
 
     @Test
-    void aRowUndoesWhatIsItsOwn() {
+    void aRowRunsOnlyItsOwnCompensations() {
         Task body = () -> {
             undo(() -> seen.add("parent"));
             each($.Item, item -> {

@@ -48,7 +48,7 @@ class ValuesTest {
     }
 
     @Test
-    void whatDoesNotFitIsRefusedWithAPointer() {
+    void aValueThatDoesNotFitIsRefusedWithAPointer() {
         host.attempt(() -> {
             var fetched = new Fetched(200, Map.of(), List.of(parcel("s1"), parcel(7)));
             seen.add(catchThrowableOfType(Refusal.class, () -> fetched.list(Parcel.class)));
@@ -87,7 +87,7 @@ class ValuesTest {
     }
 
     @Test
-    void anEarlyAnswerThatNobodyAskedForStopsTheRun() {
+    void anEarlyAnswerWithoutACallerStopsTheRun() {
         host.attempt(() -> {
             throw new EarlyAnswer(Map.of("status", 401));
         });

@@ -22,7 +22,7 @@ import kontor.sdk.Business;
 import kontor.sdk.Rule;
 import org.junit.jupiter.api.Test;
 
-/** Whoever is told that a run is cancelled can rely on it. */
+/** An acknowledged cancellation always takes effect. */
 class CancellingTest {
     static final class Shop implements Business {
         final Rule seen = on($.Item.seen, seen -> {});
@@ -61,7 +61,7 @@ class CancellingTest {
     }
 
     @Test
-    void aRunAtWorkIsCancelledAlthoughTheNodeDiesBeforeItsNextStep() {
+    void anExecutingRunIsCancelledEvenIfTheNodeDiesBeforeItsNextStep() {
         var run = run();
         operate(run, Operation.CANCEL);
         assertThat(fixture.effects(Effect.Operated.class)).singleElement();
@@ -133,7 +133,7 @@ class CancellingTest {
     }
 
     @Test
-    void aRunWhoseRowsFailedTellsWhichOnes() {
+    void aRunWhoseRowsFailedNamesThem() {
         var parent = parent();
         var rows = fixture.runIds().subList(1, 4);
         fixture.finish(rows.get(0), new End.Returned(Json.of(null)));

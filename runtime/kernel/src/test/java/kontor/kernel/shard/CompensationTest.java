@@ -58,7 +58,7 @@ class CompensationTest {
     }
 
     @Test
-    void aRefusedRunGetsAMarkAndIsStartedToUndo() {
+    void aRefusedRunGetsAMarkerAndIsStartedToCompensate() {
         harness.ends(run, new End.Stopped("KON-2500", "sold out"));
 
         var mark = harness.stored(run).steps().getLast();
@@ -79,7 +79,7 @@ class CompensationTest {
     }
 
     @Test
-    void undoingComesAfterTheLastAttemptAndHasAttemptsOfItsOwn() {
+    void compensationFollowsTheLastAttemptAndHasAttemptsOfItsOwn() {
         harness.ends(run, new End.Threw("KON-5001", "bad luck"));
         assertThat(harness.stored(run).steps()).hasSize(2);
         harness.passes(Duration.ofSeconds(2));
@@ -99,7 +99,7 @@ class CompensationTest {
     }
 
     @Test
-    void aTimeoutFromOutsideUndoesToo() {
+    void aTimeoutFromOutsideCompensatesToo() {
         harness.ends(run, new End.Threw("KON-5201", "too long"));
         harness.passes(Duration.ofSeconds(2));
         harness.wakes(run);
@@ -109,7 +109,7 @@ class CompensationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"KON-5102", "KON-5103", "KON-5106"})
-    void aRunWhoseCodeChangedIsNotUndone(String code) {
+    void aRunWhoseCodeChangedIsNotCompensated(String code) {
         harness.ends(run, new End.Stopped(code, "changed"));
 
         assertThat(harness.state(run)).isEqualTo(RunState.FAILED);
@@ -117,7 +117,7 @@ class CompensationTest {
     }
 
     @Test
-    void aRunThatIsCancelledIsNotUndone() {
+    void aCancelledRunIsNotCompensated() {
         harness.operate(run, Operation.CANCEL);
         harness.ends(run, new End.Threw("KON-5001", "bad luck"));
 
@@ -126,7 +126,7 @@ class CompensationTest {
     }
 
     @Test
-    void aRetryByHandGoesOnWithUndoingThatFailed() {
+    void aManualRetryContinuesACompensationThatFailed() {
         fails(new End.Stopped("KON-2500", "sold out"));
         harness.records(run, done(3, "send"));
         harness.ends(run, new End.Stopped("KON-2500", "cannot"));
@@ -140,7 +140,7 @@ class CompensationTest {
     }
 
     @Test
-    void aRetryByHandOfAnUndoneRunMayFailAndUndoOnceMore() {
+    void aManualRetryOfACompensatedRunMayFailAndCompensateAgain() {
         fails(new End.Stopped("KON-2500", "sold out"));
         harness.records(run, done(2, Undo.DONE));
         harness.ends(run, new End.Undone(new Refused("KON-2500", "sold out")));

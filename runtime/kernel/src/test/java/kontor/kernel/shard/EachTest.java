@@ -44,7 +44,7 @@ class EachTest {
         return fixture.effects(Effect.ReadPage.class).toList();
     }
 
-    /** The next rows have been read: so many, of three that were asked for. */
+    /** Reports that this many rows were read, of the three that were requested. */
     private void read(String run, int rows) {
         var ids = IntStream.range(0, rows).mapToObj(i -> "row" + i).toList();
         fixture.tell(new ShardCommand.PageRead(fixture.active(run), 0, ids));
@@ -161,7 +161,7 @@ class EachTest {
         assertThat(fixture.runs.values()).extracting(RunRecord::row).containsExactly("a", "b", "c");
         assertThat(fixture.effects(Effect.Start.class)).hasSize(3);
         assertThat(fixture.effects(Effect.Announce.class))
-                .as("a page is nobody else's business")
+                .as("a page is not announced")
                 .isEmpty();
     }
 
@@ -185,7 +185,7 @@ class EachTest {
     }
 
     @Test
-    void aPageThatIsTakenUpAfterACrashKnowsWhatWasDone() {
+    void aPageThatIsRecoveredAfterACrashKeepsItsCounts() {
         page("a", "b");
         var message = fixture.active(fixture.runIds().getFirst()).message();
         var rest = fixture.active(fixture.runIds().getLast());

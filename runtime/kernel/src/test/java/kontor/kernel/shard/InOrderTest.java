@@ -18,7 +18,7 @@ import kontor.sdk.Retry;
 import kontor.sdk.Rule;
 import org.junit.jupiter.api.Test;
 
-/** A run that is tried again keeps its turn where its rule says so. */
+/** A run that is retried keeps its turn if its rule says so. */
 class InOrderTest {
     static final class Clinic implements Business {
         final Rule booked = on($.Item.seen, seen -> {})
@@ -45,7 +45,7 @@ class InOrderTest {
     }
 
     @Test
-    void othersOfItsSubjectWaitUntilARunThatIsTriedAgainHasEnded() {
+    void otherRunsOfItsSubjectWaitUntilARetriedRunHasEnded() {
         twoOfOneSubject();
         fixture.wake(run(0), Duration.ofMinutes(30));
         assertThat(fixture.started()).containsExactly("m1");
@@ -82,7 +82,7 @@ class InOrderTest {
     }
 
     @Test
-    void theNextOneBeginsWhenTheOneThatIsTriedAgainIsCancelled() {
+    void theNextRunBeginsWhenTheRetriedOneIsCancelled() {
         twoOfOneSubject();
         fixture.tell(new ShardCommand.Operate(fixture.active(run(0)), Operation.CANCEL, "waiter"));
         assertThat(fixture.state(run(0))).isEqualTo(RunState.CANCELLED);

@@ -49,7 +49,7 @@ class OutboxTest {
                 .orElseThrow();
     }
 
-    // --- taking
+    // --- receiving
 
     private static Outgoing envelope(long sequence) {
         return new Outgoing(0, sequence, new Envelope.Sent(sent("s" + sequence, HERE)));
@@ -88,7 +88,7 @@ class OutboxTest {
     }
 
     @Test
-    void whatWasTakenBeforeIsOnlyAcknowledgedAgain() {
+    void aRepeatedEnvelopeIsOnlyAcknowledgedAgain() {
         deliver(1, 2);
 
         assertThat(deliver(1, 2)).isEqualTo(2);
@@ -172,7 +172,7 @@ class OutboxTest {
     }
 
     @Test
-    void whatIsForThisShardIsAcceptedInTheSameRecord() {
+    void aMessageForThisShardIsAcceptedInTheSameRecord() {
         send(HERE, null, "s1");
 
         assertThat(fixture.events(ShardEvent.Accepted.class)).hasSize(1);
@@ -181,7 +181,7 @@ class OutboxTest {
     }
 
     @Test
-    void whatIsForAnotherShardWaitsInTheOutboxUntilItIsAcknowledged() {
+    void aMessageForAnotherShardWaitsInTheOutboxUntilItIsAcknowledged() {
         send(THERE, null, "s1", "s2");
         assertThat(fixture.events(ShardEvent.Posted.class))
                 .extracting(ShardEvent.Posted::sequence)
@@ -195,7 +195,7 @@ class OutboxTest {
     }
 
     @Test
-    void whatStandsUnacknowledgedOverTwoNudgesIsSentAgainFromTheOldest() {
+    void envelopesUnacknowledgedForTwoNudgesAreResentFromTheOldest() {
         send(THERE, null, "s1", "s2");
         fixture.tell(new ShardCommand.Nudge());
         assertThat(posted()).as("it may be on its way").isEmpty();
@@ -218,7 +218,7 @@ class OutboxTest {
     }
 
     @Test
-    void deliveryIsPutDownWithTheNextRecordOrNudge() {
+    void deliveryIsRecordedWithTheNextRecordOrNudge() {
         send(THERE, null, "s1");
         fixture.tell(new ShardCommand.Acknowledged(1, 1));
         assertThat(fixture.last.events()).isEmpty();
@@ -228,7 +228,7 @@ class OutboxTest {
     }
 
     @Test
-    void theOutboxIsSentAgainAfterACrashAndGoesOnCounting() {
+    void theOutboxIsResentAfterACrashAndContinuesItsSequence() {
         var none = ShardSnapshot.empty(0);
         var waiting = new Outgoing(1, 7, new Envelope.Sent(sent("s7", THERE)));
         var after = new ShardFixture(
@@ -259,7 +259,7 @@ class OutboxTest {
     }
 
     @Test
-    void whatIsToBeSentLaterIsSentWhenItsTimeHasCome() {
+    void aDelayedMessageIsSentWhenItIsDue() {
         var due = ShardFixture.START.plus(Duration.ofHours(1));
         send(THERE, due, "s1");
         assertThat(posted()).isEmpty();

@@ -20,7 +20,7 @@ import kontor.sdk.Business;
 import kontor.sdk.Rule;
 import org.junit.jupiter.api.Test;
 
-/** What whoever submitted messages is told, and when. */
+/** The answers to callers that submit messages, and when they come. */
 class RunWaitersTest {
     static final class Shop implements Business {
         final Rule quote = on($.Item.quote, asked -> new Quoted(1, null));
@@ -70,11 +70,11 @@ class RunWaitersTest {
     }
 
     @Test
-    void whoWaitsIsToldWhenAllRunsHaveEndedTheSecretsOfTheAnswerIncluded() {
+    void aWaitingCallerGetsTheAnswerWithItsSecretsWhenAllRunsHaveEnded() {
         submitAndWait(quote("m1", "i1"));
         assertThat(told()).isEmpty();
         ends("quote");
-        assertThat(told()).as("another rule is at work").isEmpty();
+        assertThat(told()).as("another rule is executing").isEmpty();
         ends("hears");
 
         assertThat(taken().done()).isTrue();
@@ -83,7 +83,7 @@ class RunWaitersTest {
     }
 
     @Test
-    void whoWaitsForSeveralMessagesIsToldOnceInTheirOrder() {
+    void aCallerThatWaitsForSeveralMessagesIsAnsweredOnceInTheirOrder() {
         submitAndWait(ShardFixture.seen("m1", "i1"), ShardFixture.seen("m2", "i2"));
         fixture.finish(fixture.runIds().getLast(), new End.Returned(Json.of(null)));
         assertThat(told()).isEmpty();
@@ -95,7 +95,7 @@ class RunWaitersTest {
     }
 
     @Test
-    void aRunThatIsTriedAgainIsWaitedForAndOneThatIsRefusedIsToldWithTheReason() {
+    void aRetriedRunIsWaitedForAndARefusedOneIsReportedWithTheReason() {
         submitAndWait(ShardFixture.seen("m1", "i1"));
         fixture.finish(run("seen"), new End.Threw("KON-5001", "oh"));
         assertThat(told()).isEmpty();
@@ -110,7 +110,7 @@ class RunWaitersTest {
     }
 
     @Test
-    void whoStopsWaitingIsToldWhatIsKnownAndNothingMore() {
+    void aCallerThatStopsWaitingGetsTheCurrentStatesAndNothingMore() {
         submitAndWait(ShardFixture.seen("m1", "i1"));
         fixture.suspend(
                 run("seen"), new Suspension.Sleep(fixture.now.plusSeconds(60)), ShardFixture.open(0, "sleep", null));
@@ -126,7 +126,7 @@ class RunWaitersTest {
     }
 
     @Test
-    void aMessageThatNobodyListensToIsDoneAtOnce() {
+    void aMessageWithoutListenersIsDoneAtOnce() {
         submitAndWait(ShardFixture.message("m1", "Item.moved", "i1", Warehouse.json("{'item':'i1','by':null}")));
 
         assertThat(taken().done()).isTrue();
@@ -144,7 +144,7 @@ class RunWaitersTest {
     }
 
     @Test
-    void aFullShardRefusesWhatComesFromOutside() {
+    void aFullShardRefusesMessagesFromOutside() {
         for (int i = 0; i < 5; i++) {
             fixture.submit(ShardFixture.seen("m" + i, "i" + i));
         }

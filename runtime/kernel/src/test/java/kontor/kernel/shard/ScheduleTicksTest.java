@@ -41,7 +41,7 @@ class ScheduleTicksTest {
         return Instant.parse("2026-11-01T" + time + ":00Z");
     }
 
-    /** A shard that is taken up again at 10:30, when this rule had last ticked at 07:00. */
+    /** A shard that recovers at 10:30, when this rule had last ticked at 07:00. */
     private static ShardHarness afterAGap(String rule) {
         var state = new ScheduleState("Clock." + rule, at("07:00"), false, null);
         return new ShardHarness(MODEL, 1, ShardHarness.with(state), at("10:30"));
@@ -131,7 +131,7 @@ class ScheduleTicksTest {
 
     @ParameterizedTest
     @CsvSource({"latest, 09:00", "all, 09:00", "overlapping, 09:00", "none,"})
-    void whatTheRuleHadBeforeAndHasNowMayHaveBeenMissed(String rule, @Nullable String missed) {
+    void aTimeInBothTheOldAndTheNewScheduleMayHaveBeenMissed(String rule, @Nullable String missed) {
         var harness = changed(rule, "*/20 8,9 * * * UTC");
 
         assertThat(ticks(harness)).isEqualTo(missed == null ? List.of() : List.of(missed));
@@ -223,7 +223,7 @@ class ScheduleTicksTest {
     }
 
     @Test
-    void whatPassesWhileAScheduleIsPausedIsNotMadeUpFor() {
+    void ticksDuringAPauseAreNotCaughtUp() {
         var harness = afterAGap("none");
 
         pause(harness, "none", true, "10:40");
@@ -241,7 +241,7 @@ class ScheduleTicksTest {
     }
 
     @Test
-    void aScheduleThatIsNotThereCannotBePaused() {
+    void anUnknownScheduleCannotBePaused() {
         var harness = afterAGap("none");
 
         pause(harness, "nightly", true, "10:40");

@@ -138,7 +138,7 @@ class ShardCommandsTest {
     // --- failing
 
     @Test
-    void aRunThatThrewIsTriedAgainAfterAPauseAndFailsAfterItsLastAttempt() {
+    void aRunThatThrewIsRetriedAfterAPauseAndFailsAfterItsLastAttempt() {
         var run = greeting();
 
         harness.ends(run, THREW);
@@ -169,7 +169,7 @@ class ShardCommandsTest {
     }
 
     @Test
-    void whatIsUnreachableIsTriedAgainWithoutCountingAsAFailure() {
+    void anUnreachableStoreCausesARetryThatIsNotCounted() {
         var run = greeting();
 
         for (int i = 0; i < 5; i++) {
@@ -184,7 +184,7 @@ class ShardCommandsTest {
     // --- waiting
 
     @Test
-    void aSleepingRunGoesOnWhenItsTimeHasCome() {
+    void aSleepingRunContinuesWhenItsTimeHasCome() {
         var run = greeting();
         var until = harness.now.plus(minutes(5));
 

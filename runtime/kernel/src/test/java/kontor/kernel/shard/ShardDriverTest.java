@@ -68,7 +68,7 @@ class ShardDriverTest implements ShardDriver.Host {
     }
 
     @Test
-    void aFullDiskIsToldToEveryCallerAndTheRecordIsKept() {
+    void aFullDiskIsReportedToEveryCallerAndTheRecordIsKept() {
         submit("a");
         driver.refused(new KontorException(Store.DISK_FULL, "full"));
         submit("b");
@@ -79,7 +79,7 @@ class ShardDriverTest implements ShardDriver.Host {
     @Test
     void aMessageItsRunAndItsAnswerAreOneRecord() {
         driver.handle(new ShardCommand.Submit(List.of(ShardHarness.seen("a", "i1")), false, "a"), ShardHarness.AT);
-        assertThat(driver.proceed()).as("kept back").isTrue();
+        assertThat(driver.proceed()).as("held back").isTrue();
         assertThat(told).isEmpty();
 
         for (var start : List.copyOf(started)) {

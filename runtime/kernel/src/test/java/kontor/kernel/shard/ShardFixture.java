@@ -23,7 +23,7 @@ import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.words.Warehouse;
 import org.jspecify.annotations.Nullable;
 
-/** A shard's machine, one command at a time; keeps what it decided as the tables of a store would. */
+/** Drives a shard's machine one command at a time, and keeps its decisions as the tables of a store would. */
 final class ShardFixture {
     static final Instant START = Instant.parse("2026-11-01T10:00:00Z");
     static final Progress NOTHING = new Progress(List.of(), List.of());
@@ -52,7 +52,7 @@ final class ShardFixture {
     Out tell(ShardCommand command) {
         last = new Out();
         machine.handle(command, now, last);
-        // The shard reads a run before it operates it.
+        // The shard reads a run before it applies an operation.
         if (command instanceof ShardCommand.Operate operate
                 && last.effects().remove(new Effect.Load(operate.run().run().id()))) {
             machine.handle(new ShardCommand.Loaded(active(operate.run().run().id())), now, last);
@@ -115,7 +115,7 @@ final class ShardFixture {
                                             : was);
                         });
             default -> {
-                // The other tables are looked at by those who want to.
+                // Tests inspect the other events themselves.
             }
         }
     }
@@ -126,13 +126,13 @@ final class ShardFixture {
         known.add(step);
     }
 
-    // --- what is told
+    // --- commands
 
     static Message message(String id, String type, String subject, JsonNode data) {
         return new Message(id, Message.EVENTS, type, subject, START, START, data, "hash of " + data, null, 0, null);
     }
 
-    /** Somebody has seen an item: a message from outside. */
+    /** A message from outside that says that an item was seen. */
     static Message seen(String id, String item) {
         return message(id, "Item.seen", item, Warehouse.json("{'item':'" + item + "','by':null}"));
     }
@@ -149,7 +149,7 @@ final class ShardFixture {
         return tell(new ShardCommand.Suspend(run, token(run), new Progress(List.of(made), List.of()), reason));
     }
 
-    /** Time passes; a run's time comes, and what is read from the store goes on. */
+    /** Advances the time, fires a run's timer, and answers the shard's read of the run. */
     void wake(String run, Duration later) {
         now = now.plus(later);
         var due = new kontor.kernel.port.Store.Due(now, run, null);
@@ -158,7 +158,7 @@ final class ShardFixture {
         }
     }
 
-    // --- what is seen
+    // --- observations
 
     long token(String run) {
         return tokens.getOrDefault(run, -1L);

@@ -28,7 +28,7 @@ import kontor.kernel.shard.ShardSnapshot.ScheduleState;
 import kontor.kernel.words.Warehouse;
 import org.jspecify.annotations.Nullable;
 
-/** A shard that is told what happens, keeps what it decided as a store would, and shows what it wants done. */
+/** Drives a shard, keeps its decisions as a store would, and exposes its effects. */
 final class ShardHarness {
     static final Progress NOTHING = new Progress(List.of(), List.of());
     static final Instant AT = Instant.parse("2026-11-01T10:00:00Z");
@@ -172,7 +172,7 @@ final class ShardHarness {
         return Objects.requireNonNull(tokens.get(run), "the run was not started");
     }
 
-    // --- what a run does
+    // --- actions of a run
 
     void submit(Message... given) {
         tell(new ShardCommand.Submit(List.of(given), false, "waiter"));
@@ -205,7 +205,7 @@ final class ShardHarness {
         tell(new ShardCommand.Loaded(stored(run)));
     }
 
-    /** A run's time may have come: it is read from the store, and goes on if it has. */
+    /** Fires a run's timer: the run is read from the store, and continues if its time has come. */
     void wakes(String run) {
         tell(new ShardCommand.Woken(new Due(now, run, null)));
         assertThat(effects(Effect.Load.class)).containsExactly(new Effect.Load(run));

@@ -231,7 +231,7 @@ class ShardMachineTest {
             fixture.suspend(run, new Suspension.Each(0, "Item", Json.object()), ShardFixture.open(0, "each", "Item"));
         }
 
-        // A match is only ever made for a step that waits; what comes for another step is a late duplicate.
+        // A match is only ever made for a step that waits; a match for another step is a late duplicate.
         void match() {
             var waits = fixture.state(run) == RunState.WAITING;
             fixture.tell(new ShardCommand.Matched(run, waits ? 0 : 9, ShardFixture.seen("m2", "i1")));
@@ -274,10 +274,10 @@ class ShardMachineTest {
         }
     }
 
-    // --- what goes with it
+    // --- details of the transitions
 
     @Test
-    void aRunThatWasAtWorkStartsAsInterruptedWithItsOwnFingerprint() {
+    void aRunThatWasExecutingStartsAsInterruptedWithItsOwnFingerprint() {
         var before = new Case(RunState.RUNNING);
         var run = before.fixture.run(before.run);
         var old = run.following(RunRelease.UNKNOWN, "another");
@@ -292,7 +292,7 @@ class ShardMachineTest {
     }
 
     @Test
-    void aRunThatWakesHasTriedNothingPastItsRecord() {
+    void aRunThatWakesHasAttemptedNothingPastItsRecord() {
         var one = new Case(RunState.SLEEPING);
         one.fixture.wake(one.run, NAP.plusSeconds(1));
 
@@ -307,7 +307,7 @@ class ShardMachineTest {
     }
 
     @Test
-    void aRunThatWasAtWorkWhenTheNodeDiedMayHaveTriedItsNextStep() {
+    void aRunThatWasExecutingWhenTheNodeDiedMayHaveAttemptedItsNextStep() {
         var one = new Case(RunState.RUNNING);
         one.crash();
 
@@ -340,7 +340,7 @@ class ShardMachineTest {
                 .isEmpty();
         one.fixture.tell(new ShardCommand.Loaded(asItWasRead));
         assertThat(one.fixture.effects(Effect.Load.class))
-                .as("it may have changed meanwhile")
+                .as("it may have changed in the meantime")
                 .hasSize(1);
         one.fixture.tell(new ShardCommand.Loaded(one.fixture.active(one.run)));
         assertThat(one.fixture.effects(Effect.Start.class)).hasSize(1);

@@ -49,7 +49,7 @@ class ShardOperationsTest {
     // --- operating
 
     @Test
-    void aRunAtWorkIsCancelledAtItsNextRecord() {
+    void anExecutingRunIsCancelledAtItsNextRecord() {
         var run = greeting();
 
         harness.operate(run, Operation.CANCEL);
@@ -86,7 +86,7 @@ class ShardOperationsTest {
     }
 
     @Test
-    void aRunAtWorkCanNeitherBeRetriedNorWoken() {
+    void anExecutingRunCanNeitherBeRetriedNorWoken() {
         var run = greeting();
 
         harness.operate(run, Operation.RETRY);

@@ -17,7 +17,7 @@ import kontor.sdk.Retry;
 import kontor.sdk.Rule;
 import org.junit.jupiter.api.Test;
 
-/** Who is at work at the same time, how often it is tried again, and how it is stopped. */
+/** Which runs execute at the same time, how often they are retried, and how they are cancelled. */
 class TurnsTest {
     static final class Shop implements Business {
         final Rule serial =
@@ -85,13 +85,13 @@ class TurnsTest {
         assertThat(fixture.started()).containsExactly("m2");
 
         fixture.wake(run(0), Duration.ofSeconds(61));
-        assertThat(fixture.started()).as("m2 is at work").isEmpty();
+        assertThat(fixture.started()).as("m2 is executing").isEmpty();
         fixture.finish(run(1), DONE);
         assertThat(fixture.started()).containsExactly("m1");
     }
 
     @Test
-    void aRunThatIsTriedAgainLaterLetsTheOthersGoFirst() {
+    void aRunThatWaitsForARetryLetsTheOthersGoFirst() {
         fixture.submit(ShardFixture.seen("m1", "i1"), ShardFixture.seen("m2", "i1"));
         fixture.finish(run(0), THREW);
 
@@ -99,7 +99,7 @@ class TurnsTest {
     }
 
     @Test
-    void whatSomeRunWhoseTurnIsOverStillTellsIsNotHeard() {
+    void aLateReportOfARunWhoseTurnIsOverIsIgnored() {
         fixture.submit(ShardFixture.seen("m1", "i1"));
         var token = fixture.token(run(0));
         fixture.finish(run(0), THREW);
@@ -111,10 +111,10 @@ class TurnsTest {
         assertThat(fixture.effects(Effect.Abandon.class)).containsExactly(new Effect.Abandon(run(0), token));
     }
 
-    // --- trying again
+    // --- retrying
 
     @Test
-    void triesAreCountedAndThePausesDoubleUpToTheLongest() {
+    void attemptsAreCountedAndThePausesDoubleUpToTheMaximum() {
         fixture.submit(ShardFixture.seen("m1", "i1"));
         for (int pause : new int[] {10, 20, 30}) {
             fixture.finish(run(0), THREW);
@@ -141,7 +141,7 @@ class TurnsTest {
     }
 
     @Test
-    void aFailedRunThatIsRetriedHasAllItsTriesAgain() {
+    void aFailedRunThatIsRetriedHasAllItsAttemptsAgain() {
         fixture.submit(ShardFixture.seen("m1", "i1"));
         fixture.finish(run(0), new End.Stopped("KON-2500", "no"));
         fixture.tell(new ShardCommand.Operate(fixture.active(run(0)), Operation.RETRY, "waiter"));
@@ -168,7 +168,7 @@ class TurnsTest {
     // --- cancelling
 
     @Test
-    void aRunAtWorkIsCancelledAtItsNextStepAndTheNextOneBegins() {
+    void anExecutingRunIsCancelledAtItsNextStepAndTheNextOneBegins() {
         fixture.submit(ShardFixture.seen("m1", "i1"), ShardFixture.seen("m2", "i1"));
         fixture.tell(new ShardCommand.Operate(fixture.active(run(0)), Operation.CANCEL, "waiter"));
         assertThat(fixture.effects(Effect.RequestCancel.class)).hasSize(1);
@@ -190,7 +190,7 @@ class TurnsTest {
     }
 
     @Test
-    void aCancelledRunThatThrowsIsNotTriedAgain() {
+    void aCancelledRunThatThrowsIsNotRetried() {
         fixture.submit(ShardFixture.seen("m1", "i1"));
         fixture.tell(new ShardCommand.Operate(fixture.active(run(0)), Operation.CANCEL, "waiter"));
         fixture.finish(run(0), THREW);
