@@ -56,11 +56,11 @@ public final class Entities {
     }
 
     private static Decision otherVersion(NounModel noun, String id, EntityState state, long version) {
-        var is = state.exists() ? "is at version " + state.version() : "is not there";
+        var is = state.exists() ? "is at version " + state.version() : "does not exist";
         return refused(
                 "KON-2412",
                 noun.name() + " '" + id + "' " + is + ", not at version " + (version < 0 ? "any" : version)
-                        + "; read it again and decide anew");
+                        + "; read it again, and decide based on its current state");
     }
 
     private static Decision create(NounModel noun, String id, EntityState state, ObjectNode fresh, Asked asked) {

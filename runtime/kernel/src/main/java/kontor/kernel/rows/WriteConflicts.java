@@ -40,7 +40,7 @@ public class WriteConflicts {
 
     /** The write refers to something that is not stored. */
     public static KontorException unknown(String what, String id) {
-        return new KontorException(CODE, "there is no " + what + " '" + id + "' in the store to go on with");
+        return new KontorException(CODE, "there is no " + what + " '" + id + "' in the store for this write to change");
     }
 
     /** The run is already stored. */

@@ -37,7 +37,7 @@ interface AttemptBody {
                 : new End.Stopped(
                         "KON-2401",
                         "answered early with " + Excerpts.brief(Json.text(answer))
-                                + ", but nobody asked: only a rule that answers a command may do so, and not in each");
+                                + ", but no caller waits for an answer: only a rule that answers a command may do so, and not in each");
     }
 
     private static End returned(JsonNode answer) {

@@ -74,8 +74,8 @@ final class ModelSteps {
                 .collect(Collectors.joining("; "));
         return new Refused(
                 "KON-2424",
-                "the model " + answer.path("model").asText("(unnamed)") + " answered twice what does not fit "
-                        + type.getSimpleName() + ": " + wrong + "; ask more clearly, allow more tokens, or take another"
+                "the model " + answer.path("model").asText("(unnamed)") + " twice gave an answer that does not fit "
+                        + type.getSimpleName() + ": " + wrong + "; ask more clearly, allow more tokens, or use another"
                         + " model");
     }
 
@@ -99,7 +99,8 @@ final class ModelSteps {
         }
         if (!type.isRecord()) {
             throw new KontorException(
-                    "KON-2422", "ai.generate was asked for " + type.getSimpleName() + "; it makes records and texts");
+                    "KON-2422",
+                    "ai.generate was asked for " + type.getSimpleName() + "; it generates only records and texts");
         }
         return Shapes.struct(type);
     }
@@ -113,7 +114,7 @@ final class ModelSteps {
 
     private static Embedding embedding(JsonNode answer) {
         if (!answer.path("embedding").isArray() || answer.get("embedding").isEmpty()) {
-            throw new KontorException("KON-2424", "the connector ai answered no embedding: " + Json.text(answer));
+            throw new KontorException("KON-2424", "the connector ai returned no embedding: " + Json.text(answer));
         }
         return Values.of(Json.object().set("values", answer.get("embedding")), Embedding.class);
     }

@@ -96,7 +96,7 @@ final class QuerySteps {
             throw new KontorException(
                     "KON-2422",
                     noun.name() + " cannot be grouped by " + field + ", which is "
-                            + (shape == null ? "no field of it" : shape.word())
+                            + (shape == null ? "not one of its fields" : shape.word())
                             + "; group by a text, a number, a time or a choice");
         }
     }

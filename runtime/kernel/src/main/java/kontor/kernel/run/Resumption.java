@@ -121,7 +121,7 @@ public final class Resumption implements Trial {
         }
         var error = blocked(ticket.interrupted(), reason, unavailable);
         end(new End.Blocked(error.code(), error.detail()));
-        throw new IllegalStateException("a blocked run went on");
+        throw new IllegalStateException("a blocked run continued");
     }
 
     private void end(End end) {
@@ -140,7 +140,7 @@ public final class Resumption implements Trial {
     public static Refused blocked(boolean interrupted, String newest, String own) {
         return new Refused(
                 interrupted ? "KON-5103" : "KON-5102",
-                "the newest code does not fit this run: " + newest + ". Its own code cannot be had: " + own
+                "the newest code does not fit this run: " + newest + ". Its own code is not available: " + own
                         + ". Deploy the old code once more, or look at its steps and then retry --newest, or cancel it");
     }
 }

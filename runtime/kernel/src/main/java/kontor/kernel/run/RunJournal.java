@@ -144,8 +144,7 @@ final class RunJournal {
         if (next - skipped >= MAX_STEPS) {
             end(new End.Stopped(
                     "KON-5104",
-                    "the run has " + MAX_STEPS
-                            + " steps, the most there may be; split its work with each(...) or send"));
+                    "the run has " + MAX_STEPS + " steps, which is the limit; split its work with each(...) or send"));
         }
         if (unrecordedBytes > Limits.PROGRESS) {
             flush();
@@ -165,10 +164,10 @@ final class RunJournal {
             finish(
                     new End.Stopped(
                             "KON-5102",
-                            "the code does not do the same when it is replayed: step " + step + " was recorded as "
+                            "the code behaves differently when it is replayed: step " + step + " was recorded as "
                                     + brief(before.kind(), before.target(), before.request())
                                     + ", now the code asks for " + brief(kind, target, request)
-                                    + "; use the clock, chance and I/O only through steps. Retry with --newest, or cancel the run"));
+                                    + "; use the clock, randomness and I/O only through steps. Retry with --newest, or cancel the run"));
         }
         if (compensations.isReplaying() && (before == null || before.outcome() == null)) {
             compensate();
@@ -348,7 +347,7 @@ final class RunJournal {
     /** Gives up the thread. Never returns. */
     void suspend(Suspension reason) {
         host.suspend(take(), reason);
-        throw new IllegalStateException("a suspended run went on");
+        throw new IllegalStateException("a suspended run continued");
     }
 
     /**
@@ -380,6 +379,6 @@ final class RunJournal {
             flush();
         }
         host.finish(take(), end);
-        throw new IllegalStateException("a finished run went on");
+        throw new IllegalStateException("a finished run continued");
     }
 }

@@ -107,9 +107,9 @@ final class Steps {
     IllegalStateException block(String reason) {
         journal.finish(new End.Blocked(
                 "KON-5110",
-                "the run goes on in release " + code.release() + ", and " + reason
+                "the run continues in release " + code.release() + ", and " + reason
                         + ". Deploy a release that has what it needs, or cancel it"));
-        return new IllegalStateException("a blocked run went on");
+        return new IllegalStateException("a blocked run continued");
     }
 
     PersonalSteps personal() {
@@ -231,7 +231,7 @@ final class Steps {
             return personal().answered(target, host.reply(step));
         }
         journal.suspend(new Suspension.Reply(step));
-        throw new IllegalStateException("a suspended run went on");
+        throw new IllegalStateException("a suspended run continued");
     }
 
     // --- waiting
@@ -276,7 +276,7 @@ final class Steps {
 
     void each(NounModel noun, Filter filter, RowBody body) {
         if (journal.compensations().isCompensating()) {
-            throw new KontorException("KON-2468", "each(...) does not go into undo(...); send a message instead");
+            throw new KontorException("KON-2468", "each(...) is not allowed inside undo(...); send a message instead");
         }
         if (levels.isNext(journal.next())) {
             journal.requireEach(noun.name(), Filters.json(filter));
@@ -303,7 +303,7 @@ final class Steps {
             journal.addOpen(host.clock(), 1);
         }
         journal.suspend(reason);
-        throw new IllegalStateException("a suspended run went on");
+        throw new IllegalStateException("a suspended run continued");
     }
 
     // The parent's steps have been replayed up to here; the rest of this run is its own row.
@@ -324,7 +324,7 @@ final class Steps {
     void undo(Task compensation) {
         var compensations = journal.compensations();
         if (compensations.isCompensating()) {
-            throw new KontorException("KON-2468", "undo(...) does not go into undo(...)");
+            throw new KontorException("KON-2468", "undo(...) is not allowed inside undo(...)");
         }
         if (compensations.isBeyond(journal.next())) {
             journal.advance();
@@ -373,7 +373,7 @@ final class Steps {
             return new Refused(e.code(), String.valueOf(e.getMessage()));
         } catch (Exception e) {
             journal.finish(new End.Threw("KON-5002", connector + "." + operation + " failed: " + Excerpts.brief(e)));
-            throw new IllegalStateException("a finished run went on");
+            throw new IllegalStateException("a finished run continued");
         }
     }
 

@@ -55,7 +55,7 @@ public final class Undo {
     public static Refused error(StepRecord marker) {
         return marker.outcome() instanceof Refused refused
                 ? refused
-                : new Refused("KON-5001", "the record does not tell what the run failed with");
+                : new Refused("KON-5001", "the record does not contain the run's error");
     }
 
     static int next(StepRecord done) {

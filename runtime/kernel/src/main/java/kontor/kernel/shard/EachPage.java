@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param page the page's number
  * @param rule the parent's rule
  * @param message the parent's message; without a prefix the outermost parent's, for its trace, and without data
- * @param prefix the parent's recorded steps up to the {@code each}; null where the page only names its parent
+ * @param prefix the parent's recorded steps up to the {@code each}; null if the page only names its parent
  * @param startedAt when the parent began: its {@code now()}
  * @param within the page that the parent itself is a row of, null if there is none
  * @param row the parent's row in that page

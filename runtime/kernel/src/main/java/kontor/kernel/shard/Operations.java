@@ -122,8 +122,8 @@ final class Operations {
             return null;
         }
         var which = switch (operation) {
-            case RETRY -> "only a failed, refused or retrying run can be retried, or a blocked one";
-            case NEWEST -> "a run that is at work, completed or cancelled cannot be moved";
+            case RETRY -> "only a failed, refused, retrying or blocked run can be retried";
+            case NEWEST -> "a run that is running, completed or cancelled cannot be moved";
             case WAKE -> "only a sleeping or retrying run, or one that waits with a timeout, can be woken";
             case CANCEL -> "a run that has ended cannot be cancelled, unless it has failed";
         };

@@ -93,8 +93,8 @@ final class RunCompletion {
         return new Refused(
                 "KON-5107",
                 "the run failed with " + first.code() + " (" + first.detail()
-                        + ") and what it had done could not be undone: " + then.code() + " (" + then.detail()
-                        + "); mend that and retry the run, which then goes on with the undoing");
+                        + ") and its compensation failed with " + then.code() + " (" + then.detail()
+                        + "); fix that and retry the run, which then continues the compensation");
     }
 
     // The run is retried at once, with a new count of attempts. The marker tells that attempt to compensate.

@@ -224,7 +224,7 @@ final class Runs {
 
     EachSteps eachSteps() {
         if (each == null) {
-            throw new IllegalStateException("the machine's parts are connected when it is made");
+            throw new IllegalStateException("the machine's parts are connected by its constructor");
         }
         return each;
     }

@@ -11,7 +11,7 @@ import kontor.kernel.port.Write;
  * @param shard the shard
  * @param sequence the record's number in the shard, from 1 without a gap
  * @param epoch the owner's epoch
- * @param events what happened, in order
+ * @param events its events, in order
  */
 public record ShardRecord(int shard, long sequence, long epoch, List<ShardEvent> events) implements Write {
     /** The writes of entities in it, in order. */

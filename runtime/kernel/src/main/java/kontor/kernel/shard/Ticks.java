@@ -326,7 +326,7 @@ final class Ticks {
 
     private void run(Schedule schedule, Instant tick, Instant now, Out out) {
         if (inbox == null) {
-            throw new IllegalStateException("the machine's parts are connected when it is made");
+            throw new IllegalStateException("the machine's parts are connected by its constructor");
         }
         var run = inbox.tick(schedule.rule, tick, now, out);
         schedule.reach(tick);

@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RefusalsTest {
-    @ParameterizedTest(name = "{0}: who waits is told {1}, a rule that nobody asked {2}")
+    @ParameterizedTest(name = "{0}: with a waiting caller {1}, without one {2}")
     @CsvSource({
         "KON-2500, refused, refused",
         "KON-2409, refused, refused",

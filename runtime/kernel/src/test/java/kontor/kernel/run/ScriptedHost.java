@@ -112,7 +112,7 @@ final class ScriptedHost implements RunHost {
         } catch (AttemptEnded e) {
             return List.copyOf(lines);
         }
-        throw new AssertionError("a try neither ended nor was suspended");
+        throw new AssertionError("an attempt neither ended nor was suspended");
     }
 
     End end() {

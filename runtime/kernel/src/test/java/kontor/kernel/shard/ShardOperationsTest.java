@@ -90,7 +90,7 @@ class ShardOperationsTest {
         var run = greeting();
 
         harness.operate(run, Operation.RETRY);
-        refused("only a failed, refused or retrying run can be retried");
+        refused("only a failed, refused, retrying or blocked run can be retried");
         harness.operate(run, Operation.WAKE);
         refused("only a sleeping or retrying run, or one that waits with a timeout, can be woken");
     }
