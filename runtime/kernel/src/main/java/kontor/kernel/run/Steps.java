@@ -203,7 +203,7 @@ final class Steps {
         return outcome;
     }
 
-    /** A send: it leaves with the next record. The run is durable, so the send is: a replay makes the same one. */
+    /** A send, which leaves with the next record. It needs no record of its own: a replay makes the same send. */
     JsonNode send(String kind, String target, JsonNode request, IntFunction<JsonNode> action) {
         var before = journal.begin(kind, target, request);
         if (before != null && before.outcome() instanceof Done(var value)) {
@@ -226,7 +226,7 @@ final class Steps {
             journal.addOpen(host.clock(), 1);
             journal.flush();
         }
-        // Suspension would give up the turn of a rule in order, and start a timeout again.
+        // A suspension would release the turn of an inOrder() rule, and restart a rule's timeout.
         if (rule.options().inOrder() || rule.options().timeout() != null || host.repliesSoon(step)) {
             return personal().answered(target, host.reply(step));
         }

@@ -1,9 +1,10 @@
 package kontor.kernel.shard;
 
-import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.RunState;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A run's life as a table: for each input and state, the state that follows. A dash means that the input is ignored or, if it is a
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * have a further condition: {@code WAKE} needs a wait with a timeout, and {@code CANCEL} stops an executing run at its next step.
  */
 public final class RunLifecycle {
-    private static final @Nullable RunState[][] NEXT = parse("""
+    private static final Map<Input, Map<RunState, RunState>> NEXT = parse("""
             input     RUNNING    SLEEPING   WAITING    BLOCKED    RETRYING   COMPLETED  FAILED     REFUSED  CANCELLED
             SLEEP     SLEEPING   -          -          -          -          -          -          -        -
             WAIT      WAITING    -          -          -          -          -          -          -        -
@@ -75,25 +76,30 @@ public final class RunLifecycle {
 
     /** Whether an input applies to a run in this state. */
     public static boolean allows(RunState state, Input input) {
-        return NEXT[input.ordinal()][state.ordinal()] != null;
+        return row(input).containsKey(state);
     }
 
     /** Returns the state after an input; the same state if the input does not apply. */
     public static RunState next(RunState state, Input input) {
-        var next = NEXT[input.ordinal()][state.ordinal()];
-        return next == null ? state : next;
+        return row(input).getOrDefault(state, state);
     }
 
-    private static @Nullable RunState[][] parse(String table) {
-        var rows = table.lines().map(line -> Arrays.asList(line.split(" +"))).toList();
-        @Nullable RunState[][] next = new RunState[Input.values().length][RunState.values().length];
-        for (var row : rows.subList(1, rows.size())) {
-            for (var state : RunState.values()) {
-                var cell = row.get(rows.getFirst().indexOf(state.name()));
-                next[Input.valueOf(row.getFirst()).ordinal()][state.ordinal()] =
-                        cell.equals("-") ? null : RunState.valueOf(cell);
+    private static Map<RunState, RunState> row(Input input) {
+        return NEXT.getOrDefault(input, Map.of());
+    }
+
+    private static Map<Input, Map<RunState, RunState>> parse(String text) {
+        var lines = text.lines().map(line -> List.of(line.split(" +"))).toList();
+        var table = new EnumMap<Input, Map<RunState, RunState>>(Input.class);
+        for (var line : lines.subList(1, lines.size())) {
+            var row = new EnumMap<RunState, RunState>(RunState.class);
+            for (int i = 1; i < line.size(); i++) {
+                if (!line.get(i).equals("-")) {
+                    row.put(RunState.valueOf(lines.getFirst().get(i)), RunState.valueOf(line.get(i)));
+                }
             }
+            table.put(Input.valueOf(line.getFirst()), row);
         }
-        return next;
+        return table;
     }
 }
