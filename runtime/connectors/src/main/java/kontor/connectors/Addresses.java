@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Mail addresses as people write them, in the form in which a mail server takes them. */
+/** Parses mail addresses as people write them into the form that a mail server accepts. */
 final class Addresses {
     private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}\\p{Cc}]+");
-    // Copied from web pages and address books: byte order marks, and marks for the direction of writing.
+    // Invisible characters that get copied from web pages and address books: byte order marks and text direction marks.
     private static final Pattern INVISIBLE =
             Pattern.compile("[\\u200B\\u200E\\u200F\\u202A-\\u202E\\u2060\\u2066-\\u2069\\uFEFF]");
     // An unquoted name with a comma, as in: Lovelace, Ada <ada@example.com>
@@ -21,7 +21,7 @@ final class Addresses {
 
     private Addresses() {}
 
-    /** The one address in a text. */
+    /** Parses a text that must contain exactly one address. */
     static InternetAddress one(String text) throws AddressException {
         var all = all(text);
         if (all.size() > 1) {
@@ -30,7 +30,7 @@ final class Addresses {
         return all.getFirst();
     }
 
-    /** The addresses in a text, separated by commas. */
+    /** Parses comma-separated addresses. */
     static List<InternetAddress> all(String text) throws AddressException {
         var clean = Normalizer.normalize(
                 SPACES.matcher(INVISIBLE.matcher(text).replaceAll("")).replaceAll(" "), Normalizer.Form.NFC);
@@ -80,7 +80,7 @@ final class Addresses {
         }
     }
 
-    /** Whether only a server with SMTPUTF8 takes the address: its domain can be put in ASCII, the part before cannot. */
+    /** Whether the address requires SMTPUTF8: a domain can be converted to ASCII, but a local part cannot. */
     static boolean needsUtf8(InternetAddress address) {
         return !Domains.isAscii(address.getAddress());
     }

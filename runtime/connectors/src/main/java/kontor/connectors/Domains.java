@@ -4,15 +4,15 @@ import com.ibm.icu.text.IDNA;
 import java.util.Locale;
 
 /**
- * Names of hosts as they are asked of the domain name system. The JDK's {@code java.net.IDN} follows rules of 2003, by
- * which {@code straße.de} is {@code strasse.de}: another domain, with another owner.
+ * Converts host names to the form used in DNS. The JDK's {@code java.net.IDN} follows IDNA 2003, which maps {@code straße.de} to
+ * {@code strasse.de}: a different domain with a different owner.
  */
 public final class Domains {
     private static final int RULES = IDNA.NONTRANSITIONAL_TO_ASCII | IDNA.CHECK_BIDI | IDNA.CHECK_CONTEXTJ;
 
     private Domains() {}
 
-    // The rules take a tenth of a second to load, which few nodes need.
+    // Loaded lazily: the rules take a tenth of a second to load, and few nodes need them.
     private static final class Loaded {
         private static final IDNA IDNA_2008 = IDNA.getUTS46Instance(RULES);
     }
@@ -23,9 +23,9 @@ public final class Domains {
     }
 
     /**
-     * The domain in ASCII: {@code xn--mller-kva.example} for {@code müller.example}.
+     * Returns the domain in ASCII: {@code xn--mller-kva.example} for {@code müller.example}.
      *
-     * @throws IllegalArgumentException where it is no domain; the message says why
+     * @throws IllegalArgumentException if it is not a valid domain; the message says why
      */
     public static String toAscii(String domain) {
         if (isAscii(domain)) {

@@ -14,8 +14,8 @@ import kontor.kernel.port.Connector;
 import kontor.sdk.KontorException;
 
 /**
- * Makes API keys. A key is {@code <id>.<secret>}; the secret has 256 bits of the machine's own randomness, because a
- * run's ids and chance can be computed by whoever knows the run. Only the hash is ever recorded.
+ * Generates API keys. A key is {@code <id>.<secret>}. The secret is 256 bits from the machine's secure random source, because
+ * anyone who knows a run can compute its ids and random numbers. Only the hash is ever recorded.
  */
 public final class KeysConnector implements Connector {
     /** The name by which rules call it. */
@@ -47,7 +47,7 @@ public final class KeysConnector implements Connector {
         return Json.of(new KeyMade(key, hash(key)));
     }
 
-    /** The hash under which a key is kept: SHA-256 of its UTF-8, hexadecimal. */
+    /** Returns the hash under which a key is stored: the SHA-256 of its UTF-8 bytes, in hexadecimal. */
     public static String hash(String key) {
         try {
             var digest = MessageDigest.getInstance("SHA-256");
@@ -57,7 +57,7 @@ public final class KeysConnector implements Connector {
         }
     }
 
-    /** There is no such operation (KON-4002). */
+    /** Returns the refusal of an unknown operation (KON-4002). */
     public static KontorException unknown(String connector, String operation, String known) {
         return new KontorException(
                 "KON-4002", "the connector '" + connector + "' has no operation '" + operation + "'; it has " + known);

@@ -15,8 +15,8 @@ import kontor.sdk.builtin.Email;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Mail through an SMTP server. A delivery that is handed over twice (a node died in between) has the same Message-ID
- * both times, by which servers and readers recognise the duplicate.
+ * Sends mail through an SMTP server. If a crash causes a delivery to be sent twice, both copies have the same Message-ID, by
+ * which servers and mail clients recognise the duplicate.
  */
 public final class MailConnector implements Connector {
     /** The name by which rules call it: the channel of its deliveries. */
@@ -28,17 +28,17 @@ public final class MailConnector implements Connector {
     private final @Nullable MailServer server;
 
     /**
-     * Mail. Refused with KON-4003 when the sender is no address, or there is a user without a password: otherwise every
-     * mail would be refused for it later.
+     * Creates the connector. Fails with KON-4003 if the sender is not a valid address or a user has no password, since every mail
+     * would be refused later.
      *
-     * @param templates what mails are made from
-     * @param settings the server, null when none is configured: then mails are held
+     * @param templates the mail templates
+     * @param settings the server; null if none is configured, in which case mails are held
      */
     public MailConnector(Templates templates, @Nullable MailSettings settings) {
         this((Renderer) templates, settings);
     }
 
-    /** The same with templates that a deployment replaces. */
+    /** Creates the connector with templates that a deployment can replace. */
     public MailConnector(Renderer templates, @Nullable MailSettings settings) {
         this.templates = templates;
         this.server = settings == null ? null : new MailServer(settings);
@@ -55,9 +55,9 @@ public final class MailConnector implements Connector {
     }
 
     /**
-     * {@code compose}: an {@link Email.Mail} to a {@link Composed}; {@code deliver}: a {@link Delivery} to a
-     * {@link Handed}. Refused with KON-4001 (neither template nor text), KON-4002 (another operation), KON-4012 (the
-     * address to unsubscribe at), KON-4101 to 4104 (the template).
+     * {@code compose}: an {@link Email.Mail} to a {@link Composed}; {@code deliver}: a {@link Delivery} to a {@link Handed}.
+     * Refused with KON-4001 (neither template nor text), KON-4002 (another operation), KON-4012 (the unsubscribe URL), KON-4101
+     * to 4104 (the template).
      */
     @Override
     public JsonNode call(String operation, JsonNode request, String idempotencyKey) throws InterruptedException {
@@ -95,7 +95,7 @@ public final class MailConnector implements Connector {
         return new Composed(mail.subject(), mail.body(), null, state);
     }
 
-    // Goes into a header as it is, so nothing may stand in it that ends the header, or the address in it.
+    // The URL is put into a header verbatim, so it must not contain anything that ends the header or the URL.
     private static void checkUnsubscribe(@Nullable String url) {
         if (url != null && !ONE_CLICK.matcher(url).matches()) {
             throw new KontorException(

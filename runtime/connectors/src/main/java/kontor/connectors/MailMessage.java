@@ -29,7 +29,7 @@ final class MailMessage extends MimeMessage {
         var message = new MailMessage(session, messageId(delivery.id(), sender));
         message.setFrom(sender);
         message.setRecipients(Message.RecipientType.TO, recipients.toArray(InternetAddress[]::new));
-        // A line break would end the header, and what follows would be headers of somebody else's choice.
+        // A line break would end the header, and allow other headers to be injected.
         message.setSubject(delivery.subject() == null ? "" : delivery.subject().replaceAll("\\s+", " "), UTF_8);
         if (delivery.unsubscribe() != null) {
             message.setHeader("List-Unsubscribe", "<" + delivery.unsubscribe() + ">");

@@ -19,9 +19,9 @@ import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSenderFailedException;
 
-/** The SMTP server that takes the mail: one connection a mail, so many at once as the settings say. */
+/** The client of the SMTP server: one connection per mail, up to the configured number at a time. */
 final class MailServer {
-    // Sign in first, wrong password, mechanism too weak, encryption required: for whoever runs the node to mend.
+    // Authentication required, wrong password, mechanism too weak, encryption required: the operator must fix these.
     private static final Set<Integer> SETTINGS_ARE_WRONG = Set.of(530, 534, 535, 538);
 
     private final MailSettings settings;
@@ -31,7 +31,7 @@ final class MailServer {
     private final Session utf8;
     private final Outage outage;
 
-    /** Refused (KON-4003) where the sender is no address, or a user has no password. */
+    /** Fails with KON-4003 if the sender is not a valid address, or a user has no password. */
     MailServer(MailSettings settings) {
         this.settings = settings;
         this.sender = sender(settings);
@@ -41,7 +41,7 @@ final class MailServer {
         this.outage = new Outage("the mail server " + settings.host() + ":" + settings.port(), InstantSource.system());
     }
 
-    /** Hands over a mail: to all its recipients, or to none. */
+    /** Sends a mail to all of its recipients or to none. */
     Handed deliver(Delivery delivery) throws InterruptedException {
         List<InternetAddress> recipients;
         try {
@@ -53,7 +53,7 @@ final class MailServer {
         var asked = outage.now();
         connections.acquire();
         try {
-            // Thousands that wait for a server that is away learn it together, not one time-out after the other.
+            // Thousands of waiting mails learn of an outage together, instead of timing out one after another.
             var known = outage.foundSince(asked);
             return known == null ? tried(delivery, recipients) : Handed.later(known);
         } finally {

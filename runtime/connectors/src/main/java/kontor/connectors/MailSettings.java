@@ -4,16 +4,16 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The SMTP server that takes the mail.
+ * The settings of the SMTP server.
  *
  * @param host its name or address
  * @param port its port
  * @param security how the connection is protected
- * @param user who signs in, null without authentication
- * @param password from the environment or a file, never from a configuration that is shared
- * @param from the sender's address, as {@code Acme <hello@acme.example>}
- * @param timeout for connecting, and for each answer of the server
- * @param connections how many mails are handed over at once; further ones wait
+ * @param user the user name, null for no authentication
+ * @param password from the environment or a file, never from shared configuration
+ * @param from the sender's address, such as {@code Acme <hello@acme.example>}
+ * @param timeout for connecting, and for each reply of the server
+ * @param connections the maximum number of mails sent concurrently; further ones wait
  */
 public record MailSettings(
         String host,

@@ -4,7 +4,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Something that is made when it is first used: vendors' clients take long to load, and a node should start at once. */
+/** A lazily created value. Vendors' clients are slow to load, and a node should start at once. */
 public final class OnFirstUse<T> implements Supplier<T> {
     private @Nullable Supplier<T> maker;
     private volatile @Nullable T made;
@@ -13,7 +13,7 @@ public final class OnFirstUse<T> implements Supplier<T> {
         this.maker = maker;
     }
 
-    /** Made by this, once. */
+    /** Returns a supplier that calls {@code maker} once, on first use. */
     public static <T> Supplier<T> of(Supplier<T> maker) {
         return new OnFirstUse<>(maker);
     }

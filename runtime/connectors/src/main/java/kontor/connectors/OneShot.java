@@ -6,12 +6,12 @@ import okhttp3.RequestBody;
 import okio.BufferedSink;
 import org.jspecify.annotations.Nullable;
 
-/** A body that the client sends once, and not again by itself when a connection breaks: whether to is the run's decision. */
+/** A request body that the client never resends after a broken connection: the run decides whether to retry. */
 public final class OneShot extends RequestBody {
     private final byte[] bytes;
     private final @Nullable MediaType type;
 
-    /** These bytes, of this type. */
+    /** Creates a body with these bytes and this media type. */
     public OneShot(byte[] bytes, @Nullable MediaType type) {
         this.bytes = bytes;
         this.type = type;

@@ -8,13 +8,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether a server that takes deliveries can be reached. The log tells when it is away, again each hour, and when it is
- * back, however many deliveries wait for it.
+ * Tracks whether a delivery server is reachable. An outage is logged when it begins, once an hour, and when it ends, however many
+ * deliveries are waiting.
  */
 final class Outage {
     private static final Logger LOG = LoggerFactory.getLogger(Outage.class);
     private static final Duration REMINDER = Duration.ofHours(1);
-    // After a shorter outage the next tries are due at once anyway, and a server that comes and goes is left alone.
+    // After a shorter outage the retries are due soon anyway, and a flapping server is left alone.
     private static final Duration WORTH_TELLING = Duration.ofMinutes(1);
 
     private final String server;
@@ -22,12 +22,12 @@ final class Outage {
     private @Nullable Away away;
 
     /**
-     * An outage that goes on.
+     * An ongoing outage.
      *
      * @param since when it began
-     * @param warned when the log told of it last
-     * @param tried when the last try began that failed
-     * @param reason why it failed
+     * @param warned when it was last logged
+     * @param tried when the last failed attempt began
+     * @param reason why that attempt failed
      */
     private record Away(Instant since, Instant warned, Instant tried, String reason) {}
 
@@ -40,7 +40,7 @@ final class Outage {
         return clock.instant();
     }
 
-    /** The server could not be reached, or lets nobody in, by a try that began then. */
+    /** Records that an attempt, begun at {@code tried}, could not reach the server or sign in. */
     synchronized void away(String reason, Instant tried) {
         var now = now();
         if (away != null && now.isBefore(away.warned.plus(REMINDER))) {
@@ -55,12 +55,12 @@ final class Outage {
                 reason);
     }
 
-    /** Why the server is away, where a try that began after this time found it so; else null. */
+    /** Returns the reason for the outage if an attempt that began after this time has failed, otherwise null. */
     synchronized @Nullable String foundSince(Instant time) {
         return away != null && away.tried.isAfter(time) ? away.reason : null;
     }
 
-    /** The server has answered. Returns whether it was away for so long that deliveries wait for their next try. */
+    /** Records that the server has answered. Returns whether the outage was so long that deliveries are waiting for a retry. */
     synchronized boolean back() {
         if (away == null) {
             return false;

@@ -2,7 +2,7 @@ package kontor.connectors;
 
 import java.util.Map;
 
-/** Makes mails from templates. */
+/** Renders mails from templates. */
 public interface Renderer {
     /** See {@link Templates#render}. */
     Templates.Rendered render(String template, Map<String, ?> data);

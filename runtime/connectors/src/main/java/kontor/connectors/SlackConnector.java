@@ -28,19 +28,19 @@ import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Slack, by {@code chat.postMessage} (https://docs.slack.dev/reference/methods/chat.postMessage). Slack takes no
- * idempotency key; each message carries its delivery's id as metadata, by which a duplicate is recognised. The text is
- * literal: {@code &}, {@code <} and {@code >} are escaped, so that a customer called {@code <!channel>} calls nobody.
+ * Posts to Slack with {@code chat.postMessage} (https://docs.slack.dev/reference/methods/chat.postMessage). Slack takes no
+ * idempotency key; each message carries its delivery's id as metadata, by which a duplicate is recognised. The text is literal:
+ * {@code &}, {@code <} and {@code >} are escaped, so that a customer called {@code <!channel>} notifies no one.
  */
 public final class SlackConnector implements Connector {
     /** The name by which rules call it: the channel of its deliveries. */
     public static final String NAME = "slack";
 
     private static final int TOO_MANY_REQUESTS = 429;
-    // A wrong or expired token is for whoever runs the node to mend, not the message's fault.
+    // The operator must fix a wrong or expired token; the message is not at fault.
     private static final Set<String> TOKEN_IS_WRONG =
             Set.of("invalid_auth", "not_authed", "account_inactive", "token_expired", "token_revoked");
-    // Errors that Slack itself says may pass.
+    // Errors that Slack documents as transient.
     private static final Set<String> PASSING = Set.of(
             "fatal_error",
             "internal_error",
@@ -53,7 +53,7 @@ public final class SlackConnector implements Connector {
     private final Outage outage = new Outage("Slack", InstantSource.system());
     private final @Nullable MethodsClient slack;
 
-    /** Slack with these settings, null when none are configured: then messages are held. */
+    /** Creates the connector. With null settings, messages are held. */
     public SlackConnector(@Nullable SlackSettings settings) {
         this.slack = settings == null ? null : client(settings);
     }
@@ -74,7 +74,7 @@ public final class SlackConnector implements Connector {
                 .methods(settings.token());
     }
 
-    // Slack's client takes no headers, but the HTTP client below it does; it calls on the connector's own thread.
+    // Slack's client accepts no headers, but the HTTP client beneath it does, and runs on the connector's own thread.
     private static Response traced(Interceptor.Chain chain) throws IOException {
         var request = chain.request().newBuilder();
         Tracing.headers().forEach(request::header);
@@ -166,7 +166,7 @@ public final class SlackConnector implements Connector {
             return Handed.laterAfter(
                     detail + ", too many requests", seconds(e.getResponse().header("Retry-After")));
         }
-        // Whatever answers with a page instead of Slack's JSON is not Slack, or not itself.
+        // A page instead of Slack's JSON comes from something other than Slack, or from a Slack in trouble.
         return Handed.later(detail);
     }
 

@@ -13,15 +13,14 @@ import org.eclipse.angus.mail.smtp.SMTPTransport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection for one mail. It differs from the library's where that one would take an accepted mail for one that was
- * not, and so let it be sent twice, or lose the words of a refusal.
+ * A connection for one mail. It overrides the library where that would report an accepted mail as failed, causing it to be sent
+ * twice, or would lose the text of a refusal.
  */
 final class SmtpConnection extends SMTPTransport {
-    /** The sockets of these connections: the property {@code mail.smtp.socketFactory}. */
+    /** The socket factory for the property {@code mail.smtp.socketFactory}. */
     static final SocketFactory SOCKETS = new Sockets();
 
-    // So long may a server look at a mail before it accepts it (RFC 5321, 4.5.3.2.6): who gives up earlier sends it
-    // twice.
+    // How long a server may take to accept a mail (RFC 5321, 4.5.3.2.6). A client that times out earlier sends it twice.
     private static final Duration ACCEPTANCE = Duration.ofMinutes(10);
     private static final Duration FAREWELL = Duration.ofSeconds(1);
     private static final ScopedValue<SmtpConnection> CONNECTING = ScopedValue.newInstance();
@@ -51,8 +50,8 @@ final class SmtpConnection extends SMTPTransport {
         }
     }
 
-    // The connection is closed after each mail. A server that has hung up after its refusal would fail this, and hide
-    // it.
+    // RSET is skipped: the connection is closed after each mail, and if the server hangs up after a refusal, a failed RSET would
+    // hide that refusal.
     @Override
     public synchronized void issueCommand(String command, int expected) throws MessagingException {
         if (!command.equals("RSET")) {
@@ -69,11 +68,11 @@ final class SmtpConnection extends SMTPTransport {
                 super.close();
             }
         } catch (IOException | MessagingException _) {
-            // What became of the mail is known by now; the farewell changes nothing.
+            // The mail's outcome is already known; a failure to close changes nothing.
         }
     }
 
-    /** Lets a connection know its socket, whose timeout it changes. */
+    /** Gives a connection access to its socket, so that it can change the timeout. */
     private static final class Sockets extends SocketFactory {
         @Override
         public Socket createSocket() {

@@ -20,8 +20,8 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the files of templates: in the folder, then on the class paths. A plain file has two parts, its first line and
- * the rest, which are two templates for the engine.
+ * Finds template files: first in the folder, then on the class paths. A plain-text file has two parts, its first line and the
+ * rest, which the engine treats as two templates.
  */
 final class TemplateFiles implements Loader<TemplateFiles.Source> {
     private static final String PREFIX = "templates/";
@@ -41,11 +41,11 @@ final class TemplateFiles implements Loader<TemplateFiles.Source> {
     }
 
     /**
-     * Where a part comes from. It is the key of the engine's cache, so that a file that was edited is read again.
+     * The origin of a part. It is the key of the engine's cache, so an edited file is read again.
      *
      * @param part the part's name
-     * @param place where its file was found, null when nowhere
-     * @param stamp when the file was written last, 0 on a class path
+     * @param place the location of its file, null if not found
+     * @param stamp the file's modification time, 0 on a class path
      */
     record Source(String part, @Nullable URI place, long stamp) {}
 
@@ -57,7 +57,7 @@ final class TemplateFiles implements Loader<TemplateFiles.Source> {
         return file + BODY;
     }
 
-    /** Refuses (KON-4101) a template without its plain file. */
+    /** Refuses (KON-4101) a template that has no plain-text file. */
     void require(String template, String file) {
         if (!resourceExists(file)) {
             throw new KontorException(
@@ -138,7 +138,7 @@ final class TemplateFiles implements Loader<TemplateFiles.Source> {
                         : text.substring(first.length()));
     }
 
-    /** The text of UTF-8; refused (KON-4103) where it is something else. */
+    /** Decodes UTF-8; refuses (KON-4103) any other encoding. */
     static String utf8(byte[] bytes, String name) {
         try {
             return StandardCharsets.UTF_8

@@ -22,8 +22,8 @@ import kontor.kernel.text.TimeText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What templates need to show JSON to people: {@code day}, {@code time} and {@code money}, all times in UTC; and
- * {@code default}, for what may be null.
+ * The filters that format JSON values for people: {@code day} and {@code time} (both in UTC), {@code money}, and {@code default}
+ * for values that may be null.
  */
 final class TemplateFilters extends AbstractExtension {
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMMM uuuu", Locale.ENGLISH);
@@ -58,7 +58,7 @@ final class TemplateFilters extends AbstractExtension {
         return format.format(new BigDecimal(text).setScale(2, RoundingMode.HALF_UP));
     }
 
-    /** A filter that shows a value; nothing stays nothing. */
+    /** A filter that formats a value; null stays null. */
     private record Shown(String expected, Function<String, String> form) implements Filter {
         @Override
         public @Nullable List<String> getArgumentNames() {
@@ -84,7 +84,7 @@ final class TemplateFilters extends AbstractExtension {
         }
     }
 
-    // Pebble's own takes a misspelt variable for an absent value, and so hides it.
+    // Pebble's own filter treats a misspelt variable as an absent value, which hides the mistake.
     private record Default() implements Filter {
         @Override
         public List<String> getArgumentNames() {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * They are looked for in the configured folder, then on the class paths of the businesses. The language is Pebble's; the
- * HTML part is escaped. Variables are strict: a misspelt one is an error. What a template sees is the mail's
+ * HTML part is escaped. Variables are strict: a misspelt one is an error. A template sees the mail's
  * {@code data} as JSON, and the filters {@code day}, {@code time} and {@code money}.
  */
 public final class Templates implements Renderer {
@@ -38,26 +38,26 @@ public final class Templates implements Renderer {
     private final PebbleEngine html;
 
     /**
-     * Templates of businesses.
+     * Creates the templates of some businesses.
      *
-     * @param businesses the class loaders of the businesses, the first that has a template wins
-     * @param folder a folder whose files come before all others, null when there is none
+     * @param businesses their class loaders; the first that has a template wins
+     * @param folder a folder whose files take precedence, or null
      */
     public Templates(List<ClassLoader> businesses, @Nullable Path folder) {
         this(businesses, folder, TemplateFiles::utf8);
     }
 
-    /** The same with a decoder for files in other encodings than UTF-8. */
+    /** Creates the templates with a decoder for encodings other than UTF-8. */
     public Templates(List<ClassLoader> businesses, @Nullable Path folder, Decoder decoder) {
         this.files = new TemplateFiles(businesses, folder, decoder);
         this.plain = engine(files, false);
         this.html = engine(files, true);
     }
 
-    /** Makes text of a file's bytes. */
+    /** Decodes a file's bytes. */
     @FunctionalInterface
     public interface Decoder {
-        /** The text in these bytes; {@code name} is what a refusal calls the file. */
+        /** Returns the text in these bytes; {@code name} identifies the file in error messages. */
         String text(byte[] bytes, String name) throws IOException;
     }
 
@@ -84,8 +84,8 @@ public final class Templates implements Renderer {
     }
 
     /**
-     * Renders a template. Refused with KON-4101 (no such template), KON-4102 (it uses what the data does not have),
-     * KON-4103 (it cannot be read), KON-4104 (it has no subject).
+     * Renders a template. Refused with KON-4101 (no such template), KON-4102 (it uses a value that the data lacks), KON-4103 (it
+     * cannot be read), KON-4104 (it has no subject).
      */
     @Override
     public Rendered render(String template, Map<String, ?> data) {

@@ -1,4 +1,8 @@
-/** The built-in business, and the connectors to the world outside: mail, Slack, keys. */
+/**
+ * The connectors through which rules reach the outside world: mail, Slack and API keys here, the others in subpackages. Begin
+ * with {@link KeysConnector}, the smallest implementation of {@link kontor.kernel.port.Connector};
+ * {@code docs/internals/connectors.md} explains how to add one.
+ */
 @NullMarked
 package kontor.connectors;
 

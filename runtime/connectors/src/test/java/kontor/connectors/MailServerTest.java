@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a mail server hears, and what becomes of a mail by its answers. */
+/** The commands that a mail server receives, and the outcome of a mail for each of its replies. */
 class MailServerTest {
     private static final String SENDER = "Acme <hello@acme.example>";
 

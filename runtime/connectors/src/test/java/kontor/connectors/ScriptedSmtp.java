@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 
-/** Real SMTP conversations that go as a test wants, for what GreenMail cannot do: refusals, extensions, a server that hangs up. */
+/** A scripted SMTP server, for cases that GreenMail cannot produce: refusals, extensions, a server that hangs up. */
 final class ScriptedSmtp implements AutoCloseable {
     /** An answer after which the server hangs up: {@code "250 fine" + HANG_UP}, or without a word. */
     static final String HANG_UP = "\0";
@@ -33,7 +33,7 @@ final class ScriptedSmtp implements AutoCloseable {
         Thread.ofVirtual().start(this::serve);
     }
 
-    /** What a server says that takes everything. */
+    /** Returns the reply of a server that accepts everything. */
     static String replyTo(String line) {
         return switch (line.split(" ")[0]) {
             case "DATA" -> "354 go on";

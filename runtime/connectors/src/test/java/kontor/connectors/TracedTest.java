@@ -42,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whoever is called over HTTP is told of the trace that the call belongs to. */
+/** Every HTTP call carries the headers of its trace. */
 class TracedTest {
     private static final TraceContext PLACE =
             new TraceContext("0af7651916cd43dd8448eb211c80319c", "b7ad6b7169203331", true, "congo=t61rcWkgMzE");
@@ -106,7 +106,7 @@ class TracedTest {
     @MethodSource("calls")
     void aCallTellsItsPlaceInTheTrace(Connector connector, String operation, JsonNode request) {
         SERVER.stubFor(any(anyUrl()).willReturn(aResponse().withStatus(400).withBody("{}")));
-        // What comes of it is not the question here.
+        // The outcome of the call is irrelevant here.
         var _ = catchThrowable(() ->
                 ScopedValue.where(Tracing.CURRENT, PLACE).call(() -> connector.call(operation, request, "step-1")));
         assertThat(SERVER.getAllServeEvents()).isNotEmpty().allSatisfy(event -> {

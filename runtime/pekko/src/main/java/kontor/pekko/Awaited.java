@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import kontor.kernel.message.Message;
 
 /**
- * Which types of messages some run of this node waits for, and the messages for whose waits the store has yet to be asked: one
- * question at a time for each type, about all messages that came meanwhile.
+ * The message types that runs of this node wait for, and the messages for which the store has not yet been searched for waits. At
+ * most one query per type is in flight; it covers all messages that were queued before it.
  */
 final class Awaited {
     private final Set<String> types = ConcurrentHashMap.newKeySet();
@@ -28,7 +28,7 @@ final class Awaited {
         return types.contains(type);
     }
 
-    /** Puts a message in the queue of its type; true when nobody is at that queue, so that the caller must be. */
+    /** Adds a message to the queue of its type. Returns true if the queue was idle, in which case the caller must drain it. */
     boolean queue(Message message) {
         var first = new boolean[1];
         queued.compute(message.type(), (_, before) -> {
@@ -40,7 +40,7 @@ final class Awaited {
         return first[0];
     }
 
-    /** Takes all messages of a type; none when there are none, and nobody is at that queue from then on. */
+    /** Removes and returns the queued messages of a type. An empty result makes the queue idle again. */
     List<Message> take(String type) {
         var taken = new ArrayList<Message>();
         queued.computeIfPresent(type, (_, list) -> {
@@ -50,12 +50,12 @@ final class Awaited {
         return taken;
     }
 
-    /** All waits are to be searched for; true when the caller is to see to it. */
+    /** Requests a search for all waits. Returns true if none was pending, in which case the caller must schedule it. */
     boolean wantSearch() {
         return searchWanted.compareAndSet(false, true);
     }
 
-    /** The search begins: what is wanted from now on needs another one. */
+    /** Marks the start of the search: a later request needs another one. */
     void searching() {
         searchWanted.set(false);
     }

@@ -6,17 +6,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a node finds the others, and how they talk.
+ * How a node finds the other nodes and communicates with them.
  *
- * @param host the name or address by which the others reach it; it must be written as in their seeds
- * @param port the port by which the others reach it, 0 for any free one
- * @param bind the address that it listens on
- * @param seeds the nodes that a new node asks to be let in, as {@code host:port}, in the same order on every node; only the
- *     first of them may form a new cluster
- * @param tls what connections are secured with, null for none
- * @param version the version of what runs here, in numbers with dots; shards move to the newest
- * @param store what tells this cluster's store from others; nodes with another one are not let in
- * @param patience how long the node tries to join
+ * @param host the name or address at which the others reach this node, spelled as in their seeds
+ * @param port the port at which the others reach this node, 0 for any free one
+ * @param bind the address to listen on
+ * @param seeds the nodes that a new node contacts to join, as {@code host:port}, in the same order on every node; only the first
+ *     may form a new cluster
+ * @param tls the TLS settings, null for plain connections
+ * @param version the version of this node, as dotted numbers; shards move to the newest version
+ * @param store the identity of the cluster's store; nodes with a different store cannot join
+ * @param patience the timeout for joining
  */
 public record ClusterSettings(
         String host,
@@ -28,12 +28,12 @@ public record ClusterSettings(
         String store,
         Duration patience) {
     /**
-     * Keys and certificates, both sides show theirs.
+     * Keys and certificates for mutual TLS.
      *
      * @param keyStore this node's key and certificate (PKCS#12 or JKS)
      * @param keyStorePassword the password of the key store and of the key
-     * @param trustStore the certificates of those who may connect
-     * @param trustStorePassword its password
+     * @param trustStore the certificates of the nodes that may connect
+     * @param trustStorePassword the password of the trust store
      */
     public record Tls(Path keyStore, String keyStorePassword, Path trustStore, String trustStorePassword) {
         @Override

@@ -51,7 +51,7 @@ final class DeadProcesses {
         var others = new ArrayList<Address>();
         cluster.state().getMembers().forEach(member -> others.add(member.address()));
         others.removeAll(List.of(cluster.selfAddress(), suspect.address()));
-        // By its member: the address may have a successor by now.
+        // Compares members, not addresses: a new node may have the same address by now.
         if (isDead(suspect.address(), others, DeadProcesses::probe)
                 && cluster.state().getUnreachable().contains(suspect)) {
             LOG.warn("{} is declared dead: nothing listens on its port", suspect.address());
@@ -59,7 +59,7 @@ final class DeadProcesses {
         }
     }
 
-    /** A firewall refuses, too. So only a node that can connect to a majority, itself included, decides. */
+    /** A firewall also refuses connections, so only a node that can connect to a majority, itself included, decides. */
     static <A> boolean isDead(A suspect, List<A> others, Function<A, Port> probe) {
         return probe.apply(suspect) == Port.CLOSED
                 && 2

@@ -22,9 +22,11 @@ import kontor.sdk.KontorException;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.jspecify.annotations.Nullable;
 
-/** Messages that were sent before: the same answer again, or a conflict. */
+/**
+ * Answers a message that is already in the store: with the original reply if the content is the same, otherwise with a conflict.
+ */
 final class Duplicates {
-    /** The pause after a shard did not answer. */
+    /** The pause after a shard has failed to answer. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private static final Duration WATCH = Duration.ofSeconds(10);
@@ -36,7 +38,7 @@ final class Duplicates {
         this.parts = parts;
     }
 
-    /** Lets submissions that share an identity go one after the other, so that the later one finds what the first did. */
+    /** Serializes submissions that share a message identity, so that the later one sees the result of the earlier one. */
     <T> CompletionStage<T> oneAtATime(List<Message> messages, Supplier<CompletionStage<T>> submit) {
         var done = new CompletableFuture<Void>();
         var mine = new java.util.ArrayList<String>();
@@ -56,12 +58,15 @@ final class Duplicates {
         });
     }
 
-    /** The answer that the first one got; with {@code wait}, once its runs have ended or the time is up. */
+    /**
+     * Returns the reply to the original message. With a positive {@code wait}, completes when its runs have ended or the time is
+     * up.
+     */
     CompletionStage<Admitted> again(Message message, Duration wait) {
         return again(message, System.nanoTime() + wait.toNanos());
     }
 
-    // A shard calls a message a duplicate only after the first one is durable.
+    // A shard reports a duplicate only after the original is durable.
     private CompletionStage<Admitted> again(Message message, long untilNanos) {
         return parts.store().message(message.source(), message.id()).thenCompose(found -> {
             var first = found.orElseThrow(() -> new KontorException(
@@ -77,7 +82,7 @@ final class Duplicates {
 
     private CompletionStage<Boolean> watch(Message message, String run, Duration wait) {
         int shard = Ids.shard(message.subject(), parts.settings().shards());
-        // In parts, because a node that dies does not answer.
+        // Waits in slices, because a node that dies does not answer.
         var part = wait.compareTo(WATCH) < 0 ? wait : WATCH;
         return AskPattern.<Routed, Object>ask(
                         parts.region(),
@@ -90,7 +95,10 @@ final class Duplicates {
                         : later(PAUSE, () -> CompletableFuture.completedStage(false)));
     }
 
-    /** Messages whose front is gone, when all of them are accepted; else the failure. */
+    /**
+     * For messages whose shard has not confirmed them: returns their results if the store has all of them, otherwise fails with
+     * {@code failure}.
+     */
     CompletionStage<List<Result>> accepted(List<Message> messages, KontorException failure) {
         return LocalGateway.each(messages, message -> parts.store().message(message.source(), message.id()))
                 .thenApply(found -> found.stream()
@@ -98,7 +106,10 @@ final class Duplicates {
                         .toList());
     }
 
-    /** The result of a message that this node has handed over again: what the shard calls a duplicate is the node's own earlier try. */
+    /**
+     * Corrects the result of a message that this node has resubmitted: a duplicate is the node's own earlier attempt, so it
+     * counts as accepted.
+     */
     CompletionStage<Result> ownTry(Result result, Duration wait) {
         return result instanceof Result.Duplicate(var message)
                 ? again(message, wait)
@@ -134,12 +145,12 @@ final class Duplicates {
         return new Admitted(message.id(), message.type(), true, done, runs, answer, place);
     }
 
-    // As the first one was answered.
+    // The same outcome that the original request received.
     private static @Nullable Outcome answer(RunBrief run) {
         return switch (run.state()) {
             case COMPLETED -> run.result() == null ? null : new Outcome.Done(run.result());
             case FAILED, REFUSED -> run.error();
-            // One that had failed was dismissed.
+            // A cancelled run with an error is a failed run that was dismissed.
             case CANCELLED -> run.error() == null ? Outcome.CANCELLED : run.error();
             case RUNNING, SLEEPING, WAITING, BLOCKED, RETRYING -> null;
         };

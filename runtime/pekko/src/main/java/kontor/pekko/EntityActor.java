@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, EntityState> {
     private static final Logger LOG = LoggerFactory.getLogger(EntityActor.class);
 
-    /** How long an entity stays in memory that was asked for one step only, as most are when a file is imported. */
+    /** The idle timeout of an entity that has received only one step, as most have during an import. */
     private static final Duration ONCE = Duration.ofSeconds(5);
 
     private final ActorContext<Routed> context;
@@ -50,7 +50,7 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
     private final String id;
     private final EntityWrites writes;
 
-    /** The store's count of erasures before it was loaded; -1 where it has no personal data. */
+    /** The store's erasure count before this entity was loaded; -1 if the noun has no personal data. */
     private final long erasures;
 
     private Hosted current;
@@ -58,10 +58,10 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
     private boolean passivating;
     private boolean stopping;
 
-    /** A result for the machine that asked for it, which a restart may have replaced. */
+    /** An asynchronous result, addressed to the machine that requested it. A restart may have replaced that machine. */
     private record Result(Hosted to, EntityInput input) implements Routed.Inner {}
 
-    /** A write that was decided when the one before it got its place. */
+    /** Triggers a write that was decided when the previous one took its place in the log. */
     private record Continue() implements Routed.Inner {}
 
     private EntityActor(
@@ -146,7 +146,7 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
             }
             case Result(var to, var input) -> to.handle(input);
             case Routed.ForFront _, Routed.Inner _ -> {
-                // Only the effect below is left to do.
+                // Only the effect below remains to be applied.
             }
         }
         return current.effect();
@@ -166,23 +166,23 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
 
     private void recovered(EntityState state) {
         current = new Hosted(state);
-        // The shard says it once, and the machine that heard it is gone.
+        // The shard sends Stop only once, and the machine that received it has been replaced.
         if (stopping) {
             context.getSelf().tell(new Routed.Stop());
         }
     }
 
-    /** Whether its front has ended, another release was deployed, or it may remember a person who is forgotten. */
+    /** Whether the shard's incarnation has ended, another release was deployed, or the state may include a forgotten person. */
     private boolean isOutdated() {
         return front.incarnation().isOver()
                 || !parts.models().isCurrent(writes.model())
                 || (erasures >= 0 && erasures != parts.store().erasures());
     }
 
-    // The next actor begins from the store, with the next front and model.
+    // The next actor starts from the store, with the current incarnation and model.
     private void handOver(Routed.ForEntity asked) {
         passivate();
-        // It waits at the shard until this actor has stopped.
+        // The shard buffers the message until this actor has stopped.
         if (asked instanceof Routed.InsideStep step) {
             front.entities().tell(step);
         } else if (!(asked instanceof Routed.Idle)) {
@@ -213,7 +213,10 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
         }
     }
 
-    /** A write is durable: announces the caused messages that no rule listens to. The shard announces the others with their runs. */
+    /**
+     * Announces the messages caused by a durable write if no rule listens to them. The shard announces the others with their
+     * runs.
+     */
     static void announce(Parts parts, Stored stored) {
         parts.status().meters().written(stored.noun());
         for (var one : stored.caused()) {
@@ -224,7 +227,7 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
         }
     }
 
-    /** The machine of one recovery, and its way to the world. */
+    /** The machine of one recovery, and the host that carries out its decisions. */
     private final class Hosted implements EntityMachine.Host {
         final EntityMachine machine;
         private @Nullable Stored write;

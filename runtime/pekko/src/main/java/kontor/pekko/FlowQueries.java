@@ -39,7 +39,7 @@ final class FlowQueries {
                 : CompletableFuture.completedStage(NOWHERE);
     }
 
-    // Queues outlast the options that made them.
+    // A queue can outlive the rule options that created it.
     private boolean isInUse() {
         return parts.model().rules().stream().anyMatch(rule -> rule.flow().hasGates())
                 || parts.status().queued() > 0;

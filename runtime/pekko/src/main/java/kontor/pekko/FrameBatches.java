@@ -8,10 +8,10 @@ import kontor.kernel.message.Message;
 import kontor.kernel.port.WriteSizes;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
 
-/** Cuts what goes to another shard into portions that fit a frame of the network, in order. */
+/** Splits traffic for another shard into batches that each fit a network frame, preserving the order. */
 final class FrameBatches {
 
-    /** Room for what the estimate leaves out, such as the cause of a message. */
+    /** An allowance for the parts that the size estimate omits, such as a message's cause. */
     private static final long AROUND = 1_000;
 
     private FrameBatches() {}

@@ -19,17 +19,17 @@ import org.apache.pekko.actor.Cancellable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bodies that one incarnation of a front has at work, each on a virtual thread. Forgetting a run abandons its thread:
- * nothing refers to it any more, so it is collected where it is parked.
+ * Executes the rule bodies of one shard incarnation, each on a virtual thread. Forgetting a run abandons its thread: the parked
+ * thread becomes unreachable and is garbage-collected.
  */
 final class FrontRuns {
-    /** Sharding stops a front by force seven seconds after it was asked to stop. */
+    /** Sharding forcibly stops a shard actor seven seconds after asking it to stop. */
     private static final Duration HANDOVER = Duration.ofSeconds(6);
 
     private final Parts parts;
     private final LocalFronts.Front front;
     private final Map<String, AtWork> atWork = new ConcurrentHashMap<>();
-    // The connector's call that a run has under way; it may outlast the attempt that made it.
+    // Each run's connector call in flight. A call may outlast the attempt that made it.
     private final Map<String, CompletableFuture<Void>> calls = new ConcurrentHashMap<>();
     // The rows of a page begin together, and share one read of their parent.
     private final Map<String, CompletableFuture<Optional<ActiveRun>>> parents = new ConcurrentHashMap<>();
@@ -41,14 +41,14 @@ final class FrontRuns {
         this.front = front;
     }
 
-    /** One body at work. */
+    /** One executing rule body. */
     static final class AtWork {
         final String run;
         final long token;
         final Map<Integer, CompletableFuture<Outcome>> replies = new HashMap<>();
         volatile boolean cancelled;
         volatile boolean over;
-        /** Whether its permit must outlast its call. */
+        /** Whether the run holds a concurrency permit, which must not be returned before its call has ended. */
         volatile boolean limited;
 
         volatile @Nullable Cancellable timeout;
@@ -92,7 +92,7 @@ final class FrontRuns {
     }
 
     private void execute(Ticket ticket, AtWork one) {
-        // An attempt that timed out may still be in its call: the same call is not made beside it.
+        // An attempt that timed out may still be in its call, and the same call must not run twice concurrently.
         var earlier = calls.get(one.run);
         if (earlier != null) {
             earlier.join();
@@ -108,7 +108,7 @@ final class FrontRuns {
         host.execute();
     }
 
-    /** Notes a call of a connector; the caller completes the result when the call has ended. */
+    /** Registers a connector call. The caller completes the returned future when the call has ended. */
     CompletableFuture<Void> calling(String run) {
         var call = new CompletableFuture<Void>();
         calls.put(run, call);
@@ -116,13 +116,16 @@ final class FrontRuns {
         return call;
     }
 
-    /** Completes when an attempt that is over may return its permit: a partner still counts the call under way. */
+    /** Completes when a finished attempt may return its permit: the partner still counts a call in flight. */
     CompletableFuture<Void> callEnded(AtWork one) {
         var call = one.limited ? calls.get(one.run) : null;
         return call == null ? CompletableFuture.completedFuture(null) : call;
     }
 
-    /** After {@link #close}: the shard's next front repeats the calls under way, and must not make them beside these. */
+    /**
+     * Completes, after {@link #close}, when the limited calls have ended. The next shard actor repeats them, and must not overlap
+     * with them.
+     */
     CompletableFuture<Void> limitedCallsEnded() {
         return limitedCalls.completeOnTimeout(null, HANDOVER.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -155,7 +158,7 @@ final class FrontRuns {
         }
     }
 
-    /** Forgets a run that has ended, is suspended, or is not this front's any more. */
+    /** Forgets a run that has ended, is suspended, or no longer belongs to this incarnation. */
     void forget(String run, long token) {
         var one = atWork.get(run);
         if (one != null && one.token == token && atWork.remove(run, one)) {
@@ -168,7 +171,7 @@ final class FrontRuns {
         }
     }
 
-    /** Forgets all: the front is going away. */
+    /** Forgets all runs, because the shard actor is stopping. */
     void close() {
         open = false;
         var ending = List.copyOf(atWork.values());

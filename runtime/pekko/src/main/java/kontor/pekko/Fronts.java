@@ -22,17 +22,14 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Asks the fronts, wherever they are. One that moves, or whose node dies, may not answer: messages are handed to whoever has the
- * shard next, because their ids are the same.
- */
+/** Sends requests to the shard actors, on whichever node they are. A shard that moves, or whose node dies, may never answer. */
 final class Fronts {
-    /** How long a front may take, on top of what the caller waits for runs. */
+    /** How long a shard may take to answer, in addition to the time that the caller waits for runs. */
     static final Duration PATIENCE = Duration.ofSeconds(20);
-    /** How long one try takes where there are several. */
+    /** The timeout of one attempt in a cluster, where attempts are retried. */
     private static final Duration CLUSTERED = Duration.ofSeconds(3);
 
-    /** How often a shard that is on its way is asked whether it has arrived. */
+    /** The interval at which a moving shard is pinged until it is up. */
     private static final Duration PROBE = Duration.ofMillis(500);
 
     private static final int PROBES = 6;
@@ -41,13 +38,13 @@ final class Fronts {
     private final Parts parts;
     private final Duplicates duplicates;
 
-    /** For each try that has no answer yet, what starts the next one. */
+    /** For each unanswered attempt, the trigger that starts its retry. */
     private final Set<CompletableFuture<Void>> doubts = ConcurrentHashMap.newKeySet();
 
-    /** The shards that are being asked whether they are up; all tries for a shard share that. */
+    /** The shards that are being pinged until they are up. All retries for a shard share one probe. */
     private final Map<Integer, CompletableFuture<Void>> arrivals = new ConcurrentHashMap<>();
 
-    /** Messages for a shard, whose sender waits for their runs until a time of {@link System#nanoTime}. */
+    /** Messages for one shard. Their sender waits for the runs until {@code until}, a value of {@link System#nanoTime}. */
     private record Submission(
             int shard, List<Message> messages, @Nullable Instant stamp, long until) {
         Duration waitLeft() {
@@ -63,12 +60,12 @@ final class Fronts {
         this.parts = parts;
         this.duplicates = duplicates;
         if (parts.settings().clustered()) {
-            // Which node each try went to is not known here.
+            // We do not know which node each attempt went to, so all are retried. That is safe: the ids are the same.
             membership.onRemoved(() -> List.copyOf(doubts).forEach(doubt -> doubt.complete(null)));
         }
     }
 
-    /** Hands messages of a shard to its front; fails with KON-1507 where nobody can say what became of them. */
+    /** Submits messages to their shard. Fails with KON-1507 if their outcome is unknown. */
     CompletionStage<List<Result>> submit(int shard, List<Message> messages, @Nullable Instant stamp, Duration wait) {
         var submission = new Submission(shard, messages, stamp, System.nanoTime() + wait.toNanos());
         return (parts.settings().clustered() ? insist(submission) : tryOnce(submission, PATIENCE))
@@ -77,7 +74,10 @@ final class Fronts {
                         : CompletableFuture.failedStage(failure));
     }
 
-    /** The same for a message whose id was made just now. A single node tries once, so it needs no actor for the answer, and no memory of the id. */
+    /**
+     * Submits a message whose id was just generated. A single node makes only one attempt, so it needs neither an actor for the
+     * reply nor a record of the id.
+     */
     CompletionStage<List<Result>> submitFresh(int shard, Message message, Duration wait) {
         var local = parts.fronts().of(shard);
         if (parts.settings().clustered() || !local.isDone()) {
@@ -101,7 +101,7 @@ final class Fronts {
 
     private CompletionStage<List<Result>> tryOnce(Submission submission, Duration patience) {
         var wait = submission.waitLeft();
-        // The parts of a batch all take the same way, so that they stay in order.
+        // All parts of a batch take the same route, so that they stay in order.
         var local = parts.fronts().of(submission.shard());
         var way =
                 submission.stamp() == null && local.isDone() ? local.resultNow().actor() : parts.region();
@@ -120,7 +120,7 @@ final class Fronts {
                 : CompletableFuture.completedStage(((Effect.Submitted) answer).results());
     }
 
-    // A try in doubt stays open beside the next: its front may be well, and alone knows an answer's secrets.
+    // An attempt stays open while it is retried: its shard may be healthy, and only that shard knows the secrets in an answer.
     private CompletionStage<List<Result>> insist(Submission submission) {
         var doubt = new CompletableFuture<Void>();
         doubts.add(doubt);
@@ -137,7 +137,7 @@ final class Fronts {
                 .whenComplete((_, _) -> doubts.remove(doubt));
     }
 
-    // Only when the next owner is up do the tables show all that the last one has accepted.
+    // The tables are guaranteed to show everything that the previous owner accepted only when the next owner is up.
     private CompletionStage<List<Result>> whenUp(Submission submission) {
         if (submission.isOverdue()) {
             return CompletableFuture.failedStage(new Lost());
@@ -152,7 +152,7 @@ final class Fronts {
                 .thenCompose(results -> results);
     }
 
-    // Probes overlap: one that went to a dead node is never answered, and a slow answer counts, too.
+    // Pings overlap: one that went to a dead node is never answered, and a slow answer counts too.
     private void probe(int shard, CompletableFuture<Void> up, int left) {
         if (left == 0) {
             arrivals.remove(shard, up);
@@ -197,7 +197,7 @@ final class Fronts {
         return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 
-    /** The front that was asked is gone. */
+    /** The shard stopped or did not answer, so the outcome of the request is unknown. */
     private static final class Lost extends KontorException {
         private static final long serialVersionUID = 1L;
 
@@ -209,7 +209,7 @@ final class Fronts {
         }
     }
 
-    /** Asks once; fails with KON-1507 where the front is gone or does not answer. */
+    /** Sends one request. Fails with KON-1507 if the shard stops or does not answer in time. */
     <T> CompletionStage<T> ask(Function<ActorRef<Object>, Routed> message, Duration limit) {
         return ask(parts.region(), message, limit);
     }

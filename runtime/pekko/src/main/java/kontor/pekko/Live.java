@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells listeners about messages in the order of the log. On a node of its own, accepting rings a bell, and the messages are read
- * from the store. Where other nodes accept messages too, the store is asked again and again, with an {@link Overlap}. Nothing is
- * read while nobody listens.
+ * Delivers messages to listeners in log order. A single node reads the store whenever it has accepted a message. In a cluster
+ * other nodes accept messages too, so the store is polled with an {@link OverlappingCursor}. Nothing is read while there are no
+ * listeners.
  */
 final class Live {
     private static final Logger LOG = LoggerFactory.getLogger(Live.class);
@@ -45,7 +45,7 @@ final class Live {
         return () -> listeners.remove(listener);
     }
 
-    /** Something was accepted. */
+    /** Signals that a message was accepted. */
     void ring() {
         if (!polled && !listeners.isEmpty() && rings.getAndIncrement() == 0) {
             read();
@@ -64,16 +64,16 @@ final class Live {
                 position = message.position();
                 listeners.forEach(listener -> tell(listener, message));
             }
-            // Rung again meanwhile, or not at the end yet: read on. A page may have fewer than were asked for.
+            // Reads on after another signal or a non-empty page: even a short page need not be the last.
             if (!messages.isEmpty() || !rings.compareAndSet(seen, 0)) {
                 read();
             }
         });
     }
 
-    // --- where other nodes accept messages too
+    // --- polling, in a cluster
 
-    /** Asks the store from now on. */
+    /** Switches to polling the store. */
     void poll(Parts parts) {
         polled = true;
         Repeated.start(parts.system(), "reading the message log", EVERY, this::poll);

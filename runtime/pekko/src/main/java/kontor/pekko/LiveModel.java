@@ -8,8 +8,8 @@ import kontor.sdk.KontorException;
 import org.apache.pekko.actor.setup.Setup;
 
 /**
- * The model that a node runs, which a deployment replaces. While it is being replaced no model is current: runs stop at their next
- * step, entities leave memory, and both wait for {@link #ready}. Fronts go on accepting messages.
+ * The model that a node runs, which a deployment replaces. While it is being replaced no model is current: runs stop at their
+ * next step, entities leave memory, and both wait for {@link #ready}. Shards keep accepting messages.
  */
 public final class LiveModel extends Setup {
     private final Releases releases;
@@ -20,14 +20,14 @@ public final class LiveModel extends Setup {
 
     /** The releases in the node's store. */
     public interface Releases {
-        /** Loads a kept release; see {@link kontor.kernel.run.RunHost#release}. */
+        /** Loads a stored release; see {@link kontor.kernel.run.RunHost#release}. */
         Model load(String id, Model newest);
 
-        /** Completes when the node has the deployment that the store had at the call. */
+        /** Completes when the node has caught up with the deployment that was in the store at the time of the call. */
         CompletionStage<Void> catchUp();
     }
 
-    /** The releases of a node that keeps none. */
+    /** For a node that stores no releases. */
     private static final class None implements Releases {
         @Override
         public Model load(String id, Model newest) {
@@ -75,7 +75,7 @@ public final class LiveModel extends Setup {
         }
     }
 
-    /** Goes on with a model, unless another node is known to be further still. */
+    /** Resumes with a model, unless another node is known to have a later deployment. */
     public synchronized void resume(Model next) {
         pause();
         next.forward(subscribed);
@@ -91,7 +91,7 @@ public final class LiveModel extends Setup {
         model.forward(patterns);
     }
 
-    /** Another node has spoken in the names of a deployment: pauses until this node has it, too. */
+    /** Pauses until this node has a deployment that another node has already used in a message. */
     synchronized CompletionStage<Model> reach(long deployment) {
         if (deployment > Math.max(wanted, model.deployment().number())) {
             wanted = deployment;

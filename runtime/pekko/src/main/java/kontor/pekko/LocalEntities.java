@@ -7,7 +7,10 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** The way from a run to the entities of its own shard. It never leaves this node, and goes straight to an entity that is in memory. */
+/**
+ * Routes a run's steps to the entities of its own shard. A step never leaves the node, and goes directly to an entity that is in
+ * memory.
+ */
 final class LocalEntities {
     private final ActorRef<Routed> shard;
     private final Map<Key, ActorRef<Routed>> loaded = new HashMap<>();
@@ -17,7 +20,7 @@ final class LocalEntities {
     /** A run that waits for its answer. */
     record Caller(CompletableFuture<EntityAnswer> answer) {}
 
-    /** The shard's own actor starts entities, and keeps the messages of one that is leaving. */
+    /** Pekko's shard starts entities, and buffers the messages for one that is passivating. */
     LocalEntities(ActorRef<Routed> shard) {
         this.shard = shard;
     }

@@ -8,19 +8,19 @@ import kontor.kernel.shard.Incarnation;
 import kontor.kernel.shard.ShardCommand;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** The fronts that are up on this node. */
+/** The shard actors that are up on this node. */
 final class LocalFronts {
     private final Map<Integer, CompletableFuture<Front>> fronts = new ConcurrentHashMap<>();
     private final Map<Integer, CompletionStage<?>> lastWrites = new ConcurrentHashMap<>();
 
     /**
-     * A front that is up.
+     * A shard actor that is up.
      *
      * @param incarnation its log
-     * @param shard its shard
+     * @param shard the shard's number
      * @param epoch the epoch that it writes under
-     * @param actor its actor
-     * @param entities its shard's entities
+     * @param actor the actor
+     * @param entities the shard's entities
      */
     record Front(Incarnation incarnation, int shard, long epoch, ActorRef<Routed> actor, LocalEntities entities) {
         void tell(ShardCommand command) {
@@ -28,9 +28,9 @@ final class LocalFronts {
         }
     }
 
-    /** The shard's front, now or when it is up next. */
+    /** Completes with the shard's actor, immediately or when it is next up. */
     CompletableFuture<Front> of(int shard) {
-        // Unlike get, computeIfAbsent may lock although the front is there.
+        // Unlike get, computeIfAbsent may lock even if the entry exists.
         var known = fronts.get(shard);
         return known != null ? known : fronts.computeIfAbsent(shard, _ -> new CompletableFuture<>());
     }
@@ -39,13 +39,13 @@ final class LocalFronts {
         of(front.shard()).complete(front);
     }
 
-    /** A front has ended; its last write may still be under way. */
+    /** Removes a shard actor that has stopped. Its last write may still be in flight. */
     void down(int shard, CompletionStage<?> lastWrite) {
         lastWrites.put(shard, lastWrite.handle((_, _) -> true));
         fronts.remove(shard);
     }
 
-    /** Completes when no write of an earlier front can change the shard any more. */
+    /** Completes when no write of an earlier incarnation can change the shard any more. */
     CompletionStage<?> settled(int shard) {
         return lastWrites.getOrDefault(shard, CompletableFuture.completedStage(true));
     }

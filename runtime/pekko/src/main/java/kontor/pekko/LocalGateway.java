@@ -30,7 +30,7 @@ import kontor.kernel.shard.ShardMachine;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** The way in on this node: looks up what is known, and asks the fronts. */
+/** The {@link Gateway} of this node: reads from the store, and sends commands to the shards. */
 final class LocalGateway implements Gateway {
     private final Parts parts;
     private final Membership membership;
@@ -68,7 +68,7 @@ final class LocalGateway implements Gateway {
         return Ids.shard(subject, parts.settings().shards());
     }
 
-    // Those that the store knows are answered from it, the others go to their fronts, shard by shard.
+    // Messages that the store already has are answered from it. The others go to their shards.
     private CompletionStage<List<Admitted>> known(List<Message> messages, Duration wait) {
         return each(messages, message -> parts.store().message(message.source(), message.id()))
                 .thenCompose(found -> {
@@ -96,7 +96,7 @@ final class LocalGateway implements Gateway {
         var portions = new ArrayList<Portion>();
         byShard.forEach((shard, some) ->
                 FrameBatches.ofMessages(some).forEach(portion -> portions.add(new Portion(shard, portion))));
-        // A batch comes at one moment, whichever shard takes its part first.
+        // A whole batch gets one timestamp, whichever shard takes its part first.
         var stamp = messages.size() > 1 ? parts.stamps().stamp(parts.clock().instant()) : null;
         var asked = each(portions, portion -> fronts.submit(portion.shard(), portion.messages(), stamp, wait));
         return asked.thenCompose(answers -> {
@@ -110,7 +110,7 @@ final class LocalGateway implements Gateway {
         });
     }
 
-    /** Messages that go to a front together. */
+    /** Messages that go to a shard in one request. */
     private record Portion(int shard, List<Message> messages) {}
 
     private CompletionStage<Admitted> admitted(Result result, Duration wait) {
@@ -119,7 +119,7 @@ final class LocalGateway implements Gateway {
                 CompletableFuture.completedStage(new Admitted(
                         message.id(), message.type(), false, done, runs, answer, RunTraces.placeOf(message, parts)));
             case Result.Duplicate(var message) -> duplicates.again(message, wait);
-            // The hashes differ. Whether the contents do, the first message tells.
+            // The hashes differ. Only a comparison with the original shows whether the contents do.
             case Result.Conflict(var message) -> duplicates.again(message, wait);
             case Result.Full(var message) ->
                 CompletableFuture.failedStage(new KontorException(
@@ -128,7 +128,7 @@ final class LocalGateway implements Gateway {
         };
     }
 
-    /** Does something for each, and collects the results in order. */
+    /** Starts an action for each item, and collects the results in order. */
     static <A, B> CompletionStage<List<B>> each(List<A> items, Function<A, CompletionStage<B>> action) {
         if (items.size() == 1) {
             return action.apply(items.getFirst()).thenApply(List::of);

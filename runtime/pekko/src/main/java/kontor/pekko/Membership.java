@@ -26,7 +26,7 @@ import org.apache.pekko.cluster.typed.JoinSeedNodes;
 import org.apache.pekko.cluster.typed.Subscribe;
 import org.jspecify.annotations.Nullable;
 
-/** This node among the others: how it joins them, who they are, and which of them does what only one is to do. */
+/** This node's membership in the cluster: joining, the list of members, and leadership. */
 final class Membership {
     private static final int CONNECT_MILLIS = 1_000;
 
@@ -42,8 +42,8 @@ final class Membership {
     }
 
     /**
-     * Joins the cluster, or forms a new one where nobody answers and this node may; returns once it is a member. Refused with
-     * KON-1205 when that takes too long, KON-1206 when the cluster does not let it in.
+     * Joins the cluster, or forms a new one if no seed answers and this node is the first seed. Returns when the node is a
+     * member. Fails with KON-1205 on a timeout, and with KON-1206 if the cluster rejects the node.
      */
     void join() {
         var self = cluster.selfMember().address();
@@ -99,14 +99,14 @@ final class Membership {
                         "this node stopped while it was joining the cluster at " + seeds + ": " + why(reason));
     }
 
-    /** Why the node has left, in words. */
+    /** Describes why the node has left the cluster. */
     static String why(CoordinatedShutdown.Reason reason) {
         return reason instanceof CoordinatedShutdown.ClusterDowningReason$
                 ? "the other nodes took it for gone, or it found itself on the smaller side of a split"
                 : reason.getClass().getSimpleName().replace("Reason$", "");
     }
 
-    // What stands in the way of joining, seed by seed.
+    // Describes, seed by seed, what prevents joining.
     private static String tried(ClusterSettings settings, Address self) {
         var first = settings.seeds().getFirst();
         var found = settings.seeds().stream()
@@ -132,7 +132,7 @@ final class Membership {
         }
     }
 
-    /** Calls back whenever a node has left, or was taken for gone: what was asked of it stays unanswered. */
+    /** Runs the action whenever a node has left or is considered dead. Requests to that node will never be answered. */
     void onRemoved(Runnable action) {
         Behavior<ClusterEvent.MemberRemoved> departures = Behaviors.receiveMessage(_ -> {
             action.run();
@@ -142,12 +142,12 @@ final class Membership {
         cluster.subscriptions().tell(Subscribe.create(listener, ClusterEvent.MemberRemoved.class));
     }
 
-    /** Whether this node does what only one is to do. Two may think so while they do not see each other. */
+    /** Whether this node is the leader. During a partition, two nodes may both believe that they are. */
     boolean isLeader() {
         return cluster.selfMember().address().equals(cluster.state().getLeader());
     }
 
-    /** Why this node is none of the cluster's, null when it is. */
+    /** Returns why this node is not a working member of the cluster, or null if it is one. */
     @Nullable
     String trouble() {
         var status = cluster.selfMember().status();
@@ -160,11 +160,11 @@ final class Membership {
         for (var _ : state.getMembers()) {
             members++;
         }
-        // On the smaller side of a split, it will leave in a few seconds.
+        // A node on the smaller side of a split will leave in a few seconds.
         return others * 2 > members ? "this node does not reach " + others + " of " + members + " nodes" : null;
     }
 
-    /** How many shards each node has, as learned just now. */
+    /** Updates the number of shards on each node. */
     void learn(Map<Address, Integer> counts) {
         shards = Map.copyOf(counts);
     }

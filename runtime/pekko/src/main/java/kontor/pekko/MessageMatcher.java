@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /**
- * Brings together messages and the runs that wait for them. Waiting writes the wait, then reads the messages; accepting
- * writes the message, then reads the waits: so neither order misses. A match that comes twice counts once.
+ * Matches messages with the runs that wait for them. Waiting writes the wait and then reads the messages; accepting writes the
+ * message and then reads the waits, so no interleaving misses a match. A match that is reported twice counts once.
  */
 final class MessageMatcher {
     private static final Logger LOG = LoggerFactory.getLogger(MessageMatcher.class);
@@ -22,7 +22,7 @@ final class MessageMatcher {
 
     private MessageMatcher() {}
 
-    /** A message has been written: tells the runs that wait for it, which may be other nodes'. */
+    /** Notifies the runs that wait for a message that was just written. They may be on other nodes. */
     static void announce(Parts parts, Message message) {
         var known = parts.settings().clustered()
                 || parts.model().lineage().spellings(message.type()).stream().anyMatch(parts.awaited()::contains);
@@ -56,13 +56,13 @@ final class MessageMatcher {
         });
     }
 
-    // Stamps of two nodes differ as their clocks do. It is enough that the wait was there when the message came.
+    // The stamps of two nodes differ as their clocks do, so it is enough that the wait existed when the message arrived.
     private static boolean matches(Parts parts, Waiting wait, Message message) {
         var elsewhere = parts.settings().clustered() && !parts.status().isUp(wait.shard());
         return elsewhere ? Wanted.fits(wait, message) : Wanted.matches(wait, message);
     }
 
-    /** A wait has been written: looks for a message that came before it. */
+    /** Searches for a message that arrived before a wait was written. */
     static void search(Parts parts, Waiting wait) {
         parts.awaited().add(wait.type());
         var arrived = new WaitQueries(parts.model(), parts.store()).arrived(wait);
@@ -79,10 +79,10 @@ final class MessageMatcher {
     }
 
     /**
-     * A front is up. One that died alone may have written messages without telling of them, and the runs that wait for those may
-     * live on other shards: they are all looked for again. In a cluster any front may have died elsewhere.
+     * Searches all waits again after a shard has started. Its previous incarnation may have written messages without announcing
+     * them, and the runs that wait for those may be on other shards. In a cluster, any shard may have died on another node.
      *
-     * @param again whether it was up in this process before
+     * @param again whether the shard has been up in this process before
      */
     static void frontUp(Parts parts, boolean again) {
         if ((again || parts.settings().clustered()) && parts.awaited().wantSearch()) {

@@ -11,14 +11,14 @@ import org.apache.pekko.remote.artery.tcp.SSLEngineProvider;
 import scala.Option;
 
 /**
- * TLS of a node that has no cluster. Pekko listens on a loopback port even then. Without a certificate no handshake at that
- * port succeeds, so that no other program on the machine can speak to the node there.
+ * The TLS provider of a node without a cluster. Pekko listens on a loopback port even then. Without a certificate no handshake
+ * succeeds, so no other program on the machine can talk to the node through that port.
  */
 public final class NoPeers implements SSLEngineProvider {
     private final SSLContext context;
 
-    /** Made by Pekko. */
-    @SuppressWarnings("unused") // the parameter is what Pekko looks for
+    /** Called by Pekko. */
+    @SuppressWarnings("unused") // Pekko looks for a constructor with this parameter
     public NoPeers(ActorSystem system) throws GeneralSecurityException {
         context = SSLContext.getInstance("TLS");
         context.init(new KeyManager[0], new TrustManager[0], null);

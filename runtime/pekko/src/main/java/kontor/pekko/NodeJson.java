@@ -29,9 +29,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 
-/** The forms of what crosses from node to node: kinds by logical names, actors by their addresses, nouns by name. */
+/** The JSON mapping of messages between nodes: kinds by logical name, actors by address, nouns by name. */
 final class NodeJson {
-    // What is nested in an envelope in a command may itself be as deep as JSON from outside.
+    // Data inside an envelope inside a command may itself be as deep as JSON from outside.
     private static final int DEPTH = Json.MAX_DEPTH + 36;
 
     private NodeJson() {}
@@ -44,7 +44,7 @@ final class NodeJson {
         mapper.getFactory()
                 .setStreamReadConstraints(
                         StreamReadConstraints.builder().maxNestingDepth(DEPTH).build());
-        // What is null is left out: JSON's own null is a value.
+        // Java nulls are omitted, because JSON's null is a value.
         mapper.setSerializationInclusion(JsonInclude.Include.NON_NULL);
         for (var sealed : List.of(
                 Outcome.class,
@@ -86,7 +86,7 @@ final class NodeJson {
         return mapper;
     }
 
-    // Whoever waits for an answer (an Object to the kernel) is an actor.
+    // A waiter, which is an Object to the kernel, is an actor.
     private static SimpleModule references(ExtendedActorSystem system) {
         var resolver = ActorRefResolver.get(Adapter.toTyped(system));
         var model = system.settings().setup().get(LiveModel.class);

@@ -23,8 +23,8 @@ import org.apache.pekko.serialization.SerializerWithStringManifest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What crosses from node to node, as JSON under logical names that carry a version. Everything else stays at home: sending it is
- * an error in the code. A reader skips members that it does not know, so that versions can run side by side.
+ * Serializes messages between nodes as JSON, under versioned logical names. All other types are local: sending one is a
+ * programming error. A reader skips unknown members, so that different versions can run side by side.
  */
 final class NodeSerializer extends SerializerWithStringManifest {
     private static final int ID = 71_130;
@@ -55,7 +55,7 @@ final class NodeSerializer extends SerializerWithStringManifest {
     private static final Map<String, Class<?>> TYPES = NAMES.entrySet().stream()
             .collect(Collectors.toUnmodifiableMap(entry -> VERSION + entry.getValue(), Map.Entry::getKey));
 
-    /** The commands of a shard that others give it; the rest it gives itself. */
+    /** The commands that a shard receives from other shards and nodes. It sends all other commands to itself. */
     static final Set<Class<? extends ShardCommand>> CROSSING = Set.of(
             ShardCommand.Deliver.class,
             ShardCommand.Acknowledged.class,
@@ -65,14 +65,14 @@ final class NodeSerializer extends SerializerWithStringManifest {
             ShardCommand.TickNow.class,
             ShardCommand.Pause.class);
 
-    /** A message begins with the sender's deployment, so that it can be put aside unread. */
+    /** A message begins with the sender's deployment number, so that it can be deferred without being parsed. */
     private static final String DEPLOYMENT = "{\"deployment\":";
 
     private final JsonMapper mapper;
     private final ExtendedActorSystem system;
     private final @Nullable LiveModel models;
 
-    /** Made by Pekko. */
+    /** Called by Pekko. */
     NodeSerializer(ExtendedActorSystem system) {
         this.mapper = NodeJson.mapper(system);
         this.system = system;
@@ -114,7 +114,7 @@ final class NodeSerializer extends SerializerWithStringManifest {
                     "another node sent a '" + manifest + "', which this version does not know");
         }
         if (models != null && deploymentOf(bytes) > models.get().deployment().number()) {
-            // An answer goes to its run, which starts again before it acts on it.
+            // An answer is not deferred: its run restarts before acting on it.
             var reached = models.reach(deploymentOf(bytes));
             if (Routed.class.isAssignableFrom(type)) {
                 var _ = reached.thenRun(() -> route(bytes, manifest));
@@ -146,7 +146,7 @@ final class NodeSerializer extends SerializerWithStringManifest {
         return start.startsWith(DEPLOYMENT) ? Long.parseLong(start, DEPLOYMENT.length(), start.indexOf(','), 10) : 0;
     }
 
-    /** Delivers a message that was put aside; to its sender the network was slow. */
+    /** Delivers a deferred message. To its sender this looks like a slow network. */
     private void route(byte[] bytes, String manifest) {
         try {
             ClusterSharding.get(system)

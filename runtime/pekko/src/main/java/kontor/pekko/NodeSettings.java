@@ -5,13 +5,13 @@ import java.time.Duration;
 /**
  * How a node runs.
  *
- * @param shards how many shards there are, fixed for a store's life
- * @param maxRuns runs in memory a shard, past which messages from outside are refused
- * @param pageSize rows of an {@code each} that go together
- * @param pagesInFlight pages of one {@code each} under way at most
- * @param horizon how far ahead timers are in memory; later ones stay in the store
+ * @param shards the number of shards, fixed for a store's life
+ * @param maxRuns the number of runs in memory per shard above which messages from outside are refused
+ * @param pageSize the number of rows in a page of an {@code each}
+ * @param pagesInFlight the maximum number of pages in flight for one {@code each}
+ * @param horizon how far ahead timers are held in memory; later ones stay in the store
  * @param idle how long an entity without messages stays in memory
- * @param patience how long an entity may take to answer
+ * @param patience the timeout for an entity's answer
  * @param clustered whether other nodes have some of the shards
  */
 public record NodeSettings(
@@ -23,7 +23,7 @@ public record NodeSettings(
         Duration idle,
         Duration patience,
         boolean clustered) {
-    /** What suits most. */
+    /** The defaults, which suit most nodes. */
     public static final NodeSettings DEFAULT = new NodeSettings(
             128, 5_000, 100, 4, Duration.ofHours(1), Duration.ofMinutes(2), Duration.ofSeconds(30), false);
 }

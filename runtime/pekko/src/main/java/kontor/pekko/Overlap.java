@@ -10,18 +10,18 @@ import java.util.concurrent.TimeUnit;
 import kontor.kernel.port.Store.LoggedMessage;
 
 /**
- * Reads a log again that others write to as well: a message may become visible behind one that was read already. So every read
- * begins where the log ended some seconds ago, and what was told of already is passed over.
+ * A cursor over a log that other nodes also write to, where a message may become visible behind one that was already read. Every
+ * round therefore starts where the log ended some seconds ago, and skips the messages that were already delivered.
  */
 final class Overlap {
-    /** The longest that a message may take from its place in the log until it can be read, clocks that differ included. */
+    /** The maximum time from a message's taking its position in the log to its being readable, including clock skew. */
     static final Duration LONGEST = Duration.ofSeconds(10);
 
     private final Map<String, Long> told = new HashMap<>();
     private final Deque<Mark> marks = new ArrayDeque<>();
     private long newest;
 
-    /** How far the log reached at a time. */
+    /** The end of the log at a point in time. */
     private record Mark(long position, long nanos) {}
 
     Overlap(long position, long nanos) {
@@ -29,11 +29,11 @@ final class Overlap {
         marks.add(new Mark(position, nanos));
     }
 
-    /** From where to read, at a time in nanoseconds; a new round begins. */
+    /** Starts a round at a time in nanoseconds, and returns the position to read from. */
     long from(long nanos) {
         marks.addLast(new Mark(newest, nanos));
         var old = nanos - TimeUnit.MILLISECONDS.toNanos(LONGEST.toMillis());
-        // The last mark that is old enough stays the first.
+        // The newest checkpoint that is old enough stays at the head.
         var first = marks.removeFirst();
         while (!marks.isEmpty() && marks.getFirst().nanos() <= old) {
             first = marks.removeFirst();
@@ -44,7 +44,7 @@ final class Overlap {
         return from;
     }
 
-    /** Those that have not been told of yet, in order. */
+    /** Returns the messages that have not been delivered yet, in order. */
     List<LoggedMessage> fresh(List<LoggedMessage> read) {
         read.forEach(message -> newest = Math.max(newest, message.position()));
         return read.stream()

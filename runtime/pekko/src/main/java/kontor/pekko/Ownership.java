@@ -9,9 +9,11 @@ import java.util.concurrent.TimeUnit;
 import kontor.kernel.port.Store;
 
 /**
- * The epochs of the shards that this node has. Each incarnation of a shard claims it once, before any of its actors reads what it
- * will change; its front and its entities write under the same epoch. An incarnation that was claimed from, although the cluster
- * still sends it messages, claims again after a pause: two that take each other for gone must not keep claiming in turn.
+ * The epochs of this node's shards. Each incarnation of a shard claims it once, before any of its actors reads state that it will
+ * change; the shard actor and the entities write under the same epoch.
+ *
+ * <p>An incarnation that lost its claim, but still receives messages, waits before claiming again, so that two nodes that each
+ * consider the other dead do not fight over the shard.
  */
 final class Ownership {
     private static final Duration PAUSE = Duration.ofSeconds(3);
@@ -22,7 +24,7 @@ final class Ownership {
             CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS, Runnable::run);
     private final ConcurrentHashMap<Integer, Owned> shards = new ConcurrentHashMap<>();
 
-    /** What an incarnation has claimed; the incarnation is told by its shard's actor. */
+    /** The claim of an incarnation, which is identified by Pekko's actor for the shard. */
     private record Owned(Object incarnation, CompletableFuture<Long> epoch) {}
 
     Ownership(Store store, LiveModel.Releases releases) {
@@ -30,7 +32,7 @@ final class Ownership {
         this.store = store;
     }
 
-    /** The epoch of a shard's incarnation, once it is claimed. */
+    /** Completes with the epoch of a shard's incarnation once the shard is claimed. */
     CompletionStage<Long> epoch(int shard, Object incarnation) {
         return shards.compute(shard, (_, before) -> {
                     if (before == null || !before.incarnation().equals(incarnation)) {
@@ -46,7 +48,7 @@ final class Ownership {
     }
 
     private CompletableFuture<Long> claim(int shard) {
-        // The owner before may have written in the names of a later deployment.
+        // The previous owner may have written data under the names of a later deployment.
         return store.own(shard)
                 .thenCompose(epoch -> releases.catchUp().thenApply(_ -> epoch))
                 .toCompletableFuture();

@@ -10,22 +10,22 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
- * What the actors of a node share.
+ * The services that the actors of a node share.
  *
  * @param system the actor system
- * @param region where routed messages go
- * @param models what the node knows of its businesses
- * @param store where everything is kept
- * @param connectors the ways out, by name
- * @param clock the time
- * @param stamps the order of messages
+ * @param region the shard region, which delivers {@link Routed} messages
+ * @param models the model of the node's businesses
+ * @param store the store
+ * @param connectors the connectors, by name
+ * @param clock the wall clock
+ * @param stamps the logical clock that orders messages
  * @param settings how the node runs
- * @param live who listens to messages as they are accepted
- * @param awaited which types of messages runs wait for
- * @param status what the node tells about itself
- * @param ownership the epochs of its shards
- * @param fronts its fronts that are up
- * @param traffic its messages to other nodes
+ * @param feed the listeners to accepted messages
+ * @param awaited the message types that runs wait for
+ * @param status the node's state and metrics
+ * @param ownership the epochs of the node's shards
+ * @param localShards the shard actors that are up on this node
+ * @param traffic the limit on messages to other nodes
  */
 record Parts(
         ActorSystem<?> system,

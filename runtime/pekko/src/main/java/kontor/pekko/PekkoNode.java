@@ -32,11 +32,14 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.remote.RemoteTransportException;
 import org.jspecify.annotations.Nullable;
 
-/** A running node: the actor system, its shards, and the way in. */
+/** A running node: the actor system, its shards, and the gateway. */
 public final class PekkoNode implements AutoCloseable {
     static final EntityTypeKey<Routed> KEY = EntityTypeKey.create(Routed.class, "kontor");
 
-    /** Milliseconds: what everybody can read and give back, so that {@code ?at=} finds the version it was copied from. */
+    /**
+     * Ticks in milliseconds, a precision that every client can read and send back, so that {@code ?at=} finds the version that it
+     * was copied from.
+     */
     public static final Clock CLOCK = Clock.tickMillis(ZoneOffset.UTC);
 
     /** Longer than all phases of Pekko's shutdown may take together. */
@@ -59,14 +62,14 @@ public final class PekkoNode implements AutoCloseable {
     }
 
     /**
-     * Starts a node on its own: a cluster of one.
+     * Starts a single node: a cluster of one.
      *
-     * @param model what it knows of its businesses
-     * @param store where everything is kept
-     * @param connectors the ways out
+     * @param model the model of its businesses
+     * @param store the store
+     * @param connectors the connectors that its rules can call
      * @param settings how it runs
-     * @param meters where it tells what it does
-     * @param install makes the store known to the persistence plugin, before any shard starts
+     * @param meters the receiver of its metrics
+     * @param install registers the store with the persistence plugin, before any shard starts
      */
     public static PekkoNode start(
             Model model,
@@ -79,9 +82,9 @@ public final class PekkoNode implements AutoCloseable {
     }
 
     /**
-     * Starts a node, one of several where {@code cluster} says how it finds the others; returns once it is a member.
+     * Starts a node, which joins other nodes if {@code cluster} is given. Returns when the node is a member.
      *
-     * <p>Refused with KON-1205 or KON-1206 when it cannot join, KON-1207 when it cannot listen for the others.
+     * <p>Fails with KON-1205 or KON-1206 if it cannot join, and with KON-1207 if it cannot listen for other nodes.
      */
     public static PekkoNode start(
             Model model,
@@ -94,7 +97,7 @@ public final class PekkoNode implements AutoCloseable {
         return start(new LiveModel(model), store, connectors, settings, cluster, meters, install);
     }
 
-    /** The same with a model that deployments replace. */
+    /** Starts a node with a model that deployments can replace. */
     public static PekkoNode start(
             LiveModel model,
             Store store,
@@ -138,13 +141,13 @@ public final class PekkoNode implements AutoCloseable {
         }
     }
 
-    // The node may find out that it is none of the cluster's any more.
+    // Detects that the node has been removed from the cluster.
     private void watch() {
         var shutdown = CoordinatedShutdown.get(system);
         shutdown.addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "tell", () -> {
             if (!closing) {
                 var why = shutdown.getShutdownReason().map(Membership::why).orElse("it was told to");
-                // Not on this thread: whoever closes the node then waits for this phase to end.
+                // Not on this thread: a listener that closes the node would wait for this very phase to end.
                 lost.completeAsync(() -> why);
             }
             return CompletableFuture.completedStage(Done.getInstance());
@@ -166,7 +169,7 @@ public final class PekkoNode implements AutoCloseable {
             Meters meters) {
         var stamps = new LogicalClock();
         stamps.resume(store).toCompletableFuture().join();
-        // The region and what its actors share need each other; no actor is made before the first message.
+        // The region and the context refer to each other. No actor is created before the first message.
         var parts = new CompletableFuture<Parts>();
         var entity = Entity.of(KEY, context -> RegionActor.create(context, parts.join()))
                 .withMessageExtractor(new Routed.Extractor(settings.shards()))
@@ -192,7 +195,7 @@ public final class PekkoNode implements AutoCloseable {
         return parts.join();
     }
 
-    // Fronts are woken and kept awake from outside: they have timers to keep and envelopes to send again.
+    // Shard actors are started and kept running from outside: they have timers to fire and envelopes to resend.
     private void wake() {
         Repeated.start(system, "waking the shards", Duration.ofSeconds(1), this::nudge);
         if (parts.settings().clustered()) {
@@ -201,10 +204,9 @@ public final class PekkoNode implements AutoCloseable {
         }
     }
 
-    // Each node nudges the fronts it has. The others are woken by one node: after a failover, nobody else may send them
-    // anything.
+    // Each node nudges its own shards. The leader pings all others: after a failover, nothing else might start them.
     private void nudge() {
-        // A region that shuts down waits until nothing more is on its way through it.
+        // A region that is shutting down waits until no more messages pass through it.
         if (closing || lost.isDone()) {
             return;
         }
@@ -222,22 +224,22 @@ public final class PekkoNode implements AutoCloseable {
         }
     }
 
-    /** Completes with the reason when the node has left the cluster although nobody closed it; it can only be started anew. */
+    /** Completes with the reason if the node leaves the cluster without having been closed. It must then be restarted. */
     public CompletionStage<String> lost() {
         return lost;
     }
 
-    /** Whether this node is to do what only one node does. */
+    /** Whether this node is the cluster's leader. */
     boolean isLeader() {
         return membership.isLeader();
     }
 
-    /** The way in. */
+    /** Returns the entry point for messages and operations. */
     public Gateway gateway() {
         return gateway;
     }
 
-    /** Waits until every shard is up; false when the time is up first. */
+    /** Waits until every shard is up. Returns false on a timeout. */
     public boolean awaitReady(Duration limit) throws InterruptedException {
         var until = System.nanoTime() + limit.toNanos();
         while (!gateway.notReady().isEmpty()) {
@@ -249,7 +251,7 @@ public final class PekkoNode implements AutoCloseable {
         return true;
     }
 
-    /** Waits until no body of a rule is at work; false when the time is up first. */
+    /** Waits until no rule body is executing. Returns false on a timeout. */
     public boolean awaitQuiet(Duration limit) throws InterruptedException {
         var until = System.nanoTime() + limit.toNanos();
         while (parts.status().atWork() > 0) {
@@ -265,8 +267,8 @@ public final class PekkoNode implements AutoCloseable {
     @Override
     public void close() {
         closing = true;
-        // The phases, not the end of the actor system: after a TLS handshake that failed, Pekko's transport may never
-        // stop. The last phase gives it up after a while, and by then all shards are handed over.
+        // Waits for the shutdown phases, not for the end of the actor system: after a failed TLS handshake, Pekko's transport may
+        // never stop. The last phase times out, and by then all shards have been handed over.
         var stopped = CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.actorSystemTerminateReason());
         try {
             stopped.toCompletableFuture().get(STOP.toSeconds(), TimeUnit.SECONDS);

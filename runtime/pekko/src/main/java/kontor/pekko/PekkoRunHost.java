@@ -34,11 +34,11 @@ import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.sdk.KontorException;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 
-/** Carries out what a run asks for: through its front, through entities, through connectors. */
+/** Carries out a run's requests through its shard actor, the entities and the connectors. */
 final class PekkoRunHost implements RunHost {
     private static final Progress NOTHING = new Progress(List.of(), List.of());
 
-    /** The epoch of a node on its own. */
+    /** The epoch of a single node. */
     private static final long ONLY_EPOCH = 1;
 
     private final Parts parts;
@@ -68,7 +68,9 @@ final class PekkoRunHost implements RunHost {
         Resumption.execute(ticket, this);
     }
 
-    /** After a deployment the attempt starts again from its record, with its turn: no step is repeated. Then it never returns. */
+    /**
+     * After a deployment, replays the attempt from its record and never returns. The run keeps its turn, and no step is repeated.
+     */
     private void followDeployment(Progress progress) {
         if (!parts.models().isCurrent(model)) {
             record(progress);
@@ -78,7 +80,7 @@ final class PekkoRunHost implements RunHost {
         }
     }
 
-    /** Ends the try when it is at work for longer than this. */
+    /** Ends the attempt if it executes for longer than this. */
     void limit(Duration limit) {
         one.timeout = parts.system()
                 .scheduler()
@@ -123,7 +125,7 @@ final class PekkoRunHost implements RunHost {
         return parts.store().isForgotten(person);
     }
 
-    /** Before anything leaves the shard. An attempt that has ended meanwhile never gets past here. */
+    /** Must precede any effect that leaves the shard. An attempt that ends while it waits never gets past this call. */
     private void awaitDurable() {
         await(front.incarnation().durable());
         if (one.over) {
@@ -141,7 +143,7 @@ final class PekkoRunHost implements RunHost {
         parts.status().meters().began(kind);
     }
 
-    // A connector's call is told of for itself, try by try.
+    // A connector call gets its own spans, one for each attempt.
     @Override
     public void stepped(StepRecord step) {
         if (traces.isRecorded() && !step.kind().equals("call")) {
@@ -189,7 +191,7 @@ final class PekkoRunHost implements RunHost {
     @Override
     public void finish(Progress progress, End end) {
         if (!one.over) {
-            // The answer to its last step may have come in the names of the new release.
+            // The answer to its last step may already use the names of the new release.
             if (!(end instanceof End.Unreachable || end instanceof End.Undone)) {
                 followDeployment(progress);
             }
@@ -200,9 +202,8 @@ final class PekkoRunHost implements RunHost {
         abandoned();
     }
 
-    // Nothing refers to this thread once its run is forgotten: it is collected where it is parked, and nothing is
-    // thrown
-    // through the author's code. Needs -Djdk.trackAllThreads=false.
+    // Once its run is forgotten, this thread is unreachable and is garbage-collected while parked. No exception passes through
+    // the author's code. Needs -Djdk.trackAllThreads=false.
     private static void abandoned() {
         while (true) {
             LockSupport.park();
@@ -315,7 +316,7 @@ final class PekkoRunHost implements RunHost {
         }
         awaitDurable();
         var call = runs.calling(one.run);
-        // The attempt may have ended before its call was noted.
+        // The attempt may have ended before its call was registered.
         if (one.over) {
             call.complete(null);
             abandoned();

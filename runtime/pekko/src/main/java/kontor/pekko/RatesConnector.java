@@ -14,8 +14,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 
 /**
- * Counts uses against rates: the shard of the key keeps its buckets in memory, on whichever node it is, so that the count
- * is one for the whole cluster. A node that dies forgives what was used.
+ * Counts uses against rate limits. The key's shard holds the buckets in memory, so there is one count for the whole cluster. The
+ * counts are lost when the shard's node dies.
  */
 final class RatesConnector implements Connector {
     /** The name by which rules call it. */
@@ -38,7 +38,10 @@ final class RatesConnector implements Connector {
         return NAME;
     }
 
-    /** The attempt is not recorded before it: counting it again after a crash hurts nobody, and a call is on the hot path. */
+    /**
+     * The attempt is not recorded before the call: counting a use again after a crash is harmless, and the call is on the hot
+     * path.
+     */
     @Override
     public boolean reads(String operation) {
         return true;

@@ -13,8 +13,8 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether this node reaches the shards, wherever they are: all of them once when it starts, then one in turn every second. And
- * every few seconds, how many each node has.
+ * Checks that this node can reach the shards, wherever they are: all of them once at startup, then one per second in turn. Every
+ * few seconds it also counts the shards of each node.
  */
 final class Reach {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -72,7 +72,7 @@ final class Reach {
         lastAnswer = System.nanoTime();
     }
 
-    /** What is wrong; null when the shards answer. */
+    /** Returns the problem, or null if the shards answer. */
     synchronized @Nullable String trouble() {
         var shards = parts.settings().shards();
         if (answered.cardinality() < shards) {

@@ -15,13 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the actor that stands behind an entity id of the region. A front begins once its shard is claimed and read, an entity once its
- * front is up; messages that come earlier wait.
+ * Creates the actor for an entity id of the region: a {@link ShardActor} once its shard is claimed and read, an
+ * {@link EntityActor} once its shard actor is up. Earlier messages are stashed; later ones go to the actor directly.
  */
 final class RegionActor {
     private static final Logger LOG = LoggerFactory.getLogger(RegionActor.class);
 
-    /** As many as the region itself keeps for a shard without a home. */
+    /** The same size as the region's own buffer for shards without a home. */
     private static final int WAITING = 1_000_000;
 
     private RegionActor() {}
@@ -32,7 +32,7 @@ final class RegionActor {
     static Behavior<Routed> create(EntityContext<Routed> context, Parts parts) {
         var id = context.getEntityId();
         return Behaviors.setup(self -> {
-            // What the context calls the shard is the same actor for all shards of a node.
+            // EntityContext.getShard() is one actor for all shards of a node, so it cannot identify this shard.
             ActorRef<Routed> parent = Adapter.toTyped(Adapter.toClassic(self).parent());
             var prepared = (Routed.Extractor.isFront(id)
                             ? front(Routed.Extractor.shardOfFront(id), parent, parts)
@@ -46,7 +46,7 @@ final class RegionActor {
         });
     }
 
-    // No time limit: a shard with very many due runs takes as long as it takes. Each read of the store has its own.
+    // No timeout: a shard with very many due runs takes as long as it takes. Each read of the store has its own timeout.
     private static CompletionStage<Behavior<Routed>> front(int shard, ActorRef<Routed> parent, Parts parts) {
         return parts.fronts()
                 .settled(shard)
@@ -73,7 +73,7 @@ final class RegionActor {
                 throw new IllegalStateException("no loaded vocabulary has its noun");
             }
             var writes = new EntityWrites(model, parts.stamps(), shard, front.epoch());
-            // Also when the incarnation has ended: then the entity hands its messages to its successor.
+            // Even if the incarnation has ended: the entity then hands its messages to its successor.
             return front.incarnation()
                     .loadable(noun, id)
                     .handle((_, _) -> EntityActor.create(context.getShard(), parts, front, noun, id, writes));
@@ -91,7 +91,7 @@ final class RegionActor {
                 })
                 .onMessage(Routed.Stop.class, _ -> Behaviors.stopped())
                 .onMessage(Routed.class, message -> {
-                    // Past this, whoever asked has its own patience and asks again.
+                    // Further messages are dropped: their senders time out and retry.
                     if (!stash.isFull()) {
                         stash.stash(message);
                     }

@@ -11,7 +11,7 @@ final class Repeated {
 
     private Repeated() {}
 
-    /** Runs a task now, and again after each pause. Pekko's scheduler would end it with its first exception. */
+    /** Runs a task now, and again after each pause. Pekko's scheduler alone would cancel it at its first exception. */
     static void start(ActorSystem<?> system, String name, Duration pause, Runnable task) {
         Runnable guarded = () -> {
             try {

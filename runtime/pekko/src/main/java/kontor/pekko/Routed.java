@@ -19,24 +19,27 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.cluster.sharding.typed.ShardingMessageExtractor;
 import org.jspecify.annotations.Nullable;
 
-/** What is sent through the shard region: to a shard's front, or to one of its entities. */
+/** A message that is sent through the shard region, to a shard actor or to one of the shard's entities. */
 public sealed interface Routed {
-    /** For the front of a shard. */
+    /** A message for a shard actor. */
     sealed interface ForFront extends Routed {
         int shard();
     }
 
-    /** For an entity. */
+    /** A message for an entity. */
     sealed interface ForEntity extends Routed {
         String noun();
 
         String id();
     }
 
-    /** A command of the shard's machine. */
+    /** A command for the shard's machine. */
     record Command(int shard, ShardCommand command) implements ForFront {}
 
-    /** Messages from outside; {@code patience} zero answers once they are durable. {@code stamp} is that of their batch. */
+    /**
+     * Messages from outside. {@code patience} is how long to wait for their runs; with zero, the reply is sent as soon as they
+     * are durable. {@code stamp} is the timestamp of their batch.
+     */
     record Submit(
             int shard,
             List<Message> messages,
@@ -49,13 +52,13 @@ public sealed interface Routed {
         }
     }
 
-    /** A message whose id was made just now, for a front of this node. */
+    /** A message whose id was just generated, for a shard actor on this node. */
     record SubmitFresh(Message message, Duration patience, CompletableFuture<Object> answer) implements Inner {}
 
-    /** Answer when a run has ended, or the patience has. */
+    /** Requests a reply when a run has ended, or after {@code patience} at the latest. */
     record Watch(int shard, String run, Duration patience, ActorRef<Object> replyTo) implements ForFront {}
 
-    /** Somebody operates a run; the front reads it. */
+    /** An operation on a run, which the shard actor loads itself. */
     record Operate(
             int shard,
             String run,
@@ -63,13 +66,13 @@ public sealed interface Routed {
             @Nullable String by,
             ActorRef<Object> replyTo) implements ForFront {}
 
-    /** Be awake; whoever wants to know is told once the front is. */
+    /** Starts the shard actor if necessary. It replies to {@code replyTo}, if given, once it is up. */
     record Ping(int shard, @Nullable ActorRef<Boolean> replyTo) implements ForFront {}
 
-    /** One use by a key, at a rate: the shard of the key counts it. */
+    /** Counts one use by a key against a rate, on the key's shard. */
     record Take(int shard, String key, Rate rate, ActorRef<Allowance> replyTo) implements ForFront {}
 
-    /** Asks for the shard's figures of flow control. */
+    /** Asks for the shard's flow control metrics. */
     record Queues(int shard, ActorRef<Object> replyTo) implements ForFront {}
 
     /** Asks at which gate a run waits. */
@@ -101,22 +104,24 @@ public sealed interface Routed {
         }
     }
 
-    /** What an entity holds in memory. */
+    /** Asks for an entity's state in memory. */
     record Look(String noun, String id, ActorRef<EntityState> replyTo) implements ForEntity {}
 
-    /** Whether an entity has a value, or is about to; if not, it has set its claim free when it answers. */
+    /** Asks whether an entity holds a unique value or is about to. If not, the entity releases its claim before it answers. */
     record Holds(String noun, String id, UniqueValues.Value value, ActorRef<Boolean> replyTo) implements ForEntity {}
 
-    /** Nothing has come for a while. */
+    /** The entity's idle timeout has elapsed. */
     record Idle(String noun, String id) implements ForEntity {}
 
-    /** Goes straight to an actor of this node; never routed. */
+    /** A message that goes directly to an actor on this node and is never routed. */
     non-sealed interface Inner extends Routed {}
 
-    /** Stop, because the shard moves or the entity is idle. */
+    /** Stops the actor, because its shard is moving or the entity is idle. */
     record Stop() implements Routed {}
 
-    /** Where messages go: the shard of the subject, so that an entity and the front of its messages are together. */
+    /**
+     * Routes by the shard of the subject, so that an entity and the shard actor that handles its messages are on the same node.
+     */
     final class Extractor extends ShardingMessageExtractor<Routed, Routed> {
         private static final String FRONT = "front|";
         private static final String ENTITY = "entity|";

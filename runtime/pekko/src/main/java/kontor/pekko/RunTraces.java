@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
-/** Tells of messages and of one run's tries as spans, and tells the log what a thread is at work for. */
+/** Reports messages and the attempts of a run as spans, and puts the run's ids into its thread's log context. */
 final class RunTraces {
     private static final Logger LOG = LoggerFactory.getLogger("kontor.run");
 
@@ -36,14 +36,14 @@ final class RunTraces {
 
     // --- messages
 
-    /** A message's own place in its trace, as the header {@code traceparent} says it. */
+    /** Returns a message's own position in its trace, as a {@code traceparent} header value. */
     static String placeOf(Message message, Parts parts) {
         return TraceContext.above(message, parts.status().meters().spans()::samples)
                 .at(TraceContext.spanOf(message))
                 .traceparent();
     }
 
-    /** A message was accepted. */
+    /** Reports that a message was accepted. */
     static void accepted(Message message, Parts parts) {
         var spans = parts.status().meters().spans();
         if (spans != Spans.NONE) {
@@ -54,7 +54,7 @@ final class RunTraces {
         }
     }
 
-    /** Runs have ended for good. */
+    /** Reports runs that have reached a final state. */
     static void over(List<Out.Over> ended, Parts parts) {
         ended.forEach(one -> tellFailure(one.run()));
         var spans = parts.status().meters().spans();
@@ -79,7 +79,7 @@ final class RunTraces {
         }
     }
 
-    /** A run has chosen its code. The rows of an each may be millions. */
+    /** Logs the release that a run has chosen; for the rows of an {@code each}, which may be millions, at debug level. */
     static void chose(RunRecord run, RunRelease release) {
         var log = run.row() == null ? LOG.atInfo() : LOG.atDebug();
         if (release.stays() != null) {
@@ -89,9 +89,9 @@ final class RunTraces {
         }
     }
 
-    // --- one try of a run
+    // --- one attempt of a run
 
-    /** Puts the ids into everything that this thread logs from now on; the thread is the run's alone. */
+    /** Adds the ids to everything that this thread logs from now on. The thread belongs to this run alone. */
     void log() {
         MDC.put("event", trace.message().id());
         MDC.put("run", trace.run().id());
@@ -122,7 +122,7 @@ final class RunTraces {
         over(how, null);
     }
 
-    // The detail of what went wrong may quote what the business deals with: it is kept with the run, not logged.
+    // An error's detail may quote business data, so it is stored with the run and not logged.
     void ended(End end) {
         switch (end) {
             case End.Returned _ -> over("returned", null);

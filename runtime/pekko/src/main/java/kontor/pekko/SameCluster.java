@@ -7,7 +7,7 @@ import org.apache.pekko.cluster.JoinConfigCompatChecker;
 import scala.collection.immutable.Seq;
 import scala.jdk.javaapi.CollectionConverters;
 
-/** What all nodes of a cluster must share: the number of shards and the store. A node with another one is not let in. */
+/** Checks that a joining node has the same number of shards and the same store as the cluster. */
 final class SameCluster extends JoinConfigCompatChecker {
     static final String SHARDS = "kontor.cluster.shards";
     static final String STORE = "kontor.cluster.store";

@@ -22,23 +22,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The timers of a shard: wakes runs and delayed messages, drives the {@code every} rules. Only what is due within the
- * horizon is in memory; the rest is read from the store when its time comes near.
+ * The timers of a shard: wakes runs and delayed messages, and drives the {@code every} rules. Only timers within the horizon are
+ * in memory; the rest are read from the store as their time approaches.
  */
 final class Scheduler extends AbstractActorWithTimers {
     private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
     private static final String NEXT = "next";
-    /** The longest that it sleeps: a clock that was set is noticed after that. */
+    /** The maximum sleep, which bounds how late a change of the clock is noticed. */
     private static final Duration LONGEST = Duration.ofSeconds(10);
 
     private final int shard;
     private final Parts parts;
     private final Consumer<ShardCommand> front;
     private final PriorityQueue<Due> heap = new PriorityQueue<>(Comparator.comparing(Due::at));
-    // What is in the heap: the same may come from the store and from the front.
+    // The keys of the heap's timers: the same timer may come from both the store and the shard actor.
     private final Set<Key> known = new HashSet<>();
     private final Map<String, Instant> ticks = new HashMap<>();
-    // What is set for beyond the horizon while the store is read: that read may not see it.
+    // Timers beyond the horizon that were set during a read of the store, which may not see them.
     private final List<Due> meanwhile = new ArrayList<>();
     private Instant horizon;
     private boolean reading;
@@ -62,7 +62,7 @@ final class Scheduler extends AbstractActorWithTimers {
         this.horizon = horizon;
     }
 
-    /** A scheduler that is told of everything due before {@code horizon}, and reads the rest itself. */
+    /** A scheduler that is sent all timers before {@code horizon}, and reads later ones itself. */
     static Props props(int shard, Parts parts, Instant horizon, Consumer<ShardCommand> front) {
         return Props.create(Scheduler.class, () -> new Scheduler(shard, parts, horizon, front));
     }
@@ -150,7 +150,7 @@ final class Scheduler extends AbstractActorWithTimers {
         reading = true;
         var self = getSelf();
         var until = now.plus(parts.settings().horizon());
-        // From the horizon on, up to the next one: what is due at that very moment is read with what follows it.
+        // The range includes the old horizon and excludes the new one, which belongs to the next read.
         parts.store().due(shard, horizon.minusNanos(1), until.minusNanos(1)).whenComplete((dues, failure) -> {
             if (failure != null) {
                 LOG.warn("shard {}: timers until {} could not be read; tried again", shard, until, failure);

@@ -30,14 +30,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
-/** A shard's front: it routes commands to its {@link ShardDriver}, and carries out what that decides. */
+/** The actor of a shard: passes commands to its {@link ShardDriver}, and carries out the driver's decisions. */
 final class ShardActor {
     private static final Logger LOG = LoggerFactory.getLogger(ShardActor.class);
     private static final Duration PAUSE = Duration.ofMillis(200);
-    /** Nudges, which come every second, after which a front looks whether it still has its shard. */
+    /** The number of nudges (one per second) without a write after which the actor checks that it still owns the shard. */
     private static final int QUIET = 10;
 
-    /** How long decisions wait for more; the scheduler rounds it up to its next tick. */
+    /** How long decisions are held back to fill a record. The scheduler rounds this up to its next tick. */
     private static final Duration LINGER = Duration.ofMillis(5);
 
     private final int shard;
@@ -49,7 +49,7 @@ final class ShardActor {
     private final ShardDriver driver;
     private final ActorRef<Object> scheduler;
     private final Map<Object, Cancellable> patience = new IdentityHashMap<>();
-    // Nothing of a rate is made durable.
+    // Rate counts are never stored.
     private final Buckets buckets = new Buckets();
     private CompletionStage<Void> lastWrite = CompletableFuture.completedStage(null);
     private @Nullable Cancellable linger;
@@ -57,12 +57,12 @@ final class ShardActor {
     private int quiet;
     private CompletableFuture<Boolean> asked = CompletableFuture.completedFuture(true);
 
-    /** Something that another thread has this actor do. */
+    /** An action that another thread wants run inside this actor. */
     private record Task(Runnable action) implements Routed.Inner {}
 
     private record Ended() implements Routed.Inner {}
 
-    /** The front is gone; whether what was asked of it happened, only the store knows. */
+    /** The reply of a shard actor that has stopped. Only the store knows whether the request took effect. */
     record ShardStopped() {}
 
     private ShardActor(
@@ -96,7 +96,7 @@ final class ShardActor {
         MessageMatcher.frontUp(parts, parts.status().up(shard));
     }
 
-    /** A front that writes under an epoch; the snapshot has everything that is due before the horizon. */
+    /** Creates a shard actor that writes under an epoch. The snapshot has everything that is due before the horizon. */
     static Behavior<Routed> create(
             Parts parts, ActorRef<Routed> entities, long epoch, ShardSnapshot snapshot, Instant horizon) {
         return Behaviors.setup(context -> {
@@ -170,7 +170,7 @@ final class ShardActor {
         patience.put(waiter, later(wait, () -> handle(new ShardCommand.StopWaiting(waiter))));
     }
 
-    /** Has this actor do something after a pause; from any thread. */
+    /** Runs an action inside this actor after a pause. May be called from any thread. */
     private Cancellable later(Duration pause, Runnable action) {
         return parts.system()
                 .scheduler()
@@ -196,8 +196,8 @@ final class ShardActor {
         }
     }
 
-    // Another node may have claimed the shard and be gone again: a front that has nothing to write would never learn
-    // that what it knows is old. So it asks now and then; with the next nudge the store knows the answer.
+    // Another node may have claimed the shard and left again. An actor with nothing to write would never learn that its state is
+    // stale, so it checks periodically. The store has the result by the next nudge.
     private void checkOwner() {
         if (!parts.store().owns(shard, epoch)) {
             driver.abort();
@@ -269,7 +269,7 @@ final class ShardActor {
             parts.fronts().down(shard, lastWrite);
             parts.status().down(shard);
             incarnation.end();
-            // Behind the commands in the mailbox, so that their callers are told.
+            // Queued behind the commands in the mailbox, so that their callers get a reply.
             var _ = runs.limitedCallsEnded().thenRun(() -> self.tell(new Ended()));
         }
     }

@@ -19,7 +19,7 @@ import kontor.kernel.shard.ShardEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a node tells about itself: which shards are up, how much is under way in them, and what it has done. */
+/** The state and metrics of a node: which shards are up, how much is in flight in them, and how much has been done. */
 final class Status {
     private static final Logger LOG = LoggerFactory.getLogger(Status.class);
 
@@ -43,12 +43,12 @@ final class Status {
         this.meters = meters;
     }
 
-    /** Where more is counted than these figures. */
+    /** Returns the meters, which count more than these metrics. */
     Meters meters() {
         return meters;
     }
 
-    /** A shard's front is up; whether it has been up in this process before. */
+    /** Marks a shard as up. Returns whether it has been up in this process before. */
     boolean up(int shard) {
         up.add(shard);
         return !seen.add(shard);
@@ -68,14 +68,14 @@ final class Status {
         return up.size();
     }
 
-    /** How many runs a shard has in memory, how many envelopes for other shards, and how large its backlog is. */
+    /** Sets a shard's gauges: runs in memory, envelopes for other shards, and the size of its backlog. */
     void stands(int shard, int runs, int envelopes, int due) {
         backlog.set(shard, due);
         live.set(shard, runs);
         outgoing.set(shard, envelopes);
     }
 
-    /** How many runs of a shard wait at a gate, by rule. */
+    /** Sets the number of a shard's runs that wait at a gate, by rule. */
     void queued(int shard, Map<String, Long> now) {
         var before = queued.put(shard, now);
         var changes = new HashMap<>(now);
@@ -97,7 +97,7 @@ final class Status {
         meters.accepted(type);
     }
 
-    /** A shard's record of these events has become durable. */
+    /** Counts the events of a record that has become durable. */
     void record(List<ShardEvent> events) {
         records.increment();
         recorded.add(events.size());
@@ -131,7 +131,7 @@ final class Status {
         }
     }
 
-    // A clock that was set back takes no time.
+    // Zero if the clock was set back.
     private static Duration took(Instant from, Instant until) {
         return until.isAfter(from) ? Duration.between(from, until) : Duration.ZERO;
     }
@@ -145,7 +145,7 @@ final class Status {
         atWork.decrementAndGet();
     }
 
-    /** How many bodies of rules are at work. */
+    /** Returns the number of executing rule bodies. */
     int atWork() {
         return atWork.get();
     }

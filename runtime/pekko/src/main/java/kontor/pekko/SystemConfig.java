@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How Pekko is set up: the files beside this code, and what depends on the node. */
+/** Builds Pekko's configuration from this module's resource files and the node's settings. */
 final class SystemConfig {
     private SystemConfig() {}
 

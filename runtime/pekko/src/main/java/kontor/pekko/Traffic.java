@@ -12,7 +12,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Pekko drops the messages that its queue to another node has no room for. This keeps the steps of runs well below that, and counts drops. */
+/**
+ * Pekko drops messages when its queue to another node is full. This class keeps the steps in flight well below that limit, and
+ * counts drops.
+ */
 final class Traffic {
     private static final Logger LOG = LoggerFactory.getLogger(Traffic.class);
 

@@ -1,4 +1,7 @@
-/** Actors around the kernel: fronts and their schedulers, entities, runs on virtual threads, the way in. */
+/**
+ * The actors that carry out the kernel's decisions, on one node or in a cluster: shards, schedulers and entities, with runs on
+ * virtual threads. Begin with {@link PekkoNode}, then follow a message from {@code Submissions} to {@code ShardActor}.
+ */
 @NullMarked
 package kontor.pekko;
 

@@ -9,12 +9,12 @@ import kontor.sdk.Business;
 import kontor.sdk.KontorException;
 import kontor.sdk.Rule;
 
-/** Rules that want values which only one member may have, and count what they get. */
+/** Rules that claim unique values for members, and count the outcomes. */
 public final class Club implements Business {
     final Rule joined = on($.Member.joined, wish -> counted(() -> db.create($.Member, member(wish.member(), wish))))
             .parallel();
 
-    // Under an id that nobody else can know.
+    // Under an id that no other run can know.
     final Rule enrolled = on($.Member.enrolled, wish -> counted(() -> db.create($.Member, member(newId(), wish))))
             .parallel();
 

@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import kontor.kernel.port.Meters;
 import kontor.kernel.run.RunState;
 
-/** Meters that a test reads: a count for each sentence of what was told. */
+/** Meters for tests: they count each report under a line of text. */
 final class Counts implements Meters {
     private final Map<String, Long> counts = new ConcurrentHashMap<>();
 
@@ -14,7 +14,7 @@ final class Counts implements Meters {
         counts.merge(sentence, 1L, Long::sum);
     }
 
-    /** How often this was told. */
+    /** Returns how often this was reported. */
     long of(String sentence) {
         return counts.getOrDefault(sentence, 0L);
     }

@@ -17,7 +17,7 @@ import kontor.sdk.KontorException;
 import kontor.store.journal.JournalStore;
 import org.jspecify.annotations.Nullable;
 
-/** A store in front of the real one, which refuses, fails or dawdles when it is told to. */
+/** A wrapper around the real store that refuses, fails or delays calls on demand. */
 final class FaultyStore {
     private final JournalStore real;
     private final Map<String, AtomicInteger> calls = new ConcurrentHashMap<>();
@@ -41,12 +41,12 @@ final class FaultyStore {
                 (_, method, arguments) -> called(method, arguments));
     }
 
-    /** Refuses these writes, as one that breaks the order is refused. */
+    /** Refuses these writes as out of order. */
     void refuse(Predicate<Write> writes) {
         refused = writes;
     }
 
-    /** Has too much waiting for these writes. */
+    /** Refuses these writes as an overloaded store does. */
     void fill(Predicate<Write> writes) {
         tooMuch = writes;
     }
@@ -56,7 +56,7 @@ final class FaultyStore {
         failing = Set.of(reads);
     }
 
-    /** Does these things at once, and takes so long until it says so. */
+    /** Executes these methods at once, and delays their results. */
     void dawdle(Duration time, String... methods) {
         dawdling = time;
         slow = Set.of(methods);

@@ -15,7 +15,7 @@ class FencedTest {
     private static final int MESSAGES = 60;
     private static final List<String> CUPS = Range.cups(20);
 
-    /** Two clusters of one node each, over one store: each takes the other for gone, and every shard for its own. */
+    /** Two clusters of one node each, over one store: each considers the other dead, and claims every shard. */
     @Test
     void twoThatTakeEachOtherForGoneLoseNothingAndDoNothingTwice() throws InterruptedException {
         try (var town = new Town()) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A store that has too much to do slows a node down, and a front that dies leaves nobody waiting. */
+/** An overloaded store slows a node down, and a shard that dies leaves no caller waiting. */
 @Tag("slow")
 class FullStoreTest {
     private static final List<String> CUPS = Range.cups(8);
@@ -90,7 +90,7 @@ class FullStoreTest {
         try (var range = Range.open(folder)) {
             var records = new AtomicInteger();
             var message = Range.message("napped", "nap", "cup-1", "cup-2", 200);
-            // Its first record accepts it; one of the next is refused, and takes the front with it.
+            // Its first record accepts it; one of the next is refused, and stops the shard.
             range.store()
                     .refuse(write -> write instanceof ShardRecord record
                             && record.shard() == range.shard("cup-1")

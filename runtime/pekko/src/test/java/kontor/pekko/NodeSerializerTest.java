@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Test;
 
 /** Values of every type that crosses the network are made by reflection, so that a new one cannot be forgotten. */
 class NodeSerializerTest {
-    /** What a node only tells itself. Whoever adds a type says here that it stays at home, or makes it cross. */
+    /** The types that a node sends only to itself. A new type must be listed here or made serializable. */
     private static final Set<Class<?>> HOME = Set.of(
             Routed.Idle.class,
             Routed.InsideStep.class,
@@ -99,7 +99,7 @@ class NodeSerializerTest {
                 : Stream.of(type);
     }
 
-    /** Every value that a type can have as far as kinds go; with {@code nulls}, without all that may be missing. */
+    /** Returns a value for each kind of a type; with {@code nulls}, all optional components are null. */
     private static List<Object> values(Type type, boolean nulls) {
         var raw = type instanceof ParameterizedType of ? (Class<?>) of.getRawType() : (Class<?>) type;
         if (type instanceof ParameterizedType of && List.class.equals(raw)) {

@@ -108,12 +108,12 @@ final class Range implements AutoCloseable {
         return real.entity("Jar", id).toCompletableFuture().join().orElseThrow();
     }
 
-    /** How often the node has told this to its meters. */
+    /** Returns how often the node has reported this to its meters. */
     long told(String sentence) {
         return meters.of(sentence);
     }
 
-    /** A figure of the node as it stands. */
+    /** Returns the current value of a metric. */
     double figure(String name) {
         return node.gateway().figures().getOrDefault(name, Double.NaN);
     }
@@ -135,7 +135,7 @@ final class Range implements AutoCloseable {
                 MODEL, new Admission.Inbound(id, "/test", type, null, PekkoNode.CLOCK.instant(), data, "", null));
     }
 
-    /** What is answered to whoever submits a message and waits for its runs. */
+    /** Submits a message, waits for its runs, and returns the reply. */
     CompletableFuture<Admitted> answer(Message message, Duration wait) {
         return node.gateway()
                 .submit(List.of(message), wait)
@@ -158,7 +158,7 @@ final class Range implements AutoCloseable {
         node.gateway().submit(messages, Duration.ZERO);
     }
 
-    /** Submits as a client does that gets no answer: until the messages are there. */
+    /** Submits and retries, as a client does, until the messages are accepted. */
     void insist(List<Message> messages) {
         var missing = new ArrayList<>(messages);
         var next = new AtomicLong(System.nanoTime());
@@ -188,14 +188,14 @@ final class Range implements AutoCloseable {
                 .sum();
     }
 
-    /** The members of the club that there are. */
+    /** Returns the club's existing members. */
     List<Member> members() {
         return real.rows("Member", Filter.EVERY, List.of(), 1_000, null).toCompletableFuture().join().items().stream()
                 .map(row -> Json.as(row.entity().state(), Member.class))
                 .toList();
     }
 
-    /** Claims a value beside the actors. */
+    /** Claims a value in the store, bypassing the actors. */
     Optional<String> claim(Claim claim) {
         return real.claim(claim).toCompletableFuture().join();
     }
@@ -204,12 +204,12 @@ final class Range implements AutoCloseable {
         real.release(claim).toCompletableFuture().join();
     }
 
-    /** What is wrong in the store. */
+    /** Returns the inconsistencies in the store. */
     List<String> verify() {
         return real.verify(_ -> {}).toCompletableFuture().join();
     }
 
-    /** What a write over HTTP of a member that wants an address is answered. */
+    /** Returns the reply to an HTTP write that gives a member an address. */
     JsonNode created(String id, String email) {
         var noun = Objects.requireNonNull(MODEL.noun("Member"));
         var body = Json.object().put("email", email).put("visits", 0);
@@ -240,7 +240,7 @@ final class Range implements AutoCloseable {
                 .size();
     }
 
-    /** The most tries of any run. */
+    /** Returns the highest number of attempts of any run. */
     int mostAttempts() {
         return real.runs(null, null, 1_000, null).toCompletableFuture().join().items().stream()
                 .mapToInt(run -> run.attempts())

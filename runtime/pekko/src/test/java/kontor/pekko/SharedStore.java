@@ -18,7 +18,7 @@ import kontor.store.journal.JournalStore;
 import kontor.testkit.memory.MemoryStore;
 import org.jspecify.annotations.Nullable;
 
-/** One store in memory for several nodes, which fences as theirs does. */
+/** One store in memory for several nodes, which fences as a cluster's store does. */
 final class SharedStore {
     private final MemoryStore memory;
     private volatile CompletableFuture<Void> hold = CompletableFuture.completedFuture(null);

@@ -30,7 +30,7 @@ class TimersTest {
     @Test
     void aThousandSleepersWakeOnceAlthoughTheirTimersLieBeyondTheHorizon() {
         try (var range = Range.open(folder, Duration.ofSeconds(1), Duration.ofMinutes(2), Duration.ofSeconds(30))) {
-            // What is set for later while the store is read for later must not fall between the two.
+            // A timer that is set during a refill must not be missed.
             range.store().dawdle(Duration.ofMillis(300), "due");
             range.submit(messages("napped", 0, 500, 100, 3_000));
             range.submit(messages("posted", 0, 500, 100, 3_000));

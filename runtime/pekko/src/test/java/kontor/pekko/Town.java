@@ -59,7 +59,7 @@ final class Town implements AutoCloseable {
         Range.await("a node that is ready", () -> node.gateway().notReady().isEmpty());
     }
 
-    /** Submits as a client does that is refused, or gets no answer: until it is told that the message was accepted. */
+    /** Submits and retries after refusals and timeouts, as a client does, until the message is accepted. */
     static void insist(Gateway gateway, Message message) {
         Range.await("an answer to " + message.id(), () -> {
             try {

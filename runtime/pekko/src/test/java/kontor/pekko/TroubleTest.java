@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A slow or failing part holds up nothing else, and leaves nobody waiting. */
+/** A slow or failing part holds up nothing else, and leaves no caller waiting. */
 @Tag("slow")
 class TroubleTest {
     private static final Duration HOUR = Duration.ofHours(1);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A value of a unique field belongs to one entity, whoever asks at once and whatever fails. */
+/** A value of a unique field belongs to one entity, under any concurrency and any failure. */
 @Tag("slow")
 class UniqueTest {
     @TempDir
@@ -67,7 +67,7 @@ class UniqueTest {
             assertThat(answers(range, "done")).isEqualTo(1);
             assertThat(answers(range, "KON-2411")).isEqualTo(39);
             assertThat(range.members()).hasSize(1);
-            // Those who got a card but no address have given the card back.
+            // Members that got a card but no address have released the card.
             var taken = range.members().getFirst().card();
             for (int i = 0; i < 40; i++) {
                 if (taken == null || i != taken) {
@@ -127,7 +127,8 @@ class UniqueTest {
     void aClaimThatACrashLeftOverStopsNobody() {
         try (var range = Range.open(folder)) {
             happens(range, wish("joined", "1", "a", "ada@example.com"));
-            // As when the node went down between the claim and the write: of one that never was, and of one that is.
+            // As if the node had died between the claim and the write: once for an entity that never existed, once for an
+            // existing one.
             range.claim(new Claim("Member", "email", "ghost@example.com", "ghost", 1));
             range.claim(new Claim("Member", "email", "more@example.com", "a", 2));
             range.restart();

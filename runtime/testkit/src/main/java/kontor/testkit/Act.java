@@ -7,9 +7,9 @@ import java.util.function.Function;
 import kontor.sdk.words.Noun;
 import kontor.sdk.words.Verb;
 
-/** One thing that a story tells. */
+/** One event of a story. */
 sealed interface Act {
-    /** An entity that is there already. */
+    /** An entity that exists beforehand. */
     record Given(Noun<?> noun, Object entity) implements Act {}
 
     /** A message comes from outside. */
@@ -18,7 +18,7 @@ sealed interface Act {
     /** Messages come from outside at once. */
     record WhenAll(Verb<?> verb, List<?> payloads) implements Act {}
 
-    /** A message comes from outside, whose payload depends on the world as it is then. */
+    /** A message comes from outside, with a payload computed from the world at that moment. */
     record WhenSeeing(Verb<?> verb, Function<Rehearsed, ?> payload) implements Act {}
 
     /** Time passes. */

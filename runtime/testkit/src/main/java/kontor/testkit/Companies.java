@@ -14,7 +14,7 @@ import kontor.sdk.Business;
 import kontor.sdk.words.Index;
 import org.jspecify.annotations.Nullable;
 
-/** Puts together what a rehearsal runs: the vocabularies on the class path, the businesses, whoever answers built-in words. */
+/** Builds the model of a rehearsal: the vocabularies on the class path, the businesses, and the built-in business. */
 final class Companies {
     private Companies() {}
 

@@ -5,7 +5,7 @@ import java.util.List;
 import kontor.testkit.virtual.Chance;
 import kontor.testkit.virtual.Point;
 
-/** Counts the points at which a node may die, and lets it die at one of them. */
+/** Counts the points at which a node may die, and crashes it at one of them. */
 final class CrashAt implements Chance {
     private static final int NEVER = -1;
     private final int wanted;
@@ -34,8 +34,8 @@ final class CrashAt implements Chance {
     }
 
     /**
-     * The points that differ. Before something is the same moment as after what came before it: the same is in the store
-     * and everything else is lost, unless time has passed between.
+     * Returns the distinct points. The point before a write or call equals the point after the previous one, because the store
+     * has the same content and all else is lost, unless time has passed in between.
      */
     List<Integer> worthTrying() {
         var found = new ArrayList<Integer>();

@@ -43,7 +43,7 @@ final class ExportedRuns {
         this.model = model;
     }
 
-    /** Takes the runs that fit the model. Fails where one does not, unless its rule is among {@code staying}. */
+    /** Reads the runs that fit the model. Fails if one does not, unless its rule is among {@code staying}. */
     void read(Path file, List<String> staying) {
         var misfits = new TreeMap<String, Integer>();
         for (var line : lines(file)) {
@@ -75,7 +75,7 @@ final class ExportedRuns {
     }
 
     private static List<JsonNode> lines(Path file) {
-        // The parser recognises the encodings and marks that shells and editors write.
+        // The parser recognises the encodings and byte order marks that shells and editors write.
         try (var lines = Json.mapper()
                 .readerFor(JsonNode.class)
                 .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)

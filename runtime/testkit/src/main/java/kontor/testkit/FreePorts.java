@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Ports of the loopback that nobody listens on, for processes that a test starts, stops and starts again. They lie below those that
- * systems give to outgoing connections: such a one would take a port that was free a moment ago.
+ * Free loopback ports, for processes that a test starts, stops and restarts. They are below the ephemeral range, where an
+ * outgoing connection could take a port that was free a moment ago.
  */
 public final class FreePorts {
     private static final int FIRST = 15_000;
@@ -20,7 +20,7 @@ public final class FreePorts {
 
     private FreePorts() {}
 
-    /** One of them, that this process was not given before. */
+    /** Returns a free port that this process has not been given before. */
     public static int one() {
         for (int i = 0; i < TRIES; i++) {
             int port = ThreadLocalRandom.current().nextInt(FIRST, END);
@@ -29,7 +29,7 @@ public final class FreePorts {
                     return socket.getLocalPort();
                 }
             } catch (IOException e) {
-                // Somebody listens there.
+                // The port is in use.
             }
         }
         throw new IllegalStateException("no port between " + FIRST + " and " + END + " is free on the loopback");

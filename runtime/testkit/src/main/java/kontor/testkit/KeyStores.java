@@ -8,7 +8,7 @@ import java.util.List;
 
 /** Key stores as {@code keytool} makes them, for tests of TLS: PKCS12, in one folder, with one password. */
 public final class KeyStores {
-    /** Of every store and key. */
+    /** The password of every store and key. */
     public static final String PASSWORD = "only for tests";
 
     private final Path folder;
@@ -18,7 +18,7 @@ public final class KeyStores {
         this.folder = folder;
     }
 
-    /** A new key with a certificate that it has signed itself, for these names ({@code dns:kontor.test}, {@code ip:127.0.0.1}). */
+    /** Creates a key with a self-signed certificate for these names ({@code dns:kontor.test}, {@code ip:127.0.0.1}). */
     public Path key(String name, String... names) {
         var store = folder.resolve(name + ".p12");
         var arguments =

@@ -53,7 +53,7 @@ public final class LocalNode {
         }
     }
 
-    /** The class path without what every node has. */
+    /** Returns the class path without the libraries that every node has. */
     private static List<Path> businesses() {
         var known = Stream.of(Business.class, Model.class, LocalNode.class)
                 .map(LocalNode::place)
@@ -89,7 +89,7 @@ public final class LocalNode {
         return jar;
     }
 
-    /** What `kontor new` and `kontor dev` have written into the project. */
+    /** Returns the installation's path as `kontor new` or `kontor dev` wrote it into the project. */
     private static @Nullable String noted() throws IOException {
         for (var folder = Path.of("").toAbsolutePath(); folder != null; folder = folder.getParent()) {
             var note = folder.resolve(".kontor");

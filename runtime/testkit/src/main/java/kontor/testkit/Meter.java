@@ -12,8 +12,8 @@ import kontor.sdk.Rate;
 import kontor.testkit.virtual.Witness.Call;
 
 /**
- * Counts {@code user.within} as a node does, in virtual time. Only what a crash does is not as on a node, so that no story
- * depends on it: nothing is forgiven, and a step that is tried again is counted once.
+ * Counts {@code user.within} as a node does, in virtual time. It differs only in a crash, so that no story depends on one: counts
+ * are not lost, and a retried step is counted once.
  */
 final class Meter {
     private final Buckets buckets = new Buckets();

@@ -12,7 +12,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.shard.EachPage;
 
-/** What has become of a story, as lines that can be compared: entities with their histories, messages, runs. */
+/** The outcome of a story, as comparable lines: entities with their histories, messages, and runs. */
 final class Outcomes {
     private static final int ALL = 1_000_000;
     private final Performance performance;

@@ -15,8 +15,8 @@ import kontor.testkit.virtual.Witness.Call;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outside world of a rehearsal: it records every call and answers as the test says, and where the test says nothing,
- * as {@link UsualAnswers} do. Uses against rates are really counted, in virtual time.
+ * The outside world of a rehearsal. It records every call, and answers as the test specifies, or else with the
+ * {@link DefaultAnswers}. Uses are counted against their rates, in virtual time.
  */
 public final class OutsideWorld implements Outside {
     private final Map<String, Answer> answers;
@@ -26,14 +26,14 @@ public final class OutsideWorld implements Outside {
     private final Meter meter = new Meter();
     private Supplier<Instant> time = () -> Rehearsal.START;
 
-    /** What the outside world answers to an operation. */
+    /** The outside world's answer to an operation. */
     @FunctionalInterface
     public interface Answer {
         /**
-         * Answers.
+         * Returns the answer.
          *
-         * @param request what is asked
-         * @param call which call of this operation it is, from 1
+         * @param request the request
+         * @param call the number of this call of the operation, from 1
          */
         @Nullable
         Object to(JsonNode request, int call) throws Exception;
@@ -44,7 +44,7 @@ public final class OutsideWorld implements Outside {
         this.connectors = connectors;
     }
 
-    /** Tells it the time, by which it counts uses against rates. */
+    /** Sets the clock by which uses are counted against rates. */
     void time(Supplier<Instant> clock) {
         time = clock;
     }
@@ -59,7 +59,7 @@ public final class OutsideWorld implements Outside {
         return answered(call);
     }
 
-    /** The meaning of what was there before the story: nobody sees that it is asked for. */
+    /** Returns the embedding for a given entity. The call is not recorded. */
     float[] meaning(String text) {
         try {
             var answer = answered(new Call("ai", "embed", Json.object().put("text", text), "given"));

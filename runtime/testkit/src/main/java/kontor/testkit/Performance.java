@@ -27,7 +27,7 @@ import kontor.testkit.virtual.Chance;
 import kontor.testkit.virtual.Submission;
 import kontor.testkit.virtual.VirtualNode;
 
-/** A story told once, on a node of its own. */
+/** One execution of a story, on its own virtual node. */
 final class Performance {
     private final Model model;
     private final Store store;
@@ -64,7 +64,7 @@ final class Performance {
         return transcript;
     }
 
-    /** Ids of entities that are no rows any more. */
+    /** Returns the ids of deleted entities. */
     List<String> deleted(String noun) {
         return transcript.deleted(noun);
     }
@@ -96,7 +96,7 @@ final class Performance {
         }
     }
 
-    // Written beside the story: it was there before, so no rule hears of it.
+    // Written directly to the store: the entity existed before the story, so no rule is triggered.
     private void given(String name, Object entity) {
         var noun = java.util.Objects.requireNonNull(model.noun(name));
         var fit = Fit.whole(Json.of(entity), noun.shape(), "/" + name);
@@ -128,7 +128,7 @@ final class Performance {
         var id = "story-" + (submissions.size() + 1);
         var inbound =
                 new Admission.Inbound(id, Message.EVENTS, type, null, node.now(), Json.of(payload), "/" + type, null);
-        // A story may play a provider's webhook, which nobody can post to a node.
+        // A story may play a provider's webhook, which no client can post to a node.
         var internal = WebhookWords.isInternal(payload.getClass());
         submissions.add(
                 node.submit(internal ? Admission.admitInternal(model, inbound) : Admission.admit(model, inbound)));
@@ -137,7 +137,7 @@ final class Performance {
     private static void check(Submission submission) {
         switch (submission.result()) {
             case Result.Taken _, Result.Duplicate _ -> {
-                // As it should be.
+                // Accepted, as expected.
             }
             case null, default ->
                 throw new AssertionError(

@@ -34,10 +34,10 @@ import org.jspecify.annotations.Nullable;
  *     .thenUpdates($.Account, account -> account.status() == CANCELLED);
  * }</pre>
  *
- * The story is told when the first {@code then} asks for its end.
+ * The story runs when the first {@code then} needs its outcome.
  */
 public final class Rehearsal {
-    /** When stories begin unless they say otherwise: a Monday. */
+    /** The default start of a story: a Monday. */
     public static final Instant START = Instant.parse("2026-11-02T09:00:00Z");
 
     private final Model model;
@@ -62,7 +62,7 @@ public final class Rehearsal {
 
     // --- the story
 
-    /** When the story begins. */
+    /** Sets the time at which the story begins. */
     public Rehearsal at(Instant time) {
         start = time;
         told = null;
@@ -70,8 +70,8 @@ public final class Rehearsal {
     }
 
     /**
-     * The story begins with the runs and rows that {@code kontor export --runs [NOUN...]} wrote, at the time of the export. Fails where
-     * the past of a run does not fit this code. Runs of other businesses are left out.
+     * The story begins with the runs and rows that {@code kontor export --runs [NOUN...]} wrote, at the time of the export. Fails
+     * if the recorded steps of a run do not fit this code. Runs of other businesses are left out.
      *
      * @param staying rules whose runs may stay with their own release; those that do are left out, too
      */
@@ -87,7 +87,7 @@ public final class Rehearsal {
         return this;
     }
 
-    /** An entity that is there already; no rule hears of it. */
+    /** Adds an entity that already exists, without triggering any rule. */
     public <E> Rehearsal given(Noun<E> noun, E entity) {
         return act(new Act.Given(noun, entity));
     }
@@ -98,7 +98,7 @@ public final class Rehearsal {
     }
 
     /**
-     * A message comes from outside whose payload is made from the world as it is then:
+     * A message comes from outside with a payload computed from the world at that moment:
      *
      * <pre>{@code
      * .whenSeeing($.Task.complete, world -> new Complete(world.list($.Task).getFirst().id(), "approved", null))
@@ -108,7 +108,7 @@ public final class Rehearsal {
         return act(new Act.WhenSeeing(verb, payload));
     }
 
-    /** Messages come from outside at once: all of them are there before the first one is looked at. */
+    /** Messages come from outside at once: all are submitted before the first is processed. */
     public <P> Rehearsal whenAll(Verb<P> verb, List<P> payloads) {
         return act(new Act.WhenAll(verb, List.copyOf(payloads)));
     }
@@ -124,8 +124,8 @@ public final class Rehearsal {
     }
 
     /**
-     * The story is told again for every moment at which the node could die: it dies there, comes up again and goes on.
-     * Each time everything must end as it does without a crash.
+     * Repeats the story for every point at which the node could die: the node crashes there, restarts and continues. Each time
+     * the outcome must be the same as without a crash.
      */
     public Rehearsal afterCrashAtEveryStep() {
         crashing = true;
@@ -135,26 +135,26 @@ public final class Rehearsal {
 
     // --- the outside world
 
-    /** What the outside world answers to an operation of a connector: a record, a map, JSON. */
+    /** Sets the answer to an operation of a connector: a record, a map or JSON. */
     public Rehearsal answering(String connector, String operation, Function<JsonNode, @Nullable Object> answer) {
         return answeringEach(connector, operation, (request, _) -> answer.apply(request));
     }
 
-    /** The same, where the answer depends on which call it is, from 1; it may throw, as a connector does. */
+    /** Sets an answer that depends on the number of the call, from 1. It may throw, as a connector does. */
     public Rehearsal answeringEach(String connector, String operation, OutsideWorld.Answer answer) {
         answers.put(connector + "." + operation, answer);
         told = null;
         return this;
     }
 
-    /** Lets a real connector answer, as one that renders templates. */
+    /** Uses a real connector, for example one that renders templates. */
     public Rehearsal with(Connector connector) {
         connectors.put(connector.name(), connector);
         told = null;
         return this;
     }
 
-    // --- its end
+    // --- the outcome
 
     private Rehearsed end() {
         if (told == null) {
@@ -214,32 +214,32 @@ public final class Rehearsal {
         return this;
     }
 
-    /** An entity was created like this. */
+    /** Asserts that a matching entity was created. */
     public <E> Rehearsal thenCreates(Noun<E> noun, Predicate<E> test) {
         return some("a creation of " + noun.name(), end().after(noun, Kind.CREATED), test);
     }
 
-    /** An entity was updated, and was like this afterwards. */
+    /** Asserts that an entity was updated to a matching state. */
     public <E> Rehearsal thenUpdates(Noun<E> noun, Predicate<E> test) {
         return some("an update of " + noun.name(), end().after(noun, Kind.UPDATED), test);
     }
 
-    /** An entity was deleted that was like this. */
+    /** Asserts that a matching entity was deleted. */
     public <E> Rehearsal thenDeletes(Noun<E> noun, Predicate<E> test) {
         return some("a deletion of " + noun.name(), end().after(noun, Kind.DELETED), test);
     }
 
-    /** A rule sent this. */
+    /** Asserts that a rule sent a matching message. */
     public <P> Rehearsal thenSends(Verb<P> verb, Predicate<P> test) {
         return some("a sending of " + verb.name(), end().sent(verb), test);
     }
 
-    /** A command was answered like this. */
+    /** Asserts that a command got a matching answer. */
     public <P, R> Rehearsal thenAnswers(Command<P, R> command, Predicate<R> test) {
         return some("an answer to " + command.name(), end().answers(command), test);
     }
 
-    /** A run ended with this code: it failed for good, or was refused. */
+    /** Asserts that a run failed permanently, or was refused, with this code. */
     public Rehearsal thenFails(String code) {
         return some("a run that fails with " + code, failures(), error -> error.startsWith(code));
     }
@@ -253,32 +253,32 @@ public final class Rehearsal {
                 .toList();
     }
 
-    /** No entity of the noun was created. */
+    /** Asserts that no entity of the noun was created. */
     public Rehearsal thenNothingCreates(Noun<?> noun) {
         return none("creation of " + noun.name(), end().after(noun, Kind.CREATED), _ -> true);
     }
 
-    /** No entity of the noun was updated. */
+    /** Asserts that no entity of the noun was updated. */
     public Rehearsal thenNothingUpdates(Noun<?> noun) {
         return none("update of " + noun.name(), end().after(noun, Kind.UPDATED), _ -> true);
     }
 
-    /** No rule sent this verb. */
+    /** Asserts that no rule sent this verb. */
     public Rehearsal thenNothingSends(Verb<?> verb) {
         return none("sending of " + verb.name(), end().sent(verb), _ -> true);
     }
 
-    /** No rule sent anything like this. */
+    /** Asserts that no rule sent a matching message. */
     public <P> Rehearsal thenNothingSends(Verb<P> verb, Predicate<P> test) {
         return none("sending of " + verb.name() + " that meets the condition", end().sent(verb), test);
     }
 
-    /** No run failed for good. */
+    /** Asserts that no run failed permanently or was refused. */
     public Rehearsal thenNothingFails() {
         return none("run that fails", failures(), _ -> true);
     }
 
-    /** Looks at the world as it is then. */
+    /** Passes the world at this point of the story to custom assertions. */
     public Rehearsal then(Consumer<Rehearsed> look) {
         look.accept(end());
         return this;

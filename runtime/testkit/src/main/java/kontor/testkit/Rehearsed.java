@@ -26,7 +26,7 @@ import kontor.sdk.words.Verb;
 import kontor.sdk.words.Where;
 import kontor.testkit.virtual.Witness.Call;
 
-/** The world after a story, to be looked at. */
+/** The state of the world after a story, for assertions. */
 public final class Rehearsed {
     private static final int ALL = 1_000_000;
     private final Performance performance;
@@ -78,7 +78,7 @@ public final class Rehearsed {
                 performance.model().noun(noun), () -> noun + " is not a noun of a loaded vocabulary");
     }
 
-    /** What happened to an entity, oldest first. */
+    /** Returns an entity's events, oldest first. */
     public List<EntityEvent> history(Noun<?> noun, String id) {
         return join(performance.store().history(noun.name(), id, 0, ALL));
     }
@@ -123,7 +123,7 @@ public final class Rehearsed {
                 .toList();
     }
 
-    /** The payloads of what rules sent, oldest first. */
+    /** The payloads of the messages of a verb that rules sent, oldest first. */
     public <P> List<P> sent(Verb<P> verb) {
         return messages().stream()
                 .filter(message ->
@@ -132,7 +132,7 @@ public final class Rehearsed {
                 .toList();
     }
 
-    /** What a command's rule answered, oldest first. */
+    /** The answers to a command, oldest first. */
     public <P, R> List<R> answers(Command<P, R> command) {
         return runs().stream()
                 .filter(run -> run.type().equals(command.name()) && run.state() == RunState.COMPLETED)
@@ -156,7 +156,7 @@ public final class Rehearsed {
                 .toList();
     }
 
-    /** Mail and Slack messages, and what became of them. */
+    /** The mails and Slack messages, with their states. */
     public List<Delivery> deliveries() {
         return list($.Delivery);
     }

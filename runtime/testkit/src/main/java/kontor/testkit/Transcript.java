@@ -140,7 +140,7 @@ public final class Transcript implements Witness {
                     ShardEvent.Scheduled _,
                     ShardEvent.Skipped _,
                     ShardEvent.Paused _ -> {
-                // How it is done, not what is done.
+                // These describe the mechanics, not the business.
             }
         }
     }

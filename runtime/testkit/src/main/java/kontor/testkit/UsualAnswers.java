@@ -14,9 +14,9 @@ import kontor.testkit.virtual.Witness.Call;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the outside world answers without being told: it takes every mail and every Slack message, makes keys, takes every
- * payment, ships every parcel, and fills in what a model is asked for. What it makes up is the same for the same step, so
- * that a crash changes nothing that a test could see.
+ * The default answers of the outside world: it accepts every mail, Slack message and payment, generates keys, ships every parcel,
+ * and fills in a model's answer. Generated values are the same for the same step, so a crash changes nothing that a test could
+ * see.
  */
 final class UsualAnswers {
     private UsualAnswers() {}
@@ -73,7 +73,7 @@ final class UsualAnswers {
         return Objects.requireNonNull(Json.as(json, type));
     }
 
-    /** An id like the vendor's, the same for each try of one step. */
+    /** An id like the vendor's, the same for each attempt of one step. */
     private static String id(String prefix, Call call) {
         return prefix + Ids.hash("rehearsed", call.operation(), call.key()).substring(0, 14);
     }

@@ -6,8 +6,8 @@ import java.util.Locale;
 import kontor.kernel.message.Ids;
 
 /**
- * A stand-in for a model of meaning: texts are near that share words. Each word counts in one of 64 places, the whole has
- * length 1.
+ * A stand-in for an embedding model: texts that share words are near each other. Each word counts in one of 64 dimensions, and
+ * the vector has length 1.
  */
 final class WordVectors {
     private static final int PLACES = 64;

@@ -25,7 +25,7 @@ import kontor.testkit.words.Buyer;
 import kontor.testkit.words.Order;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of mails while their server is away, and when it is back. */
+/** The fate of mails during and after an outage of their server. */
 class DeliveryRehearsalTest {
     static final class Newsletter implements Business {
         final Rule placed = on(
@@ -46,7 +46,7 @@ class DeliveryRehearsalTest {
         return story;
     }
 
-    /** A server that is away for the first tries of each mail. */
+    /** A server that is down for the first attempts of each mail. */
     private static Function<JsonNode, Object> awayFor(int tries) {
         return delivery -> delivery.get("attempts").asInt() < tries ? AWAY : Handed.sent();
     }

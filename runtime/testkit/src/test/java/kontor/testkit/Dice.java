@@ -9,7 +9,7 @@ import kontor.testkit.virtual.Chance;
 import kontor.testkit.virtual.Point;
 import org.jspecify.annotations.Nullable;
 
-/** Chance by a seed: the order of things, crashes, lost and doubled parcels, and a store that is late or refuses. */
+/** Seeded chance: the order of tasks, crashes, lost and duplicated commands, and a store that is late or refuses. */
 final class Dice implements Chance {
     private final SplittableRandom random;
     private final double shardDies;
@@ -98,7 +98,7 @@ final class Dice implements Chance {
 
     @Override
     public Duration delay() {
-        // Some are later than a run's patience, so that a step meets its own retry.
+        // Some are later than a run's timeout, so that a step meets its own retry.
         return happens(late) ? Duration.ofSeconds(random.nextInt(50)) : Duration.ZERO;
     }
 

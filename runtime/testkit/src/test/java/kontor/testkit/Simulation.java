@@ -174,7 +174,7 @@ final class Simulation implements Witness {
         submissions.add(node.submit(Admission.admit(model, inbound)));
     }
 
-    // Somebody rings for a run that listens, or for one that will.
+    // Rings for a run that is listening, or for one that will be.
     private void ring() {
         var listener = listening.isEmpty() || random.nextInt(5) == 0
                 ? number

@@ -27,10 +27,13 @@ import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.where.Filter;
 import kontor.testkit.words.Tally;
 
-/** What must hold after a simulation, whatever happened in it. */
+/** The invariants that must hold after any simulation. */
 final class Verdict {
     private static final int ALL = 1_000_000;
-    /** What may go wrong: refusals, a slot that is taken or gone, rows that were cancelled before a crash, a command whose answering run was cancelled. */
+    /**
+     * The permitted failures: refusals, a slot that is taken or gone, rows that were cancelled before a crash, a command whose
+     * answering run was cancelled.
+     */
     private static final Map<String, List<String>> FAILURES = Map.of(
             "Playground.refused", List.of("KON-2500"),
             "Playground.claimed", List.of("KON-2409"),
@@ -266,7 +269,7 @@ final class Verdict {
 
     private void listenersHeardWhatWasRung() {
         for (var run : runs) {
-            // Who was woken by hand may have stopped listening before the bell.
+            // A run that was woken manually may have stopped listening before the bell.
             if (run.rule().equals("Playground.listened")
                     && run.state() == RunState.COMPLETED
                     && !simulation.woken.contains(run.id())) {
@@ -315,7 +318,7 @@ final class Verdict {
                 .doesNotHaveDuplicates();
     }
 
-    // Runs that were tried again later have lost their place; all others keep it.
+    // Runs that were retried later have lost their place; all others keep it.
     private void hitsKeepTheirOrder() {
         var accepted = new HashMap<Long, Long>();
         messages.forEach(logged -> {

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Language models and embeddings. Nothing is loaded or connected before the first call. Prompts and answers are not
- * logged; keys are in no error.
+ * Language models and embeddings. Nothing is loaded or connected before the first call. Prompts and answers are not logged; and
+ * errors never contain keys.
  */
 public final class AiConnector implements Connector {
     /** The name by which runs call it. */
@@ -31,10 +31,7 @@ public final class AiConnector implements Connector {
     private final Map<String, Chat> chats = new ConcurrentHashMap<>();
     private final AtomicBoolean told = new AtomicBoolean();
 
-    /**
-     * Models of these providers, and embeddings. Refused with KON-4401 when it cannot be told who serves the default
-     * model.
-     */
+    /** Creates the connector. Fails with KON-4401 if the provider of the default model is ambiguous. */
     public AiConnector(AiSettings settings, Embedder embedder) {
         this.settings = settings;
         this.embedder = embedder;

@@ -11,14 +11,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who serves the language models.
+ * The providers and their language models.
  *
- * @param model what answers where a rule names none, or one that nobody serves: a name of {@code models}, a provider's own
- *     name for it, or {@code provider/name}; null for none
+ * @param model the default, used if a rule names no model or one that no provider serves: a key of {@code models}, a provider's
+ *     own model name, or {@code provider/name}; null for none
  * @param providers by name
  * @param models by the names that rules use
- * @param timeout for a whole answer
- * @param offline what happens while no provider can be reached
+ * @param timeout for a complete answer
+ * @param offline the behaviour while no provider is reachable
  */
 public record AiSettings(
         @Nullable String model,
@@ -26,17 +26,17 @@ public record AiSettings(
         Map<String, Served> models,
         Duration timeout,
         Offline offline) {
-    /** What happens while no provider is configured. */
+    /** The behaviour while no provider is configured. */
     public enum Offline {
-        /** Answers are made up, and say so. */
+        /** Answers are made up, and marked as such. */
         ANSWERS,
-        /** Nothing is made up: KON-4404. */
+        /** Calls are refused with KON-4404. */
         REFUSED
     }
 
     /**
-     * The providers that can be asked, in the order of their names: those with a key or a url, Anthropic only with a key,
-     * Ollama also where a model names it.
+     * Returns the usable providers, sorted by name: those with a key or a URL. Anthropic requires a key; Ollama also counts if a
+     * model names it.
      */
     public SortedMap<String, Provider> reachable() {
         var found = new TreeMap<String, Provider>();
@@ -60,20 +60,21 @@ public record AiSettings(
         };
     }
 
-    /** What the environment's variables of a provider begin with, as {@code KONTOR_OPENAI}. */
+    /** Returns the prefix of a provider's environment variables, such as {@code KONTOR_OPENAI}. */
     public static String variable(String provider) {
         return "KONTOR_" + provider.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_");
     }
 
     /**
-     * Someone who serves models.
+     * A provider of models.
      *
-     * @param kind how it is spoken to
-     * @param url the base of its API, null for the vendor's own
+     * @param kind the API that it implements
+     * @param url the base URL of its API, null for the vendor's own
      * @param key from the environment or a file, null for none
-     * @param structured how it is told the schema of an answer
-     * @param limit by which name it takes the longest answer
-     * @param reasoningTokens what its models may think besides the longest answer; 0 to learn it from their answers
+     * @param structured how the schema of an answer is passed to it
+     * @param limit the parameter name for its output token limit
+     * @param reasoningTokens the tokens that its models may use for reasoning, on top of the answer's limit; 0 to learn this from
+     *     their answers
      */
     public record Provider(
             Kind kind,
@@ -82,7 +83,7 @@ public record AiSettings(
             Structured structured,
             Limit limit,
             int reasoningTokens) {
-        /** A provider whose limits are found out. */
+        /** A provider whose limits are detected automatically. */
         public Provider(Kind kind, @Nullable String url, @Nullable String key, Structured structured) {
             this(kind, url, key, structured, Limit.AUTO, 0);
         }
@@ -91,7 +92,7 @@ public record AiSettings(
         private static final Pattern AZURE = Pattern.compile(
                 "[^.]+\\.(openai\\.azure\\.(com|us|cn)|cognitiveservices\\.azure\\.(com|us|cn)|services\\.ai\\.azure\\.com)");
 
-        /** How a provider is spoken to. */
+        /** The API that a provider implements. */
         public enum Kind {
             /** Chat completions, as OpenAI and many others serve them. */
             OPENAI("https://api.openai.com/v1"),
@@ -107,17 +108,17 @@ public record AiSettings(
             }
         }
 
-        /** How a provider is told the schema of an answer. */
+        /** How the schema of an answer is passed to a provider. */
         public enum Structured {
-            /** By its own means, so that the answer is bound to the schema. */
+            /** As structured output, so that the provider enforces the schema. */
             SCHEMA,
-            /** In the prompt: for servers that have no such means. */
+            /** In the prompt, for servers without structured output. */
             PROMPT
         }
 
-        /** By which name a provider takes the longest answer. */
+        /** The parameter name for a provider's output token limit. */
         public enum Limit {
-            /** By the new name at OpenAI and Azure, by the old one elsewhere, and by the other one where that is refused. */
+            /** The new name for OpenAI and Azure, the old one elsewhere; if the server refuses one name, the other is used. */
             AUTO,
             /** {@code max_tokens}. */
             MAX_TOKENS,
@@ -125,7 +126,9 @@ public record AiSettings(
             MAX_COMPLETION_TOKENS
         }
 
-        /** Where its API is: the url, with {@code /v1} where it names only a host, or the vendor's own. */
+        /**
+         * Returns the base URL: the configured one, with {@code /v1} appended if it names only a host, or else the vendor's own.
+         */
         public String base() {
             if (url == null) {
                 return kind.vendor;
@@ -134,7 +137,7 @@ public record AiSettings(
             return base.matches("https?://[^/]+") ? base + (isAt(base, AZURE) ? "/openai/v1" : "/v1") : base;
         }
 
-        /** Whether OpenAI's own models answer: at OpenAI, in whichever region, or at Azure. */
+        /** Whether this provider serves OpenAI's own models: OpenAI in any region, or Azure. */
         public boolean isOpenAi() {
             return isAt(base(), OPENAI) || isAt(base(), AZURE);
         }
@@ -149,7 +152,7 @@ public record AiSettings(
             return base().equals(kind.vendor);
         }
 
-        /** Where its API is, for people to read: without a password. */
+        /** Returns the base URL for display, without a password. */
         public String shown() {
             return base().replaceFirst("//[^/@]*@", "//");
         }
@@ -163,13 +166,13 @@ public record AiSettings(
     }
 
     /**
-     * A model that rules name.
+     * A model that rules can name.
      *
-     * @param provider who serves it
+     * @param provider the name of its provider
      * @param name the provider's own name for it
-     * @param inputPrice of a million tokens read, in the currency of the bill; null when unknown
-     * @param outputPrice of a million tokens written; null when unknown
-     * @param reasoningTokens what it may think besides the longest answer; 0 for what its provider has
+     * @param inputPrice per million input tokens, in the billing currency; null if unknown
+     * @param outputPrice per million output tokens; null if unknown
+     * @param reasoningTokens the tokens that it may use for reasoning, on top of the answer's limit; 0 for its provider's setting
      */
     public record Served(
             String provider,
@@ -179,12 +182,12 @@ public record AiSettings(
             int reasoningTokens) {
         private static final int MILLION = 6;
 
-        /** A model that may think as much as its provider's others. */
+        /** A model with its provider's allowance of reasoning tokens. */
         public Served(String provider, String name, @Nullable BigDecimal inputPrice, @Nullable BigDecimal outputPrice) {
             this(provider, name, inputPrice, outputPrice, 0);
         }
 
-        /** What a call costs, null when a price or a number of tokens is unknown. */
+        /** Returns the cost of a call, or null if a price or a token count is unknown. */
         public @Nullable BigDecimal cost(@Nullable Integer inputTokens, @Nullable Integer outputTokens) {
             if (inputPrice == null || outputPrice == null || inputTokens == null || outputTokens == null) {
                 return null;

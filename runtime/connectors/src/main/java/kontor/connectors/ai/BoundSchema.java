@@ -8,14 +8,14 @@ import java.util.Optional;
 import kontor.kernel.model.Json;
 
 /**
- * A JSON Schema in the narrower form to which providers bind a model's answer: every member required, no others, and no
- * bounds; what cannot be said so goes into descriptions
+ * Converts a JSON Schema to the strict subset that providers can enforce: all members required, no additional ones, and no
+ * bounds. Constraints outside the subset become descriptions
  * (https://platform.openai.com/docs/guides/structured-outputs#supported-schemas).
  */
 final class BoundSchema {
     private BoundSchema() {}
 
-    /** The schema to be bound to; empty where it has open objects, to which no answer can be bound. */
+    /** Returns the strict schema, or empty if the schema has open objects, which cannot be enforced. */
     static Optional<ObjectNode> of(JsonNode schema) {
         var bound = schema.deepCopy();
         return bound instanceof ObjectNode object && object.path("properties").isObject() && narrow(object)

@@ -31,7 +31,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.port.Tracing;
 import org.jspecify.annotations.Nullable;
 
-/** One provider's models, through langchain4j. Tries once: a run has its own way of trying again. */
+/** Calls one provider's models through langchain4j. It does not retry failures: the run does. */
 final class Chat {
     private static final Duration CONNECT = Duration.ofSeconds(10);
 
@@ -68,7 +68,7 @@ final class Chat {
                 .build();
     }
 
-    // Not HTTP/2: some servers of models answer its upgrade over plain text with an empty request.
+    // Not HTTP/2: some model servers treat a cleartext upgrade as an empty request.
     private static JdkHttpClientBuilder http(Duration timeout) {
         return new JdkHttpClientBuilder()
                 .httpClientBuilder(HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1))
@@ -76,7 +76,7 @@ final class Chat {
                 .readTimeout(timeout);
     }
 
-    /** Asks: {@code {"value", "model", "inputTokens", "outputTokens", "cost"}}. */
+    /** Calls the model, and returns {@code {"value", "model", "inputTokens", "outputTokens", "cost"}}. */
     ObjectNode ask(Question question, Served served) throws Exception {
         var failures = new Failures(served, provider);
         var bound = bound(question);
@@ -97,8 +97,8 @@ final class Chat {
         }
     }
 
-    // On a thread of its own: the client's timeout ends with the answer's first line, and some servers stop after that.
-    // Empty where the server wants to be asked in other words.
+    // Runs on its own thread: the client's timeout covers only the first line of the response, and some servers stall after it.
+    // Returns empty if the request must be repeated with the other name of the token limit.
     private Optional<ChatResponse> response(ChatRequest request, Served served, Failures failures) throws Exception {
         var call = new FutureTask<>(Tracing.here(() -> model.chat(request)));
         Thread.ofVirtual().name("ai").start(call);
@@ -155,7 +155,7 @@ final class Chat {
         if (reason == FinishReason.LENGTH) {
             throw failures.cut(question.maxTokens(), TokenLimits.thought(response));
         }
-        // Anthropic's reasons without a name here are refusals.
+        // Anthropic's finish reasons that have no constant here are refusals.
         if (reason == FinishReason.CONTENT_FILTER
                 || reason == FinishReason.OTHER && provider.kind() == Kind.ANTHROPIC) {
             throw failures.refusal(null);

@@ -11,8 +11,8 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a provider's failures mean: a {@link KontorException} where asking again is of no use, an {@link IOException} where
- * it may pass. Neither carries its cause: a provider's answer may repeat the key.
+ * Classifies a provider's failures: a {@link KontorException} if a retry is pointless, an {@link IOException} if the failure may
+ * be transient. Neither has a cause, because a provider's response may echo the key.
  */
 final class Failures {
     private static final int BAD_REQUEST = 400;
@@ -32,7 +32,7 @@ final class Failures {
         this.provider = provider;
     }
 
-    /** What to throw. */
+    /** Returns the exception to throw. */
     Exception of(@Nullable Throwable failure) {
         if (failure instanceof ContentFilteredException) {
             return refusal(failure.getMessage());
@@ -79,7 +79,7 @@ final class Failures {
                         + " JSON Schema needs ai.providers." + served.provider() + ".structured = prompt");
     }
 
-    /** The model does not want to answer. */
+    /** The model has refused to answer. */
     KontorException refusal(@Nullable String reason) {
         return new KontorException(
                 "KON-4408",
@@ -88,7 +88,7 @@ final class Failures {
                         + "; change the prompt or take another model");
     }
 
-    /** The answer is not whole. */
+    /** The answer was truncated. */
     KontorException cut(int maxTokens, int thought) {
         return new KontorException(
                 "KON-4407",
@@ -98,7 +98,7 @@ final class Failures {
                         + "; allow more with ai.maxTokens(...), or ask for less");
     }
 
-    /** It may pass: the run is tried again. */
+    /** A transient failure: the run is retried. */
     IOException passing(String what) {
         return new IOException(who() + " " + what);
     }
@@ -127,7 +127,7 @@ final class Failures {
         return message == null || message.isBlank() ? String.valueOf(failure) : message;
     }
 
-    // In one line, not too long, without the key.
+    // Returns one bounded line, with the key masked.
     private String clean(String text) {
         var line = text.replaceAll("\\s+", " ").strip();
         var safe = provider.key() == null ? line : line.replace(provider.key(), "***");

@@ -11,27 +11,26 @@ import kontor.kernel.port.Embedder;
 import kontor.sdk.KontorException;
 
 /**
- * Embeddings in this process: all-MiniLM-L6-v2, quantised (https://huggingface.co/sentence-transformers/all-MiniLM-L6-v2).
- * The model is loaded when the first text comes; nothing goes over the network. The same text has the same vector on one
- * machine; between kinds of processors the last digits differ.
+ * Embeddings in this process: all-MiniLM-L6-v2, quantised (https://huggingface.co/sentence-transformers/all-MiniLM-L6-v2). The
+ * model is loaded on first use; nothing goes over the network. The same text has the same vector on one machine; the last digits
+ * differ between processor types.
  */
 public final class MiniLm implements Embedder {
-    /** The model's name, as it is told with each embedding. */
+    /** The model's name, which is returned with each embedding. */
     public static final String MODEL = "all-minilm-l6-v2";
 
-    /** Characters of a text past which it is cut: its meaning is told by then. */
+    /** The number of characters at which a text is truncated; its meaning is clear by then. */
     public static final int LONGEST = 8192;
 
     static final int DIMENSIONS = 384;
     private static final int MOST_THREADS = 4;
     private static final long IDLE_SECONDS = 30;
 
-    // Native code would hold a virtual thread's carrier, so it has a few threads of its own; none while there is no
-    // work.
+    // Native code would pin a virtual thread's carrier, so it runs on a small pool, which has no threads while idle.
     private final ThreadPoolExecutor threads;
     private final Supplier<MiniLmModel> model = OnFirstUse.of(MiniLmModel::load);
 
-    /** Makes ready to load. */
+    /** Creates the embedder without loading the model. */
     public MiniLm() {
         var most = Math.clamp(Runtime.getRuntime().availableProcessors(), 1, MOST_THREADS);
         ThreadFactory factory =
@@ -47,9 +46,9 @@ public final class MiniLm implements Embedder {
     }
 
     /**
-     * The meaning of a text. One longer than {@link #LONGEST} characters is cut; one of more than a few sentences has the
-     * average of its pieces. Refused with KON-4409 (the model cannot run on this machine) and KON-4410
-     * (a text without words).
+     * Returns the embedding of a text. A text longer than {@link #LONGEST} characters is truncated; one of more than a few
+     * sentences gets the average of its pieces. Refused with KON-4409 (the model cannot run on this machine) and KON-4410 (a text
+     * without words).
      */
     @Override
     public float[] embed(String text) {
@@ -75,7 +74,7 @@ public final class MiniLm implements Embedder {
                 "KON-4410", "the text to embed has no words; an empty text has no meaning: give some, or leave it out");
     }
 
-    // Not between the two halves of one character.
+    // Never splits a surrogate pair.
     private static String cut(String text) {
         if (text.length() <= LONGEST) {
             return text;

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 final class MiniLmModel extends AbstractInProcessEmbeddingModel {
     private static final Logger LOG = LoggerFactory.getLogger(MiniLmModel.class);
 
-    /** Characters of a piece: about the 128 tokens at which the model was trained, and in no script more than it reads. */
+    /** The characters in a piece: about the 128 tokens that the model was trained on, and in no script more than it can read. */
     static final int PIECE = 500;
 
     private static final int MOST_TOKENS = 512;
@@ -40,7 +40,7 @@ final class MiniLmModel extends AbstractInProcessEmbeddingModel {
         this.encoder = encoder;
     }
 
-    /** Loads it; refused with KON-4409 where this machine cannot run it. */
+    /** Loads the model. Fails with KON-4409 if this machine cannot run it. */
     static MiniLmModel load() {
         var began = System.nanoTime();
         try {
@@ -70,19 +70,19 @@ final class MiniLmModel extends AbstractInProcessEmbeddingModel {
         }
     }
 
-    // One thread a text, which does not spin when it is done: texts come one by one from several threads.
+    // One thread per text, without spinning when idle: texts arrive one at a time from several threads.
     private static OrtSession.SessionOptions options() throws OrtException {
         var options = new OrtSession.SessionOptions();
         options.setIntraOpNumThreads(1);
         options.setInterOpNumThreads(1);
         options.addConfigEntry("session.intra_op.allow_spinning", "0");
-        // Memory goes back after each text.
+        // Memory is released after each text.
         options.setCPUArenaAllocator(false);
         options.setMemoryPatternOptimization(false);
         return options;
     }
 
-    // The file cuts what is read after 128 tokens and fills it up to as many; the model itself reads 512.
+    // The tokenizer's file truncates and pads to 128 tokens; the model itself reads 512.
     private static InputStream wholeTexts(InputStream tokenizer) throws IOException {
         var json = (ObjectNode) Json.parse(tokenizer.readAllBytes());
         json.putNull("padding").withObject("truncation").put("max_length", MOST_TOKENS);
@@ -94,7 +94,7 @@ final class MiniLmModel extends AbstractInProcessEmbeddingModel {
         return encoder;
     }
 
-    /** A text's vector: the average of those of its pieces. Refused with KON-4410 where nothing of it is a word. */
+    /** Returns a text's vector: the average over its pieces. Fails with KON-4410 if the text has no words. */
     float[] vector(String text) {
         var sum = new double[MiniLm.DIMENSIONS];
         var pieces = pieces(text);
@@ -111,7 +111,7 @@ final class MiniLmModel extends AbstractInProcessEmbeddingModel {
         try {
             return embed(text).content().vector();
         } catch (IllegalArgumentException e) {
-            // Only marks that are no part of a word.
+            // The piece consists only of characters that are not part of any word.
             return null;
         }
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds who serves a model that a rule names. */
+/** Resolves the model that a rule names to its provider. */
 final class Models {
     private static final Logger LOG = LoggerFactory.getLogger(Models.class);
 
@@ -21,24 +21,24 @@ final class Models {
     private final @Nullable Served fallback;
     private final Set<String> told = ConcurrentHashMap.newKeySet();
 
-    /** Refused with KON-4401 when it cannot be told who serves the default model. */
+    /** Fails with KON-4401 if the provider of the default model is ambiguous. */
     Models(AiSettings settings) {
         this.settings = settings;
         this.reachable = settings.reachable();
         this.fallback = reachable.isEmpty() ? null : fallback();
     }
 
-    /** Whether nobody serves any model. */
+    /** Whether no provider is configured. */
     boolean none() {
         return reachable.isEmpty();
     }
 
-    /** A provider of a found model. */
+    /** Returns the provider of a resolved model. */
     Provider provider(Served served) {
         return Objects.requireNonNull(reachable.get(served.provider()));
     }
 
-    /** Who answers. A name that nobody serves falls to the default model, and the log says so once. */
+    /** Resolves a name. One that no provider serves falls back to the default model, which is logged once. */
     Served find(@Nullable String name) {
         var named = name == null ? null : named(name);
         if (named != null) {
@@ -103,7 +103,7 @@ final class Models {
         return reachable.size() == 1 ? reachable.keySet().iterator().next() : null;
     }
 
-    // The names of models that somebody serves.
+    // The names of the models that have a provider.
     private TreeSet<String> known() {
         var names = new TreeSet<String>();
         settings.models().forEach((name, served) -> {

@@ -10,8 +10,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the native libraries of the embedding model are unpacked: once a version, in a folder of the user's cache. Left to
- * themselves they would be unpacked anew at each start, and one of them would ask the network for another.
+ * Unpacks the embedding model's native libraries into the user's cache, once per version. By default they would be unpacked again
+ * at every start, and one of them would download another.
  */
 final class NativeLibraries {
     private static final String RUNTIME = "onnxruntime.native.path";
@@ -19,9 +19,9 @@ final class NativeLibraries {
     private NativeLibraries() {}
 
     /**
-     * Unpacks what is missing and tells the libraries where they are; what an operator has set stays.
+     * Unpacks any missing libraries and sets the properties that locate them, unless an operator has set those.
      *
-     * @return the folder, for what else has to be unpacked
+     * @return the folder, for other files that must be unpacked
      */
     static Path prepare() throws IOException {
         setDefault("ai.djl.offline", "true");
@@ -43,7 +43,7 @@ final class NativeLibraries {
         }
     }
 
-    /** Where users keep caches on this system. */
+    /** Returns the user's cache folder on this system. */
     static Path cache(String system, @Nullable String windows, @Nullable String xdg) {
         var home = Path.of(System.getProperty("user.home"));
         var os = system.toLowerCase(Locale.ROOT);
@@ -58,7 +58,7 @@ final class NativeLibraries {
         return xdg == null || xdg.isBlank() ? home.resolve(".cache") : Path.of(xdg);
     }
 
-    /** A folder in the cache that can be written to; a temporary one where there is none, as in some containers. */
+    /** Returns a writable folder in the cache, or a temporary one if there is none, as in some containers. */
     static Path folder(Path cache) throws IOException {
         var folder = cache.resolve("kontor").resolve("native");
         try {
@@ -67,7 +67,7 @@ final class NativeLibraries {
                 return folder.toRealPath();
             }
         } catch (IOException e) {
-            // Then a temporary one, which nobody else can have made.
+            // Falls back to a temporary folder, which no one else can have created.
         }
         var temporary = Files.createTempDirectory("kontor-native");
         Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(temporary), "native libraries"));
@@ -80,11 +80,11 @@ final class NativeLibraries {
                 Files.deleteIfExists(file);
             }
         } catch (IOException | UncheckedIOException e) {
-            // Windows keeps what is loaded; whoever cleans the temporary folder takes it.
+            // Windows cannot delete loaded libraries; they are left for the cleanup of the temporary folder.
         }
     }
 
-    /** The folder with the libraries of the runtime. */
+    /** Returns the folder with the ONNX runtime's libraries. */
     static Path unpacked(Path folder) throws IOException {
         return Unpacked.in(folder, OrtEnvironment.class, resource("onnxruntime"), resource("onnxruntime4j_jni"));
     }
@@ -93,7 +93,7 @@ final class NativeLibraries {
         return "/ai/onnxruntime/native/" + platform() + "/" + System.mapLibraryName(library);
     }
 
-    // As the runtime names them.
+    // The platform, as the ONNX runtime names it.
     private static String platform() {
         var os = System.getProperty("os.name").toLowerCase(Locale.ROOT);
         var arch = System.getProperty("os.arch").toLowerCase(Locale.ROOT);

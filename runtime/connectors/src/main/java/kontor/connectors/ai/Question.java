@@ -4,14 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a model is asked.
+ * A request to a model.
  *
  * @param prompt the text
- * @param schema what the answer must fit, null for a text
- * @param model as the rule names it, null for the default
- * @param maxTokens the longest answer
- * @param repair the answer before and what did not fit, as {@code {"answer", "problems": [{"pointer", "detail"}]}}; null
- *     at first
+ * @param schema the schema that the answer must fit, null for plain text
+ * @param model the model that the rule names, null for the default
+ * @param maxTokens the maximum length of the answer
+ * @param repair the previous answer and its problems, as {@code {"answer", "problems": [{"pointer", "detail"}]}}; null in the
+ *     first request
  */
 record Question(
         String prompt,

@@ -11,14 +11,14 @@ import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** A question as the messages of a conversation, and JSON out of what comes back. */
+/** Converts a request into chat messages, and extracts JSON from the answer. */
 final class Talk {
     private Talk() {}
 
     /**
-     * The messages.
+     * Returns the messages for a request.
      *
-     * @param spoken the schema where it is told in words, null where the provider binds the answer to it
+     * @param spoken the schema to include in the prompt, null if the provider enforces it
      */
     static List<ChatMessage> messages(Question question, @Nullable JsonNode spoken) {
         var messages = new ArrayList<ChatMessage>();
@@ -37,7 +37,7 @@ final class Talk {
         return messages;
     }
 
-    // A message must say something.
+    // A message must not be empty.
     private static String text(JsonNode answer) {
         var text = answer.isTextual() ? answer.asText() : Json.text(answer.isMissingNode() ? Json.of(null) : answer);
         return text.isBlank() ? "(nothing)" : text;
@@ -55,8 +55,8 @@ final class Talk {
     }
 
     /**
-     * The JSON in an answer: all of it, or what stands in a code fence or between the outermost braces. The text itself
-     * where there is none: whoever asked sees that it does not fit.
+     * Returns the JSON in an answer: the whole text, or the part in a code fence or between the outermost braces. Without JSON,
+     * returns the text itself, which the caller then finds not to fit.
      */
     static JsonNode json(String answer) {
         var text = answer.strip();

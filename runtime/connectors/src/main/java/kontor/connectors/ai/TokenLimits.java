@@ -13,8 +13,8 @@ import kontor.connectors.ai.AiSettings.Served;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long a model may write, and by which name its API takes that. What a model thinks before it answers counts against the
- * limit, so it is given room besides the answer: as configured, else as much as its answers have shown that it takes.
+ * A model's output token limit, and the parameter name under which its API takes it. Reasoning tokens count against the limit, so
+ * an allowance is added for them: the configured one, or more if the model's answers have shown that it needs more.
  */
 final class TokenLimits {
     private static final int FIRST_ROOM = 8_192;
@@ -29,7 +29,7 @@ final class TokenLimits {
         this.provider = provider;
     }
 
-    /** What the model may write, its thoughts included. */
+    /** Returns the output limit, including reasoning tokens. */
     int most(Question question, Served served) {
         return question.maxTokens() + room(served);
     }
@@ -39,7 +39,9 @@ final class TokenLimits {
         return Math.max(configured, rooms.getOrDefault(served.name(), 0));
     }
 
-    /** Whether the limit goes by its new name: OpenAI's reasoning models know no other, many other servers only the old. */
+    /**
+     * Whether the limit has its new name. OpenAI's reasoning models accept only that; many other servers accept only the old one.
+     */
     boolean hasNewName(Served served) {
         return switch (provider.limit()) {
             case MAX_TOKENS -> false;
@@ -48,7 +50,7 @@ final class TokenLimits {
         };
     }
 
-    /** Takes the other name where the server has said that it does not know this one; returns whether to ask again. */
+    /** Switches to the other name if the server has rejected this one. Returns whether to repeat the request. */
     boolean rename(Served served, @Nullable Throwable failure) {
         for (var at = failure; at != null; at = at.getCause()) {
             if (at instanceof HttpException http) {
@@ -62,7 +64,7 @@ final class TokenLimits {
         return false;
     }
 
-    /** Gives more room where the model was cut while it thought; returns whether to ask again. */
+    /** Raises the allowance if the model was cut off while reasoning. Returns whether to repeat the request. */
     boolean widen(Question question, Served served, ChatResponse response) {
         var room = room(served);
         if (response.finishReason() != FinishReason.LENGTH || room >= MOST_ROOM || !isCutThinking(question, response)) {
@@ -83,7 +85,7 @@ final class TokenLimits {
                 || thought > 0 && written != null && written - thought < question.maxTokens();
     }
 
-    /** How many tokens the model has thought, as far as it says. */
+    /** Returns the number of reasoning tokens, as far as the provider reports them. */
     static int thought(ChatResponse response) {
         return response.tokenUsage() instanceof OpenAiTokenUsage usage
                         && usage.outputTokensDetails() != null

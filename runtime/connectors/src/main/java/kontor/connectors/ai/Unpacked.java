@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.zip.CRC32;
 
 /**
- * Resources of the jar as files, for native code that reads only those. They are unpacked once a version: their folder is
- * named by their content.
+ * Extracts resources from a jar for native code that can only read files. They are extracted once per version: the folder is
+ * named after their content.
  */
 final class Unpacked {
     /** A resource with the size and checksum that the jar knows without reading it. */
@@ -21,7 +21,7 @@ final class Unpacked {
 
     private Unpacked() {}
 
-    /** The folder with these resources, inside another one. */
+    /** Returns the subfolder that contains these resources, extracting them if necessary. */
     static Path in(Path folder, Class<?> owner, String... resources) throws IOException {
         var entries = new ArrayList<Entry>();
         for (var resource : resources) {
@@ -60,7 +60,7 @@ final class Unpacked {
         return entries.getFirst().name() + "-" + Long.toHexString(checksum.getValue());
     }
 
-    // Whole or not at all: several nodes may begin at one time.
+    // Atomically, because several nodes may start at the same time.
     private static void write(Entry entry, Path file) throws IOException {
         if (Files.exists(file) && Files.size(file) == entry.size()) {
             return;

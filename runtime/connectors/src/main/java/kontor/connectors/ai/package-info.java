@@ -1,4 +1,4 @@
-/** Language models and embeddings: the connector {@code ai}. */
+/** Language models and embeddings: the connector {@code ai}. Begin with {@link AiConnector}. */
 @NullMarked
 package kontor.connectors.ai;
 

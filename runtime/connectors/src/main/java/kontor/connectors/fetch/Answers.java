@@ -14,9 +14,9 @@ import okhttp3.Response;
 import okhttp3.ResponseBody;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a {@link kontor.sdk.api.Fetched} of a response, within the limits. */
+/** Converts a response into a {@link kontor.sdk.api.Fetched}, within the size limits. */
 final class Answers {
-    /** The most characters that a step's answer may have. */
+    /** The maximum number of characters in a step's answer. */
     private static final int MOST_RECORDED = 1024 * 1024;
 
     private static final int EXCERPT = 300;
@@ -26,7 +26,7 @@ final class Answers {
         this.most = most;
     }
 
-    /** The answer; refused with KON-4122 when it is too large, KON-4123 when it says JSON and is none. */
+    /** Reads a response. Fails with KON-4122 if it is too large, and with KON-4123 if it is declared as JSON but is not. */
     JsonNode of(Response response, String what) throws IOException {
         var answer = Json.object().put("status", response.code());
         answer.set("headers", headers(response));
@@ -41,7 +41,7 @@ final class Answers {
         return answer;
     }
 
-    // Cookies are credentials of a kind, and nobody sends them back.
+    // Cookies are dropped: they are credentials of a kind, and are never sent back.
     private static ObjectNode headers(Response response) {
         var headers = new TreeMap<String, String>();
         for (var name : response.headers().names()) {
@@ -71,7 +71,7 @@ final class Answers {
         if (body == null) {
             return new byte[0];
         }
-        // What was compressed counts with the size that it has afterwards.
+        // A compressed body counts with its decompressed size.
         var source = body.source();
         if (body.contentLength() > most || source.request(most + 1L)) {
             throw new KontorException(
@@ -99,7 +99,7 @@ final class Answers {
         }
     }
 
-    /** The beginning of what a server said. */
+    /** Returns the beginning of a response's body. */
     static String excerpt(Response response) {
         try (var start = response.peekBody(4L * EXCERPT)) {
             var words = start.string().strip().replaceAll("\\s+", " ");

@@ -6,8 +6,8 @@ import okhttp3.HttpUrl;
 import okhttp3.Request;
 
 /**
- * A redirect to another server. Any header of a rule may be a key ({@code X-Api-Key}, {@code Private-Token}), so only those
- * go on that HTTP itself gives a meaning without secrets.
+ * Protects secrets in a redirect to another server. Any header that a rule sets may be a key ({@code X-Api-Key},
+ * {@code Private-Token}), so only standard headers that carry no secrets are forwarded.
  */
 final class Elsewhere {
     private static final Set<String> HARMLESS = Set.of(
@@ -32,7 +32,7 @@ final class Elsewhere {
 
     private Elsewhere() {}
 
-    /** Whether the second address is another server's, or can be listened to. The same host's https is no other server. */
+    /** Whether a redirect leads to another server or drops TLS. An upgrade to https on the same host stays on the same server. */
     static boolean is(HttpUrl from, HttpUrl to) {
         var upgraded = from.port() == 80 && to.port() == 443 && to.isHttps();
         return !from.host().equals(to.host())
@@ -40,7 +40,7 @@ final class Elsewhere {
                 || from.port() != to.port() && !upgraded;
     }
 
-    /** The request without what might be a secret. */
+    /** Returns the request without the headers that might be secret. */
     static Request without(Request request) {
         var stripped = request.newBuilder();
         request.headers().names().stream()

@@ -26,15 +26,15 @@ import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code api.fetch}, on OkHttp: the JDK's client resolves names itself and cannot be told to connect to the address that
- * was checked. No proxy is asked, for it would resolve the name once more.
+ * {@code api.fetch}, on OkHttp: the JDK's client resolves names itself and cannot be told to connect to the address that was
+ * checked. No proxy is used, because it would resolve the name once more.
  */
 public final class FetchConnector implements Connector {
     /** The name by which rules call it. */
     public static final String NAME = "fetch";
 
     private static final int MOST_REDIRECTS = 5;
-    // Timeout, too early, too many requests: the same request may be taken later.
+    // Timeout, too early, too many requests: the same request may succeed later.
     private static final Set<Integer> PASSING = Set.of(408, 425, 429);
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
@@ -46,7 +46,7 @@ public final class FetchConnector implements Connector {
     private final Answers answers;
     private final Supplier<Clients> clients;
 
-    /** Fetches within these settings. Refused with KON-1001 when they cannot be meant. */
+    /** Creates the connector. Fails with KON-1001 if the settings are invalid. */
     public FetchConnector(FetchSettings settings) {
         this(settings, InetAddress::getAllByName);
     }
@@ -61,7 +61,7 @@ public final class FetchConnector implements Connector {
         clients = OnFirstUse.of(() -> Clients.guardedBy(guard));
     }
 
-    /** Clients that look names up with the guard, and without it where the configuration chose the address. */
+    /** A client that resolves names through the guard, and an unguarded one for addresses that the configuration chose. */
     private record Clients(OkHttpClient guarded, OkHttpClient unguarded) {
         static Clients guardedBy(Guard guard) {
             var guarded = new OkHttpClient.Builder()
@@ -100,7 +100,7 @@ public final class FetchConnector implements Connector {
         } catch (KontorException e) {
             throw new KontorException(e.code(), secrets.hidden(e.getMessage()));
         } catch (IOException e) {
-            // Without what caused it: a cause's words are not ours to clean.
+            // Without the cause, whose message cannot be cleared of secrets.
             throw new IOException(what(wanted.method(), wanted.url()) + ": " + secrets.hidden(e.getMessage()));
         }
     }
@@ -153,7 +153,7 @@ public final class FetchConnector implements Connector {
         var place = rewrites.apply(request.url());
         guard.check(place);
         var sent = request.newBuilder().url(place);
-        // By where it really goes, so that it reaches nobody else.
+        // Chosen by the host after rewriting, so that the credential reaches no other host.
         var credential = credentials.get(place.host());
         if (credential != null) {
             requireSafe(place);
@@ -178,7 +178,7 @@ public final class FetchConnector implements Connector {
         return location == null || !REDIRECTS.contains(response.code()) ? null : from.resolve(location);
     }
 
-    // What browsers do: 303, and a POST that is answered 301 or 302, go on as a GET.
+    // As in browsers: after a 303, and after a 301 or 302 to a POST, the request continues as a GET.
     private static Request redirected(Request request, int status, HttpUrl from, HttpUrl to) {
         var next = request.newBuilder().url(to);
         var method = request.method();

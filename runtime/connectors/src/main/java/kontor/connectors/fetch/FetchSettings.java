@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How far {@code api.fetch} reaches.
+ * The limits of {@code api.fetch}.
  *
- * @param timeout for a whole exchange, redirects included, where the request says nothing
- * @param maxAnswer bytes of an answer past which it is refused
- * @param allow names of hosts, and networks as {@code 10.1.0.0/16}, that may be fetched from although they are not public
- * @param credentials by the name of the host: the header that goes with every request to it
- * @param rewrite beginnings of addresses, each ending with a slash, and what stands in for them
+ * @param timeout for a whole exchange, redirects included, unless the request sets its own
+ * @param maxAnswer the maximum size of a response, in bytes
+ * @param allow host names, and networks such as {@code 10.1.0.0/16}, that may be fetched from although they are not public
+ * @param credentials by host name: the header that is added to every request to that host
+ * @param rewrite URL prefixes, each ending with a slash, and their replacements
  */
 public record FetchSettings(
         Duration timeout,
@@ -25,9 +25,9 @@ public record FetchSettings(
     }
 
     /**
-     * What lets us in at a host.
+     * The credential for a host.
      *
-     * @param header the name of the header, as {@code Authorization}
+     * @param header the name of the header, such as {@code Authorization}
      * @param value its value, from the environment or a file
      */
     public record Credential(String header, String value) {

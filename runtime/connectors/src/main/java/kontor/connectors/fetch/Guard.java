@@ -12,11 +12,11 @@ import okhttp3.Dns;
 import okhttp3.HttpUrl;
 
 /**
- * Keeps requests away from addresses that are not public. It is the client's own resolver: the client connects to exactly
- * the addresses that were checked here, so a name that answers differently the next time gains nothing.
+ * Blocks requests to addresses that are not public. It is the client's DNS resolver, so the client connects to exactly the
+ * addresses that were checked here, and DNS rebinding gains nothing.
  */
 final class Guard implements Dns {
-    /** Looks up a name; the machine's own way unless a test says otherwise. */
+    /** Resolves a host name: the system's resolver, except in tests. */
     @FunctionalInterface
     interface Resolver {
         InetAddress[] addresses(String host) throws UnknownHostException;
@@ -39,10 +39,10 @@ final class Guard implements Dns {
     private final Resolver resolver;
 
     /**
-     * A guard that lets these through, too.
+     * Creates a guard with exceptions.
      *
-     * @param allow hosts and networks
-     * @param rewrite what stands in for other addresses: where it is, and nothing beside it
+     * @param allow the allowed hosts and networks
+     * @param rewrite the targets of rewrites; only their exact origins are allowed
      */
     Guard(List<String> allow, Iterable<HttpUrl> rewrite, Resolver resolver) {
         for (var one : allow) {
@@ -60,7 +60,7 @@ final class Guard implements Dns {
         return url.scheme() + "://" + url.host() + ":" + url.port();
     }
 
-    /** Whether the configuration names this host, or what is there. */
+    /** Whether the configuration names this host or origin, or the host is an IP address. */
     boolean allows(HttpUrl url) {
         return hosts.contains(url.host()) || origins.contains(origin(url)) || Network.looksLikeAnAddress(url.host());
     }
@@ -78,12 +78,12 @@ final class Guard implements Dns {
         }
     }
 
-    /** Whether this is where the configuration itself sends requests to another address. */
+    /** Whether this URL's origin is the target of a configured rewrite. */
     boolean standsIn(HttpUrl url) {
         return origins.contains(origin(url));
     }
 
-    /** Refuses a URL whose host is written as an address that may not be fetched from: the client asks no resolver then. */
+    /** Refuses a URL whose host is a forbidden IP address. The client does not call the resolver for an IP address. */
     void check(HttpUrl url) throws UnknownHostException {
         if (Network.looksLikeAnAddress(url.host()) && !standsIn(url)) {
             lookup(url.host());

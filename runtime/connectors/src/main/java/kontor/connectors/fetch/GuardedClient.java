@@ -19,9 +19,9 @@ public final class GuardedClient {
     private final Supplier<OkHttpClient> client;
 
     /**
-     * A client for public addresses. Refused (KON-1001) where a network cannot be read.
+     * Creates a client for public addresses. Fails with KON-1001 if a network is malformed.
      *
-     * @param allow the hosts and networks that it may reach, too
+     * @param allow the hosts and networks that it may also reach
      * @param timeout for a whole exchange
      */
     public GuardedClient(List<String> allow, Duration timeout) {
@@ -42,7 +42,10 @@ public final class GuardedClient {
         return failure instanceof Guard.NotPublic;
     }
 
-    /** Whether the host is inside the network and not allowed. It is looked up, but not connected to; an unknown one is not. */
+    /**
+     * Whether the host is inside the network and not allowed. The host is resolved, but not connected to. False for an unknown
+     * host.
+     */
     public boolean refuses(HttpUrl url) {
         try {
             guard.lookup(url.host());

@@ -6,13 +6,14 @@ import java.util.List;
 import kontor.sdk.KontorException;
 
 /**
- * A range of addresses, as {@code 10.0.0.0/8}.
+ * A range of addresses, such as {@code 10.0.0.0/8}.
  *
  * @param address an address in it
  * @param prefix how many leading bits count
  */
 record Network(InetAddress address, int prefix) {
-    // What IANA's special-purpose registries do not call globally reachable (RFC 6890), and what hides an IPv4 address.
+    // The ranges that IANA's special-purpose registries do not list as globally reachable (RFC 6890), and those that embed an
+    // IPv4 address.
     private static final List<Network> NOT_PUBLIC = List.of(
             of("0.0.0.0/8"),
             of("10.0.0.0/8"),
@@ -43,7 +44,7 @@ record Network(InetAddress address, int prefix) {
         return known && NOT_PUBLIC.stream().noneMatch(network -> network.contains(address));
     }
 
-    /** Reads {@code address/bits}, or a single address; refused (KON-1001) when it is neither. */
+    /** Parses {@code address/bits} or a single address. Fails with KON-1001 on anything else. */
     static Network of(String text) {
         var slash = text.indexOf('/');
         var host = slash < 0 ? text : text.substring(0, slash);
@@ -63,7 +64,7 @@ record Network(InetAddress address, int prefix) {
         }
     }
 
-    /** Whether this is written as an address and not as a name, which would have to be looked up. */
+    /** Whether this is an IP address rather than a name that would have to be resolved. */
     static boolean looksLikeAnAddress(String host) {
         return host.indexOf(':') >= 0 || host.matches("[0-9.]+");
     }

@@ -6,11 +6,11 @@ import java.util.Map;
 import kontor.sdk.KontorException;
 import okhttp3.HttpUrl;
 
-/** What stands in for other addresses, as a sandbox for a supplier. */
+/** The configured URL rewrites, for example from a supplier to the sandbox. */
 final class Rewrites {
     private record Rewrite(String from, HttpUrl to) {}
 
-    // The longest beginning first.
+    // Longest prefix first.
     private final List<Rewrite> all;
 
     Rewrites(Map<String, String> rewrite) {
@@ -50,7 +50,7 @@ final class Rewrites {
         return all.stream().map(Rewrite::to).toList();
     }
 
-    /** Where a request really goes. */
+    /** Returns the URL that a request is actually sent to. */
     HttpUrl apply(HttpUrl url) {
         var text = url.toString();
         for (var one : all) {

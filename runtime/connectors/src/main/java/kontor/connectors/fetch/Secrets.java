@@ -5,7 +5,7 @@ import java.util.List;
 import okhttp3.HttpUrl;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps credentials out of what is said about a request. */
+/** Masks credentials in messages about a request. */
 final class Secrets {
     private static final int SHORTEST = 4;
     private final List<String> values;
@@ -17,7 +17,7 @@ final class Secrets {
                 .toList();
     }
 
-    // "Bearer abc": a server repeats the second word only.
+    // A server may echo only the second word of "Bearer abc".
     private static java.util.stream.Stream<String> parts(String value) {
         var space = value.lastIndexOf(' ');
         return space < 0
@@ -33,7 +33,7 @@ final class Secrets {
         return shown;
     }
 
-    /** An address without its query, in which keys like to be. */
+    /** Returns a URL without its query, which often contains keys. */
     static String place(HttpUrl url) {
         return url.newBuilder().query(null).fragment(null).build().toString();
     }

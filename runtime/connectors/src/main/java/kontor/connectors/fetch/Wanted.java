@@ -16,11 +16,11 @@ import okhttp3.RequestBody;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that can be sent.
+ * A validated request.
  *
- * @param url where to, as the rule wrote it
- * @param method in capitals
- * @param headers what the rule gave
+ * @param url the URL as the rule wrote it
+ * @param method in upper case
+ * @param headers the headers that the rule set
  * @param body null for none
  * @param timeout for the whole exchange
  */
@@ -32,7 +32,7 @@ record Wanted(
         Duration timeout) {
     private static final Set<String> METHODS = Set.of("GET", "HEAD", "OPTIONS", "POST", "PUT", "PATCH", "DELETE");
     private static final Set<String> WITHOUT_BODY = Set.of("GET", "HEAD");
-    // Those say how a message is framed and where it goes: the client's to set.
+    // These headers control framing and routing, so only the client sets them.
     private static final Set<String> RESERVED =
             Set.of("host", "content-length", "transfer-encoding", "connection", "upgrade", "te", "trailer", "expect");
     private static final Duration LONGEST = Duration.ofMinutes(10);
@@ -124,7 +124,7 @@ record Wanted(
                 "more than nothing and at most " + LONGEST.toMinutes() + " minutes");
     }
 
-    /** Whether doing it twice could change something twice. */
+    /** Whether the method may change something on the server. */
     boolean changes() {
         return !method.equals("GET") && !method.equals("HEAD") && !method.equals("OPTIONS");
     }

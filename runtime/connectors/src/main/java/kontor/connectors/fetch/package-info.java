@@ -1,4 +1,7 @@
-/** {@code api.fetch}: HTTP to public addresses, and to those that the configuration allows. */
+/**
+ * {@code api.fetch}: HTTP requests to public addresses, and to those that the configuration allows. Begin with
+ * {@link FetchConnector}.
+ */
 @NullMarked
 package kontor.connectors.fetch;
 

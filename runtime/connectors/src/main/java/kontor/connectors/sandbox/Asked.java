@@ -11,12 +11,12 @@ import kontor.kernel.model.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to a sandbox.
+ * A request to the sandbox.
  *
- * @param method in capitals
- * @param path below the service's own, without a slash at either end
- * @param query its parameters
- * @param body as it came
+ * @param method in upper case
+ * @param path relative to the service's root, without leading or trailing slashes
+ * @param query the query parameters
+ * @param body the body as received
  * @param key the idempotency key
  * @param authorization the credentials
  */
@@ -55,7 +55,7 @@ record Asked(
         return method.equals(wantedMethod) && path.equals(wantedPath);
     }
 
-    /** What follows a part of the path, null when the path is another one. */
+    /** Returns the rest of a GET request's path after a prefix, or null for any other request. */
     @Nullable
     String after(String start) {
         return method.equals("GET") && path.startsWith(start) ? path.substring(start.length()) : null;

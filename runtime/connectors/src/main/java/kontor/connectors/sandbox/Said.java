@@ -8,9 +8,9 @@ import kontor.kernel.message.Ids;
 import kontor.kernel.model.Json;
 
 /**
- * What a sandbox answers.
+ * A response of the sandbox.
  *
- * @param status of HTTP
+ * @param status the HTTP status
  * @param type the content type
  * @param body the text
  */
@@ -30,7 +30,7 @@ record Said(int status, String type, String body) {
         exchange.getResponseBody().write(bytes);
     }
 
-    /** A name that follows from these, the same after each restart. */
+    /** Returns a name derived from these values, which is the same after a restart. */
     static String name(String... from) {
         return Ids.hash(from).substring(0, 16);
     }

@@ -11,8 +11,8 @@ import java.util.concurrent.Executors;
 import kontor.kernel.model.Json;
 
 /**
- * An HTTP server on the loopback address that answers as Stripe, Shippo and a supplier do, as far as their clients are used
- * here. It keeps nothing on disk: what it makes up follows from the idempotency key, so a restart changes no id.
+ * An HTTP server on the loopback address that imitates Stripe, Shippo and a supplier, as far as the connectors use them. It
+ * stores nothing on disk: generated values are derived from the idempotency key, so a restart changes no id.
  */
 public final class Sandbox implements AutoCloseable {
     private final HttpServer server;
@@ -57,34 +57,34 @@ public final class Sandbox implements AutoCloseable {
         }
     }
 
-    /** One of the services that it stands in for. */
+    /** One of the imitated services. */
     @FunctionalInterface
     interface Answering {
         Said to(Asked asked);
     }
 
-    /** Where it is, with a slash at the end. */
+    /** Returns the base URL, with a trailing slash. */
     public String url() {
         return "http://" + server.getAddress().getAddress().getHostAddress() + ":"
                 + server.getAddress().getPort() + "/";
     }
 
-    /** Where it answers as Stripe. */
+    /** Returns the base URL of the imitated Stripe. */
     public String stripe() {
         return url() + "stripe";
     }
 
-    /** Where it answers as Shippo. */
+    /** Returns the base URL of the imitated Shippo. */
     public String shippo() {
         return url() + "shippo";
     }
 
-    /** Where it answers as a supplier: the catalogue is at {@code api/products}. */
+    /** Returns the base URL of the imitated supplier, whose catalogue is at {@code api/products}. */
     public String supplier() {
         return url() + "supplier/";
     }
 
-    /** How many payments it has taken since it started, each once. */
+    /** Returns the number of distinct payments taken since the start. */
     public int payments() {
         return stripe.payments();
     }

@@ -15,14 +15,14 @@ import kontor.kernel.model.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers as Shippo's API does to the calls that are made here (https://docs.goshippo.com/api-reference). Three carriers
- * offer to take a shipment; a shipment's id follows from its metadata, a rate's from its shipment, a label's from its rate.
+ * Imitates the calls of Shippo's API that the connector makes (https://docs.goshippo.com/api-reference). Three carriers quote for
+ * each shipment. A shipment's id is derived from its metadata, a rate's from its shipment, and a label's from its rate.
  */
 final class ShippoSandbox {
     private static final Pattern RATE = Pattern.compile("(shp_sandbox_[0-9a-f]+)_([0-2])_(\\d+)(?:_(\\d+))?");
     private static final int KEPT = 1_000;
 
-    /** What a carrier takes: for the parcel, for each kilogram, and so many days. */
+    /** A carrier's price per parcel and per kilogram, and its delivery time in days. */
     private record Carrier(String name, String service, String base, String kilogram, int days) {}
 
     private static final List<Carrier> CARRIERS = List.of(

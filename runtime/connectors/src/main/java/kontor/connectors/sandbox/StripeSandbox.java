@@ -11,9 +11,9 @@ import kontor.kernel.model.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers as Stripe's API does to the calls that are made here (https://docs.stripe.com/api). Every customer is there and
- * pays, except that a customer whose id or mail address contains {@code decline} has Stripe's test card
- * {@code pm_card_chargeDeclined}. A payment's id tells its amount, so that a refund is checked after a restart, too.
+ * Imitates the calls of Stripe's API that the connector makes (https://docs.stripe.com/api). Every customer exists and pays,
+ * except that one whose id or mail address contains {@code decline} has Stripe's test card {@code pm_card_chargeDeclined}. A
+ * payment's id encodes its amount, so that a refund can be checked even after a restart.
  */
 final class StripeSandbox {
     private static final String DECLINED = "pm_card_chargeDeclined";
@@ -223,13 +223,13 @@ final class StripeSandbox {
                         .put("email", form.get("email"))));
     }
 
-    // Everybody is onboarded from the beginning.
+    // Every account is onboarded from the start.
     private static ObjectNode able(ObjectNode account) {
         account.set("capabilities", Json.object().put("card_payments", "active").put("transfers", "active"));
         return account.put("payouts_enabled", true);
     }
 
-    // With nothing to ask, the page leads straight back.
+    // There is nothing to fill in, so the link leads straight back.
     private static Said accountLink(Map<String, String> form) {
         var back = form.getOrDefault("return_url", "");
         return back.isEmpty()

@@ -1,4 +1,7 @@
-/** Stands in for Stripe, Shippo and a supplier while a business is made: no money moves, no parcel ships. */
+/**
+ * Stands in for Stripe, Shippo and a supplier during development: no money moves, and no parcel ships. Begin with
+ * {@link Sandbox}.
+ */
 @NullMarked
 package kontor.connectors.sandbox;
 

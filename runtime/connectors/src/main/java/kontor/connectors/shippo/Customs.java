@@ -9,11 +9,11 @@ import kontor.sdk.api.ShippoApi;
 import kontor.sdk.api.ShippoApi.Address;
 import kontor.sdk.api.ShippoApi.CustomsItem;
 
-/** Customs declarations in Shippo's words (https://docs.goshippo.com/docs/international_shipping/internationalshipping). */
+/** Customs declarations in Shippo's format (https://docs.goshippo.com/docs/international_shipping/internationalshipping). */
 final class Customs {
     private static final Set<String> CONTENTS = Set.of(
             "DOCUMENTS", "GIFT", "SAMPLE", "MERCHANDISE", "HUMANITARIAN_DONATION", "RETURN_MERCHANDISE", "OTHER");
-    // No customs between these.
+    // The EU's customs union.
     private static final Set<String> UNION = Set.of(
             "AT", "BE", "BG", "CY", "CZ", "DE", "DK", "EE", "ES", "FI", "FR", "GR", "HR", "HU", "IE", "IT", "LT", "LU",
             "LV", "MT", "NL", "PL", "PT", "RO", "SE", "SI", "SK");
@@ -55,7 +55,7 @@ final class Customs {
         return item.tariffNumber() == null ? json : json.put("tariff_number", item.tariffNumber());
     }
 
-    /** What a refused shipment lacks to cross its border; empty where it lacks nothing, or crosses none. */
+    /** Returns a hint at what a refused shipment needs to cross its border; empty if it lacks nothing or crosses none. */
     static String hint(JsonNode shipment) {
         var from = shipment.path("address_from");
         var to = shipment.path("address_to");

@@ -15,8 +15,8 @@ import kontor.sdk.api.ShippoApi.Label;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Buys labels. Shippo takes no idempotency key, so a label carries the step's key as its metadata, and before one is bought
- * the newest ones are looked through for it: a try that died after the purchase is recognised.
+ * Buys labels. Shippo takes no idempotency key, so each label carries the step's key as metadata, and the newest labels are
+ * searched for that key before a purchase. This detects an attempt that died after buying.
  */
 final class Labels {
     private final ShippoClient shippo;
@@ -28,12 +28,12 @@ final class Labels {
     }
 
     /**
-     * Labels that are paid.
+     * Purchased labels.
      *
      * @param shipment Shippo's id of the shipment
-     * @param carrier who carries it
-     * @param transaction what Shippo says of the purchase
-     * @param days how long the carrier takes, where it says
+     * @param carrier the carrier's name
+     * @param transaction Shippo's record of the purchase
+     * @param days the carrier's delivery time, if it gives one
      * @param parcels a label for each parcel
      */
     record Bought(
@@ -51,7 +51,7 @@ final class Labels {
             return text(transaction.path("label_url"));
         }
 
-        /** The day on which it should arrive: the carrier's word for this parcel, else what it takes as a rule. */
+        /** Returns the expected day of arrival: the carrier's estimate for this parcel, or else by its usual delivery time. */
         @Nullable
         LocalDate arrival() {
             var eta = day(text(transaction.path("eta")));
@@ -60,7 +60,7 @@ final class Labels {
         }
     }
 
-    /** Who carried a shipment, null where its label is not among the newest. */
+    /** Returns the carrier of a shipment, or null if its label is not among the newest. */
     @Nullable
     String carrier(String trackingNumber) throws IOException {
         var label = newest.tracked(trackingNumber);
@@ -68,9 +68,9 @@ final class Labels {
     }
 
     /**
-     * The labels that this step has bought already, or else new ones with the cheapest rate.
+     * Returns the labels that this step has already bought, or else buys them at the cheapest rate.
      *
-     * @param carrier who has to carry it, null for anybody
+     * @param carrier the required carrier, null for any
      */
     Bought buy(JsonNode shipment, @Nullable String carrier, String key) throws IOException {
         var before = newest.of(key);
@@ -99,12 +99,12 @@ final class Labels {
         }
     }
 
-    // What is declared to customs is declared for all parcels together.
+    // A customs declaration covers all parcels together.
     private static boolean isDivisible(JsonNode shipment) {
         return shipment.path("parcels").size() > 1 && !shipment.has("customs_declaration");
     }
 
-    // Some carriers, as USPS, take several parcels as so many shipments only.
+    // Some carriers, such as USPS, accept several parcels only as separate shipments.
     private Bought oneByOne(JsonNode shipment, @Nullable String carrier, String key) throws IOException {
         var labels = new ArrayList<Label>();
         Bought first = null;
@@ -148,7 +148,7 @@ final class Labels {
         return new IOException("the label is not ready yet: Shippo says " + status);
     }
 
-    // A purchase answers with the first parcel's label; the others have transactions of their own with the same rate.
+    // A purchase returns the first parcel's label; the others have transactions of their own with the same rate.
     private List<Label> parcels(JsonNode transaction, JsonNode rate, int count) throws IOException {
         if (count <= 1) {
             return List.of(label(transaction));

@@ -12,11 +12,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest labels. Shippo lists them 50 times a minute, 10 times with a test token, so steps share a listing of the last
- * few seconds. A step that was tried before needs a newer one than its last try, which may have bought a label.
+ * A cache of the newest labels. Shippo allows 50 listings a minute, 10 with a test token, so steps share a listing for a few
+ * seconds. A retried step needs a listing newer than its last attempt, which may have bought a label.
  */
 final class NewestLabels {
-    /** How many of the newest labels are looked through. */
+    /** The number of labels that are searched. */
     static final int MOST = 200;
 
     private static final long SHARED = Duration.ofSeconds(10).toNanos();
@@ -41,7 +41,7 @@ final class NewestLabels {
         this.nanos = nanos;
     }
 
-    /** The label that an earlier try of the step has bought, null where none has. */
+    /** Returns the label that an earlier attempt of the step has bought, or null. */
     synchronized @Nullable JsonNode of(String step) throws IOException {
         var before = tried.get(step);
         return find(
@@ -50,14 +50,14 @@ final class NewestLabels {
                         && !label.path("status").asText().equals("ERROR"));
     }
 
-    /** The label with this tracking number, null where it is not among the newest. */
+    /** Returns the label with this tracking number, or null if it is not among the newest. */
     synchronized @Nullable JsonNode tracked(String number) throws IOException {
         return find(
                 nanos.getAsLong() - SHARED,
                 label -> number.equals(label.path("tracking_number").asText()));
     }
 
-    /** A try of the step is over, however it ended. */
+    /** Records that an attempt of the step has ended, with any outcome. */
     synchronized void triedNow(String step) {
         tried.put(step, nanos.getAsLong());
     }
@@ -67,11 +67,11 @@ final class NewestLabels {
             var now = nanos.getAsLong();
             last = new Listing(now, listed());
         }
-        // The oldest: of several parcels' labels the first one's, which has the number of the whole shipment.
+        // The oldest match is the first parcel's label, which has the number of the whole shipment.
         return last.labels.stream().filter(wanted).reduce((_, older) -> older).orElse(null);
     }
 
-    // Shippo gives 100 at a time at most, however many are asked for.
+    // Shippo returns at most 100 per page, however many are requested.
     private List<JsonNode> listed() throws IOException {
         var labels = new ArrayList<JsonNode>();
         for (int page = 1; labels.size() < MOST; page++) {

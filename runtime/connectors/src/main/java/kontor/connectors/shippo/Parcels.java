@@ -10,14 +10,14 @@ import kontor.sdk.api.ShippoApi.Address;
 import kontor.sdk.api.ShippoApi.Parcel;
 import org.jspecify.annotations.Nullable;
 
-/** Parcels and addresses in Shippo's words. */
+/** Parcels and addresses in Shippo's format. */
 final class Parcels {
     private static final String NUMBER = "\\s*(\\d{1,6}(?:\\.\\d{1,4})?)\\s*";
     private static final Pattern DIMENSIONS = Pattern.compile(NUMBER + "[xX]" + NUMBER + "[xX]" + NUMBER);
 
     private Parcels() {}
 
-    /** Refused with KON-4313 when there is none, or one without a weight or dimensions. */
+    /** Converts parcels. Fails with KON-4313 if there are none, or if one lacks a weight or dimensions. */
     static ArrayNode of(@Nullable List<Parcel> parcels) {
         if (parcels == null || parcels.isEmpty()) {
             throw malformed("the shipment has no parcels", "at least one");

@@ -27,7 +27,7 @@ final class ShippoClient {
     private final String key;
     private final Supplier<OkHttpClient> client;
 
-    /** Refused with KON-1001 when the settings name no address. */
+    /** Fails with KON-1001 if the URL in the settings is invalid. */
     ShippoClient(ShippoSettings settings) {
         var given = HttpUrl.parse(settings.url());
         if (given == null) {

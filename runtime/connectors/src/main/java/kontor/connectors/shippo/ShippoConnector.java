@@ -18,14 +18,14 @@ import kontor.sdk.api.ShippoApi.ReturnLabel;
 import kontor.sdk.api.ShippoApi.Shipment;
 import org.jspecify.annotations.Nullable;
 
-/** Shippo: a shipment with the cheapest label, and labels for what comes back. */
+/** Shippo: creates shipments with the cheapest label, and return labels. */
 public final class ShippoConnector implements Connector {
     /** The name by which rules call it. */
     public static final String NAME = "shippo";
 
     private final @Nullable Labels labels;
 
-    /** Shippo with these settings, null when none are configured: then every call is refused (KON-4310). */
+    /** Creates the connector. With null settings, every call is refused (KON-4310). */
     public ShippoConnector(@Nullable ShippoSettings settings) {
         labels = settings == null ? null : new Labels(new ShippoClient(settings));
     }
@@ -36,9 +36,9 @@ public final class ShippoConnector implements Connector {
     }
 
     /**
-     * {@code createShipment}, {@code createReturnLabel}: the records of {@link kontor.sdk.api.ShippoApi}. Refused with
-     * KON-4310 (not configured), KON-4311 (the key is not accepted), KON-4312 (nobody carries it), KON-4313 (a parcel),
-     * KON-4320 (Shippo or the carrier says no), KON-4002 (another operation).
+     * {@code createShipment}, {@code createReturnLabel}: the records of {@link kontor.sdk.api.ShippoApi}. Refused with KON-4310
+     * (not configured), KON-4311 (the key is not accepted), KON-4312 (no carrier offers a rate), KON-4313 (a parcel), KON-4320
+     * (Shippo or the carrier refuses), KON-4002 (another operation).
      */
     @Override
     public JsonNode call(String operation, JsonNode request, String idempotencyKey) throws IOException {
@@ -75,7 +75,7 @@ public final class ShippoConnector implements Connector {
                 bought.parcels());
     }
 
-    // Shippo swaps the addresses of a return itself: it is asked for as the shipment that went out.
+    // Shippo swaps the addresses of a return itself, so the request describes the outbound shipment.
     private ReturnLabel returned(NewReturn wanted, String key) throws IOException {
         var labels = required();
         var outbound = shipment(wanted.to(), wanted.from(), wanted.parcels(), wanted.customs(), key);

@@ -1,4 +1,7 @@
-/** {@code api.shippo}: shipments and labels. {@code docs/internals/connectors.md} says why Shippo's own client is not used. */
+/**
+ * {@code api.shippo}: shipments and labels, without Shippo's own client ({@code docs/internals/connectors.md} says why). Begin
+ * with {@link ShippoConnector}.
+ */
 @NullMarked
 package kontor.connectors.shippo;
 

@@ -21,7 +21,7 @@ import kontor.sdk.api.StripeApi.NewTransfer;
 import kontor.sdk.api.StripeApi.Transfer;
 import org.jspecify.annotations.Nullable;
 
-/** Accounts of those who are paid through us, and what is paid to them. */
+/** Stripe Connect: the accounts of those who are paid through the business, and transfers to them. */
 final class ConnectedAccounts {
     private static final long PAGE = 100;
     private static final String INACTIVE = "inactive";
@@ -37,7 +37,7 @@ final class ConnectedAccounts {
     ConnectedAccount open(NewConnectedAccount wanted, String step) throws StripeException {
         var params = AccountCreateParams.builder()
                 .setEmail(wanted.email())
-                // As it is: which types there are is for Stripe to say.
+                // Passed through unchecked: Stripe decides which types exist.
                 .putExtraParam("type", wanted.type())
                 .putMetadata(Once.STEP, step);
         if (!wanted.type().equals("standard")) {
@@ -60,7 +60,7 @@ final class ConnectedAccounts {
         return new ConnectedAccount(made.getId(), wanted.email(), wanted.type());
     }
 
-    // Without a key: a link is good for minutes, and the one that an earlier try was given may be over.
+    // No idempotency key: a link is valid for minutes, and the one from an earlier attempt may have expired.
     AccountLink link(NewAccountLink wanted) throws StripeException {
         var made = stripe.v1()
                 .accountLinks()
@@ -109,7 +109,7 @@ final class ConnectedAccounts {
         return new Transfer(made.getId(), Money.major(made.getAmount(), made.getCurrency()), wanted.destination());
     }
 
-    // A transfer names the charge that pays for it; a payment has one for each time that it was tried.
+    // A transfer names the charge that funds it; a payment has one charge per attempt.
     private @Nullable String charge(@Nullable String paymentIntent) throws StripeException {
         if (paymentIntent == null || !paymentIntent.startsWith("pi_")) {
             return paymentIntent;

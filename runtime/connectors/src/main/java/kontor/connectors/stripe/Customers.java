@@ -15,8 +15,8 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds who pays. A rule names a customer by Stripe's id ({@code cus_...}), by mail address, or by an id of its own, which
- * the customer has at Stripe as the metadata {@code kontor}.
+ * Finds the paying customer. A rule names a customer by Stripe's id ({@code cus_...}), by mail address, or by the business's own
+ * id, which Stripe holds as the metadata {@code kontor}.
  */
 final class Customers {
     private static final String OWN_ID = "kontor";
@@ -31,7 +31,7 @@ final class Customers {
     }
 
     /**
-     * Who pays, and with what.
+     * A customer who can pay.
      *
      * @param id Stripe's id
      * @param paymentMethod the default payment method
@@ -66,7 +66,7 @@ final class Customers {
         return searched.isEmpty() ? recent(customer) : searched;
     }
 
-    // The list knows an address only as it was written, search knows it in any case.
+    // Listing by address is case-sensitive; search is not.
     private List<Customer> byMail(String address) throws StripeException {
         var listed = stripe.v1()
                 .customers()
@@ -78,7 +78,7 @@ final class Customers {
         return listed.isEmpty() ? searched("email", address, one -> address.equalsIgnoreCase(one.getEmail())) : listed;
     }
 
-    // Search takes no notice of case; ids of our own differ by it.
+    // Search ignores case, but the business's ids are case-sensitive.
     private static boolean own(Customer one, String id) {
         var metadata = one.getMetadata();
         return metadata == null || id.equals(metadata.getOrDefault(OWN_ID, id));
@@ -96,7 +96,7 @@ final class Customers {
                             .build())
                     .getData()) {
                 if (meant.test(one)) {
-                    // Search knows a customer as it was a minute ago, before it had a card.
+                    // Search may return a customer as of a minute ago, before a card was added.
                     all.addAll(paymentMethod(one) == null ? retrieved(one.getId()) : List.of(one));
                 }
             }
@@ -107,7 +107,7 @@ final class Customers {
         return all;
     }
 
-    // Search finds a new customer after a minute, after an hour when it is in trouble; the list has it at once.
+    // Search finds a new customer after a minute, or an hour during an incident; a listing shows it immediately.
     private List<Customer> recent(String id) throws StripeException {
         var since = Instant.now().minus(SEARCHABLE).getEpochSecond();
         var listed = stripe.v1()

@@ -6,14 +6,14 @@ import java.util.Set;
 import kontor.sdk.KontorException;
 
 /**
- * Amounts as Stripe takes them: whole minor units of the currency. How many digits a currency has there is Stripe's list
+ * Converts amounts to and from Stripe's whole minor units. The number of digits per currency follows Stripe's list
  * (https://docs.stripe.com/currencies), which differs from ISO 4217 for ISK and UGX.
  */
 final class Money {
     private static final Set<String> WITHOUT_DIGITS = Set.of(
             "BIF", "CLP", "DJF", "GNF", "JPY", "KMF", "KRW", "MGA", "PYG", "RWF", "VND", "VUV", "XAF", "XOF", "XPF");
     private static final Set<String> THREE_DIGITS = Set.of("BHD", "JOD", "KWD", "OMR", "TND");
-    // No fraction is in use, but they are sent with two digits.
+    // These have no fractions in use, but are sent with two digits.
     private static final Set<String> WHOLE_ONLY = Set.of("ISK", "UGX");
 
     private Money() {}
@@ -24,7 +24,7 @@ final class Money {
         if (amount.signum() <= 0) {
             throw unfit(amount, code, "more than nothing");
         }
-        // Stripe takes the third digit of those currencies as a zero only.
+        // Stripe requires the third digit of three-digit currencies to be zero.
         int used = WHOLE_ONLY.contains(code) ? 0 : Math.min(digits(code), 2);
         if (amount.stripTrailingZeros().scale() > used) {
             throw unfit(amount, code, "at most " + used + " decimal digits");

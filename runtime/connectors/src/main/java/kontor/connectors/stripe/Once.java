@@ -14,13 +14,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes something at Stripe once for each step. Under one idempotency key Stripe repeats its first answer, errors included
- * (https://docs.stripe.com/api/idempotent_requests), so an error that comes again says nothing new. Then the step's object is
- * looked for, and made under the next key derived from the step's where there is none. The keys follow from the step: a later
- * try, also after a restart, takes the same way.
+ * Creates an object at Stripe once per step. Stripe replays the first response to an idempotency key, errors included
+ * (https://docs.stripe.com/api/idempotent_requests), so a repeated error carries no new information. In that case the step's
+ * object is searched for and, if there is none, created under the next key. Keys are derived from the step's key, so a later
+ * attempt follows the same sequence, even after a restart.
  */
 final class Once {
-    /** What is made carries the step's key as this metadata. */
+    /** The metadata field in which a created object carries the step's key. */
     static final String STEP = "kontor_step";
 
     private static final String REPLAYED = "Idempotent-Replayed";
@@ -29,7 +29,7 @@ final class Once {
     private static final int MOST_FAILED = 10_000;
     private static final int MOST_LISTED = 1_000;
 
-    // For answers that do not say that they are repeated.
+    // The keys that have failed, for responses that are not marked as replayed.
     private final Set<String> failed = Collections.synchronizedSet(Collections.newSetFromMap(new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
@@ -39,13 +39,13 @@ final class Once {
         }
     }));
 
-    /** Makes it under a key. */
+    /** Creates the object under an idempotency key. */
     @FunctionalInterface
     interface Making<T> {
         T with(RequestOptions key) throws StripeException;
     }
 
-    /** Finds what was made for the step, null where nothing was. */
+    /** Finds the object that was created for the step; null if there is none. */
     @FunctionalInterface
     interface Finding<T> {
         @Nullable
@@ -74,7 +74,7 @@ final class Once {
         }
     }
 
-    // A declined card is the answer to this step, however often it is asked for.
+    // A declined card is this step's final answer, however often the request is repeated.
     private boolean isRepeated(String key, StripeException e) {
         var again = e.getStatusCode() != null && e.getStatusCode() == FAILED && !failed.add(key);
         return !(e instanceof CardException) && (again || saysSo(e));
@@ -89,7 +89,7 @@ final class Once {
                         .isPresent();
     }
 
-    // While nobody can tell whether something was made, nothing is made again.
+    // While it is unknown whether the object exists, it is not created again.
     private static <T> @Nullable T found(Finding<T> finding, StripeException before) throws StripeException {
         try {
             return finding.made();
@@ -99,12 +99,12 @@ final class Once {
         }
     }
 
-    /** The newest of a listing that was made for the step, null where none was. */
+    /** Returns the newest listed object that was created for the step, or null. */
     static <T extends HasId & MetadataStore<T>> @Nullable T of(String step, StripeCollection<T> listed) {
         return of(STEP, step, listed);
     }
 
-    /** The newest of a listing with this metadata, null where there is none among the first thousand. */
+    /** Returns the newest listed object with this metadata, or null if there is none among the first thousand. */
     static <T extends HasId & MetadataStore<T>> @Nullable T of(String name, String value, StripeCollection<T> listed) {
         var seen = 0;
         for (var one : Boolean.TRUE.equals(listed.getHasMore()) ? listed.autoPagingIterable() : listed.getData()) {

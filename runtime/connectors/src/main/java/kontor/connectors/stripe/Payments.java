@@ -17,11 +17,11 @@ import kontor.sdk.api.StripeApi.Refund;
 import kontor.sdk.api.StripeApi.Standing;
 import org.jspecify.annotations.Nullable;
 
-/** Takes money from customers, and gives it back. */
+/** Charges and refunds customers. */
 final class Payments {
     private static final long PAGE = 100;
     private static final String DECLINED = "declined";
-    // An intent that was made but never tried to take money.
+    // The states of an intent that was created but never attempted a charge.
     private static final Set<String> UNTRIED = Set.of("requires_confirmation", "canceled");
 
     private final StripeClient stripe;
@@ -104,7 +104,7 @@ final class Payments {
     }
 
     Refund refund(NewRefund wanted, String step) throws StripeException {
-        // What a minor unit is depends on the currency that was paid in.
+        // The size of a minor unit depends on the payment's currency.
         var paid = stripe.v1().paymentIntents().retrieve(wanted.paymentIntent());
         var params = RefundCreateParams.builder()
                 .setPaymentIntent(wanted.paymentIntent())

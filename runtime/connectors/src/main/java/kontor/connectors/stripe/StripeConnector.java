@@ -25,8 +25,8 @@ import kontor.sdk.api.StripeApi.NewTransfer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stripe. What is made is made once for each step, see {@link Once}; the client itself never tries again, the run does. What
- * is made carries the step's key as the metadata {@code kontor_step}, so that a person finds it.
+ * Stripe. Each object is created once per step (see {@link IdempotentCreate}); the client never retries, the run does. Objects
+ * carry the step's key as the metadata {@code kontor_step}, so that a person can find them.
  */
 public final class StripeConnector implements Connector {
     /** The name by which rules call it. */
@@ -35,7 +35,7 @@ public final class StripeConnector implements Connector {
     private static final Set<String> READS = Set.of("paymentStatus", "refundStatus", "accountStatus");
     private final @Nullable Supplier<Account> account;
 
-    /** Stripe's own HTTP client, which tells of the trace that a call belongs to. */
+    /** Stripe's own HTTP client, with the headers of the call's trace. */
     private static final class Traced extends HttpURLConnectionClient {
         @Override
         public StripeResponse request(StripeRequest request) throws ApiConnectionException {
@@ -49,7 +49,7 @@ public final class StripeConnector implements Connector {
 
     private record Account(Payments payments, ConnectedAccounts accounts, StripeErrors errors) {}
 
-    /** Stripe with these settings, null when none are configured: then every call is refused (KON-4210). */
+    /** Creates the connector. With null settings, every call is refused (KON-4210). */
     public StripeConnector(@Nullable StripeSettings settings) {
         account = settings == null ? null : OnFirstUse.of(() -> account(settings));
     }
@@ -81,11 +81,11 @@ public final class StripeConnector implements Connector {
     }
 
     /**
-     * {@code createPaymentIntent}, {@code refund}, {@code createConnectedAccount}, {@code createAccountLink}, {@code
-     * transfer}: the records of {@link kontor.sdk.api.StripeApi}. {@code paymentStatus}, {@code refundStatus}, {@code
-     * accountStatus}: an id. Refused with KON-4210 (not configured), KON-4211 (the key is not accepted), KON-4213 (the
-     * amount), KON-4214 (the customer), KON-4220 (Stripe says no), KON-4221 (another request under this key), KON-4002
-     * (another operation). A card that is declined is an answer.
+     * {@code createPaymentIntent}, {@code refund}, {@code createConnectedAccount}, {@code createAccountLink}, {@code transfer}:
+     * the records of {@link kontor.sdk.api.StripeApi}. {@code paymentStatus}, {@code refundStatus}, {@code accountStatus}: an id.
+     * Refused with KON-4210 (not configured), KON-4211 (the key is not accepted), KON-4213 (the amount), KON-4214 (the customer),
+     * KON-4220 (Stripe refuses), KON-4221 (another request under this key), KON-4002 (another operation). A declined card is an
+     * answer, not a refusal.
      */
     @Override
     public JsonNode call(String operation, JsonNode request, String idempotencyKey) throws IOException {

@@ -9,8 +9,8 @@ import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Stripe's errors mean for a run (https://docs.stripe.com/error-handling): refused for good, or to be tried again
- * with the same idempotency key, under which Stripe answers what it has answered before.
+ * Classifies Stripe's errors (https://docs.stripe.com/error-handling): a permanent refusal, or a failure to be retried with the
+ * same idempotency key, under which Stripe replays its earlier response.
  */
 final class StripeErrors {
     private static final Set<Integer> PASSING = Set.of(408, 409, 425, 429);
@@ -20,7 +20,7 @@ final class StripeErrors {
         this.key = key;
     }
 
-    /** A refusal to throw; throws itself what may pass. */
+    /** Returns the refusal to throw, or throws an {@link IOException} if the failure may be transient. */
     KontorException refusal(String operation, StripeException e) throws IOException {
         var status = e.getStatusCode() == null ? 0 : e.getStatusCode();
         if (e instanceof ApiConnectionException || status == 0 || status >= 500 || PASSING.contains(status)) {
@@ -54,7 +54,7 @@ final class StripeErrors {
     }
 
     private String words(StripeException e) {
-        // The client's own words tell where to get help; the cause tells what happened.
+        // The client's own message says where to get help; the cause says what happened.
         if (e instanceof ApiConnectionException && e.getCause() != null) {
             return hidden(e.getCause().getMessage());
         }

@@ -6,7 +6,7 @@ import java.time.Duration;
  * An account at Stripe.
  *
  * @param key the secret key ({@code sk_...} or {@code rk_...}), from the environment or a file
- * @param url where Stripe's API is, without {@code /v1}
+ * @param url the base URL of Stripe's API, without {@code /v1}
  * @param timeout for connecting, and for an answer
  */
 public record StripeSettings(String key, String url, Duration timeout) {

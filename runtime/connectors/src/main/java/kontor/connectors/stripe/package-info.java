@@ -1,4 +1,6 @@
-/** {@code api.stripe}, through Stripe's own client. */
+/**
+ * {@code api.stripe}: payments, refunds and connected accounts, through Stripe's own client. Begin with {@link StripeConnector}.
+ */
 @NullMarked
 package kontor.connectors.stripe;
 

@@ -27,7 +27,7 @@ public record HmacFormat(
 
     static final String SHA256 = "HmacSHA256";
 
-    /** A header, or else a JSON pointer into the body. */
+    /** The location of a value: a header, or else a JSON pointer into the body. */
     public record Place(String header, String pointer) {
         static Place inHeader(String header) {
             return new Place(header, "");

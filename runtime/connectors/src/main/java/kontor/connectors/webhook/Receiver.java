@@ -104,7 +104,7 @@ public final class Receiver implements IncomingWebhook {
         return value == null || value.isBlank() ? null : value.strip();
     }
 
-    // With Shopify's signature, anybody who may read the message could send its body again under another topic.
+    // With Shopify's signature, anyone who can read the message could send its body again under another topic.
     @Override
     public Set<String> secretHeaders() {
         var replayable = settings.scheme() == Scheme.SHOPIFY || !(format.signsId() || settings.sameBodyIsDuplicate());

@@ -26,7 +26,7 @@ public final class Sender {
 
     private final GuardedClient client;
 
-    /** Refused (KON-1001) where the settings cannot be meant. */
+    /** Creates a sender. Fails with KON-1001 if the settings are invalid. */
     public Sender(SenderSettings settings) {
         try {
             this.client = new GuardedClient(settings.allow(), settings.timeout());
@@ -68,7 +68,7 @@ public final class Sender {
         }
     }
 
-    // Without the address that the name has: the partner may come to read this.
+    // Omits the resolved IP address, because the partner may see this message.
     private static KontorException inside(HttpUrl url) {
         return new KontorException(
                 "KON-4502",

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How far webhooks for subscribers reach.
+ * The limits of outgoing webhooks.
  *
- * @param allow hosts, and networks as {@code 10.1.0.0/16}, that may subscribe although they are not public
+ * @param allow hosts, and networks such as {@code 10.1.0.0/16}, that may subscribe although they are not public
  * @param timeout for one attempt
  */
 public record SenderSettings(List<String> allow, Duration timeout) {

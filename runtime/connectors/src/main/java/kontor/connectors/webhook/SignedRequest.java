@@ -40,7 +40,7 @@ final class SignedRequest {
     private final String id;
     private final @Nullable Instant time;
 
-    /** Refused (KON-1601) where a header of the signature is missing or cannot be read. */
+    /** Fails with KON-1601 if a header of the signature is missing or cannot be read. */
     SignedRequest(Scheme scheme, HmacFormat format, Headers headers, byte[] body) {
         this.scheme = scheme;
         this.format = format;

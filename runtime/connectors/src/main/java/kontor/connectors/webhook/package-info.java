@@ -1,4 +1,6 @@
-/** Verifies the webhooks of providers, and signs and sends those for subscribers. */
+/**
+ * Verifies the webhooks of providers, and signs and sends those for subscribers. Begin with {@link Receiver} or {@link Sender}.
+ */
 @NullMarked
 package kontor.connectors.webhook;
 

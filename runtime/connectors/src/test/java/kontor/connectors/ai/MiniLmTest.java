@@ -127,7 +127,7 @@ class MiniLmTest {
         var first = NativeLibraries.unpacked(cache);
         var runtime = first.resolve(System.mapLibraryName("onnxruntime"));
         var written = Files.getLastModifiedTime(runtime);
-        // What a crash has left half written is written again.
+        // A file that a crash left half written is written again.
         var other = first.resolve(System.mapLibraryName("onnxruntime4j_jni"));
         var size = Files.size(other);
         Files.writeString(other, "half");

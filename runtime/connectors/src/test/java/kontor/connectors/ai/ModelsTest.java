@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** Who answers when a rule names a model. */
+/** Resolution of the model that a rule names. */
 class ModelsTest {
     private static final Served GPT = new Served("openai", "gpt-5", new BigDecimal("1.25"), BigDecimal.TEN);
     private static final Served CLAUDE = new Served("anthropic", "claude-sonnet-4-5", null, null);

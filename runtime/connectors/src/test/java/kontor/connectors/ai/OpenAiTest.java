@@ -201,7 +201,7 @@ class OpenAiTest {
                 .as("what was cut was paid, too")
                 .isEqualTo(2010);
 
-        // What it has learned it does not ask again.
+        // The learned allowance is used for the next request.
         ModelServer.ask(connector, null);
         SERVER.verify(3, postRequestedFor(urlEqualTo(METHOD)));
     }

@@ -360,7 +360,7 @@ class FetchConnectorTest {
         assertThat(fetch(settings, FetchRequest.get("https://supplier.example/api/products?page=2"))
                         .status())
                 .isEqualTo(200);
-        // What stands in is not reached under its own address by anything but that.
+        // Only a rewrite can reach its target; the target's own address stays blocked.
         assertRefused("KON-4121", () -> fetch(settings, FetchRequest.get(url("/supplier/"))), "not a public address");
     }
 

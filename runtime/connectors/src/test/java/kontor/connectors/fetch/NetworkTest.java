@@ -51,7 +51,7 @@ class NetworkTest {
                 "fe80::1",
                 "fec0::1",
                 "ff02::1",
-                // What Java reads as 127.0.0.1.
+                // Forms that Java parses as 127.0.0.1.
                 "2130706433",
                 "127.1"
             })

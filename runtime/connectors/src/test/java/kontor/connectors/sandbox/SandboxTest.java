@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The connectors, unchanged, against what stands in for the vendors. */
+/** The connectors, unchanged, against the sandbox. */
 class SandboxTest {
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-02T09:00:00Z"), ZoneOffset.UTC);
     private static final BigDecimal AMOUNT = new BigDecimal("29.90");

@@ -300,7 +300,7 @@ class ShippoConnectorTest {
         }
         SHIPPO.verify(1, getRequestedFor(urlPathEqualTo("/transactions/")));
 
-        // The answer to the first try was lost: its label is in no listing that is older.
+        // The answer to the first attempt was lost, and its label is in no older listing.
         bought("", label("rate7", "FIRST").replace("{", "{\"metadata\":\"step-7\","));
         SHIPPO.stubFor(get("/rates/rate7").willReturn(okJson("{\"shipment\":\"shp7\",\"provider\":\"DHL\"}")));
         assertThat(shippo.call("createShipment", Json.of(WANTED), "step-7")

@@ -54,7 +54,7 @@ class PaymentsTest {
                     .dynamicPort())
             .build();
 
-    // One a test: the first run of each rehearsal has the same id, and with it the same idempotency keys.
+    // One per test: the first run of each rehearsal has the same id, and with it the same idempotency keys.
     private final Sandbox sandbox = Sandbox.start(Clock.systemUTC());
 
     @AfterEach
@@ -285,7 +285,7 @@ class PaymentsTest {
                 .thenSends($.Refund.pending, refund -> "re_1".equals(refund.reference()))
                 .then(world ->
                         assertThat(world.entity($.Refund, "return-1").status()).isEqualTo(Refund.Status.DUE))
-                // Asked for again it is not made again, and no more is left to give back.
+                // A repeated request makes no second refund, and nothing is left to refund.
                 .when($.Refund.process, new Refund.Process("return-1", "order-1", AMOUNT))
                 .when($.Refund.process, new Refund.Process("return-2", "order-1", BigDecimal.ONE))
                 .after(Duration.ofDays(2))

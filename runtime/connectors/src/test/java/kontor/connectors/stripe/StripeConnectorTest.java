@@ -289,7 +289,7 @@ class StripeConnectorTest {
                 .isExactlyInstanceOf(IOException.class)
                 .hasMessageContaining(Integer.toString(status))
                 .hasMessageNotContaining(KEY);
-        // The run tries again, not the client.
+        // The run retries, not the client.
         STRIPE.verify(1, postRequestedFor(anyUrl()));
     }
 
@@ -332,7 +332,7 @@ class StripeConnectorTest {
                         new NewAccountLink("acct_1", "https://acme.example/again", "https://acme.example/done"),
                         AccountLink.class))
                 .isEqualTo(new AccountLink("https://connect.example/setup/1", Instant.ofEpochSecond(1_793_610_300)));
-        // What is good for minutes is made anew by each try.
+        // A link is valid for minutes, so each attempt creates a new one.
         STRIPE.verify(postRequestedFor(urlPathEqualTo("/v1/account_links"))
                 .withHeader("Idempotency-Key", not(equalTo("step-1")))
                 .withRequestBody(containing("account=acct_1"))

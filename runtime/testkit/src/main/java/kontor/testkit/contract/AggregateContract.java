@@ -24,13 +24,13 @@ import kontor.kernel.where.Matching;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Figures over many rows: counts, sums, least and greatest values, whole or by group. */
+/** Aggregates over rows: counts, sums, minima and maxima, in total or by group. */
 public interface AggregateContract extends StoreUnderTest {
     private List<Figure> figures(Function function, @Nullable String field, @Nullable String by) {
         return got(store().aggregate("Thing", Filter.EVERY, new Aggregation(function, field, by), 1_000));
     }
 
-    /** Figures as text: {@code red=2}, in their order. */
+    /** Returns aggregates as text, such as {@code red=2}, in their order. */
     private List<String> told(Function function, @Nullable String field, @Nullable String by) {
         return told(figures(function, field, by));
     }
@@ -151,7 +151,7 @@ public interface AggregateContract extends StoreUnderTest {
         return store().aggregate("Thing", Filter.EVERY, new Aggregation(function, field, by), 10);
     }
 
-    /** Any figures of any rows, against a plain sum. */
+    /** Compares random aggregates of random rows with a naive computation. */
     @Test
     default void anyFigureIsWhatAddingUpOneByOneComesTo() {
         long seed = Long.getLong("kontor.seed", System.nanoTime());

@@ -17,7 +17,7 @@ import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.where.Filter;
 import org.junit.jupiter.api.Test;
 
-/** A record has the writes of the front and of the entities: all of them or none. */
+/** A record has the writes of the shard and of the entities: all of them or none. */
 public interface FoldingContract extends StoreUnderTest {
     @Test
     default void aMessageItsRunAndItsEntitiesAreOneRecord() {

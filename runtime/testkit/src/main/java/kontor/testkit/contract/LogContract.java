@@ -21,7 +21,7 @@ import kontor.kernel.shard.ShardEvent;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The message log and the runs, and how old ones go. */
+/** The message log, the runs, and the pruning of old ones. */
 public interface LogContract extends StoreUnderTest {
     /** Accepts messages 0, 1, 2 … of alternating types, each with a run, one a second. */
     default void log(int count) {

@@ -24,7 +24,7 @@ import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
 import org.junit.jupiter.api.Test;
 
-/** Finding by meaning: the nearest rows to a vector among those that match. */
+/** Semantic search: among the rows that match a filter, those nearest to a vector. */
 public interface MeaningContract extends StoreUnderTest {
     private static float[] vector(double... numbers) {
         var vector = new float[numbers.length];
@@ -183,7 +183,7 @@ public interface MeaningContract extends StoreUnderTest {
         assertThat(nearest(Filter.EVERY, 10_000, 1, 0)).hasSize(3_000);
     }
 
-    /** Any filter, any rows: the nearest of those that match. */
+    /** For random filters and rows, a search finds the nearest matching rows. */
     @Test
     default void anySearchFindsTheNearestOfThoseThatMatch() {
         long seed = Long.getLong("kontor.seed", System.nanoTime());

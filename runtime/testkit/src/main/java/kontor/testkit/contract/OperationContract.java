@@ -20,7 +20,7 @@ import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import org.junit.jupiter.api.Test;
 
-/** What people do with runs and schedules, and the runs that were refused. */
+/** Operations on runs and schedules, and refused runs. */
 public interface OperationContract extends StoreUnderTest {
     private RunRecord started(long sequence, String id) {
         var message = message("m-" + id, "x", sequence);

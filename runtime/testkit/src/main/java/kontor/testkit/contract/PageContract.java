@@ -23,9 +23,9 @@ import kontor.kernel.where.Filters;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Lists of large items: a page has fewer of them than were asked for, and its cursor leads to all. */
+/** Lists of large items: a page is shorter than requested, and following the cursors returns all items. */
 public interface PageContract extends StoreUnderTest {
-    /** How many large items there are: more than one page has room for. */
+    /** The number of large items: more than fit on one page. */
     int LARGE = 24;
 
     /** The data of a large item. */
@@ -37,7 +37,7 @@ public interface PageContract extends StoreUnderTest {
         return IntStream.range(0, LARGE).mapToObj("t%02d"::formatted).toList();
     }
 
-    /** Reads all pages; none has all, and none but the last is the end. */
+    /** Reads all pages, and checks that each has at least one item and at most half of them. */
     private <T> List<T> pages(Function<@Nullable String, CompletionStage<Page<T>>> page) {
         var all = new ArrayList<T>();
         String cursor = null;

@@ -13,9 +13,12 @@ import kontor.kernel.shard.ShardEvent;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What a store deletes when it is told to, and what stays. */
+/** Pruning: which messages and runs are deleted, and which are retained. */
 public interface RetentionContract extends StoreUnderTest {
-    /** A message that came at the first second, and its run; a store may keep the newest message for its place. */
+    /**
+     * Stores a message accepted in the first second, and its run. A newer message follows, because a store may retain the newest
+     * for its position.
+     */
     private void ended(RunState state, @Nullable Instant at) {
         var message = message("old", "x", 1);
         var run = run("r-old", 2, message, RunState.RUNNING, null);

@@ -21,7 +21,7 @@ import kontor.kernel.where.Matching;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Rows: what matches, in which order, page by page. */
+/** Row queries: filtering, sorting and paging. */
 public interface RowContract extends StoreUnderTest {
     /** The ids of the rows that match, in order. */
     default List<String> matching(String where) {
@@ -191,7 +191,7 @@ public interface RowContract extends StoreUnderTest {
         assertThat(got(store().ids("Thing", Filter.EVERY, "c", 10))).containsExactly("é", "\uffee", "𝄞");
     }
 
-    /** Any filter and any order mean what the kernel says, on any rows. */
+    /** For random filters, sorts and rows, the store agrees with the kernel's matching. */
     @Test
     default void anyQueryMeansWhatTheKernelSays() {
         long seed = Long.getLong("kontor.seed", System.nanoTime());

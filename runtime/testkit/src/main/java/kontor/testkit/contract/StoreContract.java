@@ -11,11 +11,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What every {@link Store} must do. Extend it and open a store; each test has one of its own.
+ * The contract that every {@link Store} must meet. Extend it and open a store; each test has one of its own.
  *
  * <p>The parts: {@link EntityContract}, {@link RowContract}, {@link AggregateContract}, {@link UniqueContract},
- * {@link MeaningContract}, {@link ShardContract}, {@link OperationContract}, {@link LogContract},
- * {@link FoldingContract}, {@link PageContract}, {@link RetentionContract}, {@link FlowContract}.
+ * {@link MeaningContract}, {@link ShardContract}, {@link OperationContract}, {@link LogContract}, {@link FoldingContract},
+ * {@link PageContract}, {@link RetentionContract}, {@link FlowContract}.
  */
 public abstract class StoreContract
         implements EntityContract,
@@ -32,7 +32,7 @@ public abstract class StoreContract
                 RetentionContract {
     private @Nullable Store store;
 
-    /** Opens an empty store with these nouns and so many shards. */
+    /** Opens an empty store with these nouns and this number of shards. */
     protected abstract Store open(List<NounModel> nouns, int shards);
 
     /** Closes a store that {@link #open} has opened. */

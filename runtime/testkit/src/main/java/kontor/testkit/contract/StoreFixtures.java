@@ -26,16 +26,16 @@ import kontor.kernel.run.StepRecord;
 import kontor.sdk.words.Noun;
 import org.jspecify.annotations.Nullable;
 
-/** What the contract writes: things, messages, runs, with fixed times. */
+/** The contract's test data: things, messages and runs, with fixed times. */
 public final class StoreFixtures {
     /** The noun of the contract. */
     public static final NounModel THING = noun("Thing", Thing.class);
     /** How many shards the contract uses. */
     public static final int SHARDS = 8;
-    /** When it all begins. */
+    /** The time from which all fixtures count. */
     public static final Instant START = Instant.parse("2026-11-01T00:00:00.123456789Z");
 
-    /** A place in a trace, which everything that was caused keeps. */
+    /** A {@code traceparent}, which every stored cause must preserve. */
     static final String PLACE = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
 
     private StoreFixtures() {}
@@ -59,7 +59,7 @@ public final class StoreFixtures {
         return (ObjectNode) fit.value();
     }
 
-    /** What a command makes of an entity, as the shard of its id writes it. */
+    /** Returns the write that results from applying a command to an entity, on the shard of its id. */
     public static Stored stored(
             NounModel noun, String id, EntityState before, EntityCommand command, long second, Caused... caused) {
         var key = new StepKey("run-" + second, (int) second, "hash-" + second);
@@ -71,14 +71,14 @@ public final class StoreFixtures {
         };
     }
 
-    /** A thing that comes into being. */
+    /** The creation of a thing. */
     public static Stored created(String id, String json, long second, Caused... caused) {
         var fields = thing(json);
         fields.put("id", id);
         return stored(THING, id, EntityState.NONE, new EntityCommand.Create(fields), second, caused);
     }
 
-    /** A thing of which some fields change. */
+    /** An update of some fields of a thing. */
     public static Stored updated(String id, EntityState before, String json, long second, Caused... caused) {
         var state = before.state();
         if (state == null) {
@@ -98,7 +98,7 @@ public final class StoreFixtures {
                 caused);
     }
 
-    /** A thing that goes. */
+    /** The deletion of a thing. */
     public static Stored deleted(String id, EntityState before, long second) {
         return stored(THING, id, before, new EntityCommand.Delete(), second);
     }
@@ -166,7 +166,7 @@ public final class StoreFixtures {
                 index, "next", "Thing", "hash-" + index, Json.object().put("index", index), null, at(second), null, 1);
     }
 
-    /** Rows of ids. */
+    /** Returns a sorted list of row ids. */
     public static List<String> ids(int count) {
         var ids = new ArrayList<String>();
         for (int i = 0; i < count; i++) {

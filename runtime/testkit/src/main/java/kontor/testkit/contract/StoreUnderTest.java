@@ -16,20 +16,20 @@ import kontor.kernel.shard.ShardRecord;
 import kontor.sdk.KontorException;
 import org.junit.jupiter.api.Assertions;
 
-/** A store that a contract is tried on. */
+/** The store that a contract tests, and helpers for using it. */
 public interface StoreUnderTest {
-    /** Seconds after which a stage is taken to never complete. */
+    /** The timeout for a stage, in seconds. */
     int PATIENCE = 60;
 
     /** The store of this test, empty at its start, with the nouns of {@link StoreFixtures}. */
     Store store();
 
-    /** How many random questions a property asks. A store whose answers are slow asks fewer, with a new seed in each build. */
+    /** Returns the number of random queries in a property test. A slow store may use fewer; each build has a new seed. */
     default int samples(int usual) {
         return usual;
     }
 
-    /** What a stage completes with. */
+    /** Waits for a stage, and returns its result. */
     default <T> T got(CompletionStage<T> stage) {
         try {
             return stage.toCompletableFuture().get(PATIENCE, TimeUnit.SECONDS);
@@ -56,7 +56,7 @@ public interface StoreUnderTest {
         got(store().write(write));
     }
 
-    /** Writes an entity and waits; answers the entity after it. */
+    /** Writes an entity and waits; returns its new state. */
     default EntityState kept(Stored stored) {
         write(stored);
         return stored.after();

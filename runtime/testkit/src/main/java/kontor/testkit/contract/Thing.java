@@ -28,13 +28,13 @@ public record Thing(
         @Nullable Map<String, Integer> counts,
         @Nullable Maker maker,
         @Nullable Object anything) {
-    /** One of several. */
+    /** An enum field. */
     public enum Colour {
         RED,
         LIGHT_BLUE
     }
 
-    /** A record inside. */
+    /** A nested record. */
     public record Maker(
             String name,
             @Nullable BigDecimal fee,

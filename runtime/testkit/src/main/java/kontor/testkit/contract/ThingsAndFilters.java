@@ -17,7 +17,7 @@ import kontor.kernel.where.Matching;
 import kontor.sdk.words.Condition.Operator;
 import org.jspecify.annotations.Nullable;
 
-/** Makes things, filters and orders by chance, from few values so that they meet. */
+/** Generates random things, filters and sorts, from few values so that they often match. */
 final class ThingsAndFilters {
     private static final List<String> FIELDS = List.of(
             "name",
@@ -155,7 +155,7 @@ final class ThingsAndFilters {
         };
     }
 
-    /** A filter, nested at most so deep. */
+    /** A filter of at most this depth. */
     Filter filter(int depth) {
         int kind = depth == 0 ? 9 : random.nextInt(10);
         return switch (kind) {
@@ -174,7 +174,7 @@ final class ThingsAndFilters {
         return filters;
     }
 
-    // As JSON, so that only what a user may ask is asked; what is refused is tried again.
+    // Built as JSON, so that only filters that a user could send are generated. A refused one is replaced.
     private Filter compare() {
         while (true) {
             var field = one(FIELDS);
@@ -213,7 +213,7 @@ final class ThingsAndFilters {
         return shape instanceof Shape.Whole ? Json.parse(one(NUMBERS)) : value(shape);
     }
 
-    /** Something to be made of many rows. */
+    /** A random aggregation. */
     Aggregation aggregation() {
         var function = one(List.of(Aggregation.Function.values()));
         var field = function == Aggregation.Function.COUNT ? null : fieldThat(ThingsAndFilters::hasNumbers);

@@ -11,7 +11,7 @@ import kontor.kernel.entity.UniqueValues;
 import kontor.kernel.port.Store.Claim;
 import org.junit.jupiter.api.Test;
 
-/** Values that only one entity may have: who claims one first has it. */
+/** Unique values: a value belongs to the entity that claims it first. */
 public interface UniqueContract extends StoreUnderTest {
     private static Claim claim(String value, String id, long version) {
         return new Claim("Thing", "name", value, id, version);

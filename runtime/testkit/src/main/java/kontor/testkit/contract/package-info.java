@@ -1,4 +1,4 @@
-/** What every implementation of a port must do, as tests to extend. */
+/** The contract that every store must meet, as tests to extend. Begin with {@link StoreContract}. */
 @NullMarked
 package kontor.testkit.contract;
 

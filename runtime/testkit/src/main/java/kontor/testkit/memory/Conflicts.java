@@ -2,7 +2,7 @@ package kontor.testkit.memory;
 
 import kontor.sdk.KontorException;
 
-/** Writes of an epoch that is over, and cursors that are none. */
+/** The refusals of a fenced write and of an invalid cursor. */
 final class Conflicts {
     private Conflicts() {}
 

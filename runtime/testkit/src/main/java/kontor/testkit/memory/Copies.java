@@ -2,7 +2,7 @@ package kontor.testkit.memory;
 
 import kontor.kernel.message.Wire;
 
-/** What is kept is what a file would give back: everything goes through its JSON once. */
+/** Copies values through their JSON, so that the store returns exactly what a file would. */
 final class Copies {
     private Copies() {}
 

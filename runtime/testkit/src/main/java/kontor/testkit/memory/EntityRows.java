@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class EntityRows {
     private final Map<String, TreeMap<String, Row>> nouns = new HashMap<>();
 
-    /** An entity as it stands, and its history. */
+    /** An entity's current state and its history. */
     static final class Row {
         EntityState state = EntityState.NONE;
         final List<EntityEvent> history = new ArrayList<>();

@@ -11,7 +11,7 @@ import kontor.kernel.port.Store.Scored;
 import kontor.kernel.port.Vectors;
 import kontor.sdk.KontorException;
 
-/** The vectors of entities. */
+/** The embeddings of entities. */
 final class Meanings {
     private final Map<String, Map<String, Meaning>> nouns = new HashMap<>();
 

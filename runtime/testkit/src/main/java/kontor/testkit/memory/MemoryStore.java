@@ -39,8 +39,8 @@ import kontor.sdk.words.Sort;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store that keeps everything in memory, for rehearsals and simulations. It survives the crash of a virtual node as a
- * file survives the crash of a real one: what is read is what was written, through its JSON.
+ * A store that keeps everything in memory, for rehearsals and simulations. It survives the crash of a virtual node as a file
+ * survives the crash of a real one: everything that is read has been through its JSON.
  */
 public final class MemoryStore implements Store {
     private final Map<String, NounModel> nouns = new HashMap<>();
@@ -266,7 +266,7 @@ public final class MemoryStore implements Store {
         return erasing == null ? 0 : erasing.erasures();
     }
 
-    // --- values that only one entity may have
+    // --- unique values
 
     @Override
     public CompletionStage<Optional<String>> claim(Claim claim) {
@@ -278,7 +278,7 @@ public final class MemoryStore implements Store {
         return done(() -> tables.unique.release(claim));
     }
 
-    // --- meaning
+    // --- embeddings
 
     @Override
     public CompletionStage<Void> embed(String noun, String id, long version, float[] vector) {
@@ -343,7 +343,7 @@ public final class MemoryStore implements Store {
         return now(() -> tables.schedules.all(tables.runs));
     }
 
-    // --- keeping house
+    // --- maintenance
 
     @Override
     public CompletionStage<Long> prune(Instant before) {

@@ -53,7 +53,7 @@ final class RunRows {
         message.runs.add(run.id());
     }
 
-    // Not through its JSON as a whole, where no result and a result of nothing are the same.
+    // Not copied through its JSON as a whole, which does not distinguish a missing result from a null one.
     private static RunRecord kept(RunRecord run) {
         var result = run.result() == null ? null : Json.parse(Json.text(run.result()));
         return run.with(run.state(), run.endedAt(), run.wakeAt(), run.error(), result);

@@ -13,7 +13,7 @@ import kontor.kernel.shard.ShardSnapshot.DelayedMessage;
 import kontor.kernel.shard.ShardSnapshot.OpenEach;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
 
-/** What belongs to one shard alone: its head, outbox, watermarks, delayed messages, open {@code each}s. */
+/** The rows of one shard: its head, outbox, watermarks, delayed messages and open {@code each}s. */
 final class ShardRows {
     long sequence;
     long epoch;
@@ -25,7 +25,7 @@ final class ShardRows {
     final Map<String, OpenEach> each = new LinkedHashMap<>();
     final Map<String, FlowRow> flow = new TreeMap<>();
 
-    /** The next epoch begins: whatever is written under an earlier one from now on is refused. */
+    /** Starts the next epoch. Writes under an earlier one are refused from now on. */
     long own() {
         owned = Math.max(owned, epoch) + 1;
         return owned;
@@ -36,7 +36,7 @@ final class ShardRows {
         return owned;
     }
 
-    /** Refuses what is written under an epoch that is over. */
+    /** Refuses a write under an epoch that is over. */
     void fence(int shard, long given) {
         if (given < owned) {
             throw Conflicts.fenced(shard, owned, given);

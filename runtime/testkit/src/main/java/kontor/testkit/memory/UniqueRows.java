@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import kontor.kernel.port.Store.Claim;
 
-/** Claimed values, and whose they are. */
+/** The claims of unique values. */
 final class UniqueRows {
     private final Map<Place, Claim> claims = new HashMap<>();
 

@@ -1,4 +1,4 @@
-/** The store of rehearsals and simulations: all of it in memory. */
+/** The in-memory store of rehearsals and simulations. Begin with {@link MemoryStore}. */
 @NullMarked
 package kontor.testkit.memory;
 

@@ -26,7 +26,7 @@ import kontor.sdk.KontorException;
 import kontor.testkit.virtual.RunThread.Ask;
 import org.jspecify.annotations.Nullable;
 
-/** The bodies that a shard has at work, and what they ask for. */
+/** Executes the rule bodies of a virtual shard, and carries out their requests. */
 final class Bodies {
     private final VirtualShard shard;
     private final VirtualNode node;
@@ -105,10 +105,10 @@ final class Bodies {
 
     // --- driving
 
-    /** Lets a body go on, when its turn comes. */
+    /** Resumes a body when its task is next. */
     private void goOn(RunThread thread, @Nullable Object answer) {
         thread.awaited = -1;
-        // An answer and the end of the patience may come together: the first one counts.
+        // An answer and its timeout may coincide: the first one counts.
         thread.asked++;
         shard.task(() -> {
             if (atWork.get(thread.run) == thread) {
@@ -229,7 +229,7 @@ final class Bodies {
         }
     }
 
-    // Knows the run by its name only: a timer must not keep an abandoned thread from being collected.
+    // Refers to the run only by its id: a timer must not keep an abandoned thread from being collected.
     private void patience(RunThread thread) {
         var run = thread.run;
         long token = thread.token;

@@ -4,12 +4,12 @@ import java.time.Duration;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** What is left to chance in a virtual node. A rehearsal leaves nothing to it, a simulation everything. */
+/** The source of all nondeterminism in a virtual node. A rehearsal uses none, a simulation all of it. */
 public interface Chance {
-    /** Nothing: first come, first served, and nothing ever fails. */
+    /** No nondeterminism: tasks run in order, and nothing fails. */
     Chance NONE = new Chance() {};
 
-    /** Which of several things that could happen next does. */
+    /** Chooses which of several pending tasks runs next. */
     default int next(int things) {
         return 0;
     }
@@ -19,27 +19,33 @@ public interface Chance {
         return waiting;
     }
 
-    /** Whether a shard keeps decisions back for a larger record, as in a real node. Else each is written at once, so that a crash can follow it. */
+    /**
+     * Whether a shard holds decisions back for a larger record, as in a real node. Otherwise each is written at once, so that a
+     * crash can follow it.
+     */
     default boolean lingers() {
         return false;
     }
 
-    /** What dies here. */
+    /** Decides whether the shard or the node dies at a point. */
     default Fate fate(Point point) {
         return Fate.GOES_ON;
     }
 
-    /** What becomes of something that one shard sends to another. */
+    /** Decides the fate of a command that one shard sends to another. */
     default Passage passage() {
         return Passage.ARRIVES;
     }
 
-    /** How long the store takes to report a write, or a step to reach its entity; null for no time and nothing in between. */
+    /**
+     * How long the store takes to report a write, or a step to reach its entity; null for immediately, with no other task in
+     * between.
+     */
     default @Nullable Duration delay() {
         return null;
     }
 
-    /** Why the store refuses the next write; null where it takes it. */
+    /** Returns the refusal of the next write, or null if the store accepts it. */
     default @Nullable KontorException refusal() {
         return null;
     }
@@ -54,7 +60,7 @@ public interface Chance {
         return false;
     }
 
-    /** How many due runs of a shard are at work at a time. */
+    /** How many due runs of a shard execute at a time. */
     default int wakeWindow() {
         return 10_000;
     }
@@ -64,19 +70,19 @@ public interface Chance {
         return 0;
     }
 
-    /** How long each thing takes. Without any, all that happens at a time happens at the very same instant. */
+    /** How long each action takes. With zero, consecutive actions happen at the very same instant. */
     default Duration blink() {
         return Duration.ZERO;
     }
 
-    /** What dies. */
+    /** The outcome of a point. */
     enum Fate {
         GOES_ON,
         SHARD_DIES,
         NODE_DIES
     }
 
-    /** What becomes of a parcel. */
+    /** The fate of a command between shards. */
     enum Passage {
         ARRIVES,
         IS_LOST,

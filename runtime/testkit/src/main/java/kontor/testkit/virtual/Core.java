@@ -17,7 +17,7 @@ import kontor.kernel.shard.ShardRecord;
 import kontor.sdk.KontorException;
 import kontor.testkit.virtual.Chance.Fate;
 
-/** What the parts of a virtual node share: time, what is to be done next, the store, and chance. */
+/** The state that the parts of a virtual node share: time, the task queue, the store, and chance. */
 final class Core {
     final Model model;
     final Map<String, Model> releases = new HashMap<>();
@@ -63,13 +63,13 @@ final class Core {
         return moment.isAfter(now) ? moment : now;
     }
 
-    // --- what is to be done
+    // --- tasks
 
     void task(Runnable task) {
         tasks.add(task);
     }
 
-    /** Does something now, or as late as chance has it. */
+    /** Runs an action now, or after the delay that chance chooses. */
     void delayed(Runnable action) {
         var delay = chance.delay();
         if (delay == null) {

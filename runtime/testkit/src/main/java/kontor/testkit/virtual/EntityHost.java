@@ -17,7 +17,7 @@ import kontor.kernel.run.RunHost;
 import kontor.kernel.shard.Incarnation;
 import kontor.sdk.KontorException;
 
-/** Carries out what an {@link EntityMachine} decides, as the entity's actor does in a real node. */
+/** Carries out the decisions of an {@link EntityMachine}, as the entity's actor does in a real node. */
 final class EntityHost implements EntityMachine.Host {
     /** A store whose every call fails. */
     private static final Store BROKEN = (Store) Proxy.newProxyInstance(
@@ -35,7 +35,7 @@ final class EntityHost implements EntityMachine.Host {
     private final long erasures;
     private final Deque<Runnable> pending = new ArrayDeque<>();
 
-    /** Whoever waits for an entity. */
+    /** The receiver of an entity's answer. */
     interface Caller {
         void answer(Object answer);
     }

@@ -4,7 +4,7 @@ import kontor.kernel.run.RunState;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** An operation on a run or a schedule, and what came of it. */
+/** An operation on a run or a schedule, and its result. */
 public final class Operated {
     private boolean answered;
     private @Nullable RunState state;

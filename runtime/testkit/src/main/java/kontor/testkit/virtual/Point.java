@@ -3,23 +3,23 @@ package kontor.testkit.virtual;
 import java.time.Instant;
 
 /**
- * A moment at which a node may die. What is in memory is lost with it anyway, so these are all the moments that differ:
- * around each durable write, and around each call of the outside world.
+ * A moment at which a node may die. Memory is lost in any crash, so the only distinct moments are before and after each durable
+ * write and each call of the outside world.
  *
- * @param kind which side of what
- * @param shard the shard that is at work
- * @param what what is written or called, for people
+ * @param kind before or after a write or a call
+ * @param shard the active shard
+ * @param what a description of the write or call
  * @param at the virtual time
  */
 public record Point(Kind kind, int shard, String what, Instant at) {
-    /** Which side of what. */
+    /** Before or after a write or a call. */
     public enum Kind {
         BEFORE_WRITE,
         AFTER_WRITE,
         BEFORE_CALL,
         AFTER_CALL;
 
-        /** As people say it: {@code after the write of}. */
+        /** Returns the kind as a phrase, such as {@code after the write of}. */
         public String words() {
             return switch (this) {
                 case BEFORE_WRITE -> "before the write of";

@@ -11,8 +11,8 @@ import kontor.kernel.run.RunHost.Suspension;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run's body on a virtual thread of its own, which moves only while the driver waits for it: so a node is one thread of
- * control. A thread that is not let go on is parked for ever, and collected once nobody knows it any more.
+ * A run's body on its own virtual thread, which executes only while the driver waits for it, so that a node is a single thread of
+ * control. A thread that is never resumed stays parked, and is garbage-collected once it is unreachable.
  */
 final class RunThread {
     final String run;
@@ -21,7 +21,7 @@ final class RunThread {
     boolean cancelled;
     /** The step whose reply it waits for, -1 when it waits for none. */
     int awaited = -1;
-    /** Grows with each thing it asks for, so that what comes too late is known. */
+    /** Incremented with each request, so that a late answer can be recognised. */
     long asked;
 
     private final Semaphore go = new Semaphore(0);
@@ -34,7 +34,7 @@ final class RunThread {
         this.token = token;
     }
 
-    /** What a run wants of its driver. */
+    /** A run's request to its driver. */
     sealed interface Ask {
         record Record(Progress progress) implements Ask {}
 
@@ -47,7 +47,7 @@ final class RunThread {
         /** With {@code patient} it waits however long the answer takes. */
         record Reply(int step, boolean patient) implements Ask {}
 
-        /** The store, with all that the shard has decided. */
+        /** Requests the store, once it reflects all of the shard's decisions. */
         record Query() implements Ask {}
 
         record Entity(EntityRequest request) implements Ask {}
@@ -69,7 +69,7 @@ final class RunThread {
         });
     }
 
-    /** Driver: lets the body go on with an answer until it asks for the next thing. */
+    /** Called by the driver: resumes the body with an answer, and returns its next request. */
     Ask goOn(@Nullable Object with) {
         answer = with;
         awaited = -1;
@@ -82,7 +82,7 @@ final class RunThread {
         return ask;
     }
 
-    /** Body: asks for something and waits for the answer. */
+    /** Called by the body: makes a request, and waits for the answer. */
     @Nullable
     Object ask(Ask wish) {
         ask = wish;

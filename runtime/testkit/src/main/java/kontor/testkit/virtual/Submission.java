@@ -4,7 +4,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.shard.Effect.Result;
 import org.jspecify.annotations.Nullable;
 
-/** Something submitted from outside: whoever did so asks again until there is an answer, as a client does. */
+/** A message from outside. It is resubmitted until there is an answer, as a client would do. */
 public final class Submission {
     private final Message message;
     private @Nullable Result result;
@@ -17,7 +17,7 @@ public final class Submission {
         return message;
     }
 
-    /** What became of it; null while there is no answer. */
+    /** Returns the result, or null while there is no answer. */
     public @Nullable Result result() {
         return result;
     }

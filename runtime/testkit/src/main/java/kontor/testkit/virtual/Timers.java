@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
-/** What happens at a time: the earliest first, and first come first served within an instant. */
+/** Scheduled actions: the earliest first, and in order of scheduling within an instant. */
 final class Timers {
     private final PriorityQueue<Timer> queue =
             new PriorityQueue<>(Comparator.comparing(Timer::at).thenComparingLong(Timer::number));
@@ -23,7 +23,7 @@ final class Timers {
         return first == null ? null : first.at();
     }
 
-    /** Takes what is due. */
+    /** Removes and returns the next due action, or null. */
     @Nullable
     Runnable due(Instant now) {
         var first = queue.peek();

@@ -18,9 +18,9 @@ import kontor.kernel.run.RunHost;
 import kontor.kernel.shard.Incarnation;
 import kontor.testkit.virtual.RunThread.Ask;
 
-/** What a run meets in a virtual node: whatever takes time hands control back to the driver. */
+/** The host of a run in a virtual node. Every request that takes time hands control back to the driver. */
 final class VirtualHost implements RunHost {
-    /** The answer of something that did not answer in time. */
+    /** The answer that stands for a timeout. */
     static final Object UNREACHABLE = new Object();
 
     private static final Progress NOTHING = new Progress(List.of(), List.of());

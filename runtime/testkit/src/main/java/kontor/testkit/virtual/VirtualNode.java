@@ -18,9 +18,8 @@ import kontor.sdk.KontorException;
 import kontor.testkit.virtual.Chance.Passage;
 
 /**
- * A whole node in one thread of control, in virtual time: the kernel's own machines over a store, with relays, timers,
- * ticks, waits and run bodies, all driven one thing at a time. Nothing waits for real; with the same chance the same
- * happens again.
+ * A whole node in one thread of control, in virtual time: the kernel's own machines over a store, with relays, timers, ticks,
+ * waits and run bodies, all driven one thing at a time. Nothing waits in real time, and the same chance gives the same execution.
  */
 public final class VirtualNode {
     private static final int MOST_STEPS = 10_000_000;
@@ -35,11 +34,11 @@ public final class VirtualNode {
     private long epoch;
 
     /**
-     * How a node is made.
+     * The dimensions of a node.
      *
-     * @param shards how many shards
+     * @param shards the number of shards
      * @param pageSize rows of a page of {@code each}
-     * @param pagesInFlight pages of one {@code each} under way at most
+     * @param pagesInFlight the maximum number of pages in flight for one {@code each}
      * @param horizon how far ahead timers are in memory
      */
     public record Shape(int shards, int pageSize, int pagesInFlight, Duration horizon) {
@@ -47,7 +46,7 @@ public final class VirtualNode {
         public static final Shape STANDARD = new Shape(8, 100, 4, Duration.ofDays(1));
     }
 
-    /** A node that is up, over what the store holds. */
+    /** Creates a running node over the contents of a store. */
     public VirtualNode(
             Shape shape, Model model, Store store, Outside outside, Chance chance, Witness witness, Instant now) {
         this.shape = shape;
@@ -70,7 +69,7 @@ public final class VirtualNode {
         core.task(this::start);
     }
 
-    /** Lets runs go on with an earlier release, which the model must name as kept. */
+    /** Lets runs continue with an earlier release, which the model must list as stored. */
     public void keep(String release, Model code) {
         core.releases.put(release, code);
     }
@@ -99,7 +98,7 @@ public final class VirtualNode {
         }
     }
 
-    // --- life and death
+    // --- starts and crashes
 
     private void start() {
         epoch++;
@@ -139,7 +138,7 @@ public final class VirtualNode {
         return shardOf(submission.message().subject());
     }
 
-    // --- the way in
+    // --- messages and operations
 
     /** Submits a message, again after each crash until there is an answer. */
     public Submission submit(Message message) {
@@ -169,7 +168,7 @@ public final class VirtualNode {
         var operated = new Operated();
         var active = core.join(core.store.parked(run))
                 .orElseThrow(() -> new KontorException("KON-1404", "there is no run " + run));
-        // What was read may be old when it comes to its shard.
+        // The run that was read may be stale by the time it reaches its shard.
         core.task(() -> shard(active.run().shard()).tell(new ShardCommand.Operate(active, operation, operated)));
         return operated;
     }
@@ -193,7 +192,7 @@ public final class VirtualNode {
         shard(shard).setClock(offset);
     }
 
-    /** Does all that can be done without time passing. */
+    /** Runs all tasks that are possible without time passing. */
     public void awaitIdle() {
         for (int steps = 0; step(); steps++) {
             if (steps > MOST_STEPS) {
@@ -203,10 +202,10 @@ public final class VirtualNode {
         }
     }
 
-    /** Does a few things of those that can be done without time passing. */
+    /** Runs at most this many of the tasks that are possible without time passing. */
     public void work(int steps) {
         for (int done = 0; done < steps && step(); done++) {
-            // What comes next is left to chance.
+            // Chance chooses the next task.
         }
     }
 

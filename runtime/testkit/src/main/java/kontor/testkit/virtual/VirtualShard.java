@@ -33,7 +33,9 @@ import kontor.kernel.shard.ShardRecord;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out what a {@link ShardDriver} decides, as the shard's actor does in a real node, and holds the shard's entities. */
+/**
+ * Carries out the decisions of a {@link ShardDriver}, as the shard's actor does in a real node, and holds the shard's entities.
+ */
 final class VirtualShard implements ShardDriver.Host {
     private static final Duration NUDGE = Duration.ofSeconds(1);
     private static final Duration LINGER = Duration.ofMillis(10);
@@ -107,7 +109,7 @@ final class VirtualShard implements ShardDriver.Host {
 
     // --- time
 
-    /** What the shard's clock shows when the next thing happens. */
+    /** Returns the time on the shard's clock for the next action. */
     Instant moment() {
         return clock.shows(core.moment());
     }
@@ -160,12 +162,12 @@ final class VirtualShard implements ShardDriver.Host {
         }
     }
 
-    /** Tells waiting runs of the messages that a durable write has caused. */
+    /** Notifies waiting runs of the messages that a durable write has caused. */
     void announce(Stored stored) {
         stored.caused().forEach(one -> task(() -> node.waits().announce(one.message())));
     }
 
-    // --- life and death
+    // --- starts and crashes
 
     /** The incarnation ends. Its entities are left to find that out, as their actors are. */
     void die() {
@@ -182,14 +184,14 @@ final class VirtualShard implements ShardDriver.Host {
         incarnation = newIncarnation();
     }
 
-    // What runs and effects tell their machine means nothing to the next one; what others send may have been on its
-    // way.
+    // Commands from the shard's own runs and effects mean nothing to the next incarnation. Commands from other shards may still
+    // be in transit.
     private boolean isLostWithMemory(ShardCommand command) {
         if (recovered.contains(command)) {
             return true;
         }
         return switch (command) {
-            // Only that of a direct create, which is durable, can be on its way.
+            // Only the messages caused by a direct create, which is durable, can be in transit.
             case ShardCommand.Caused(var messages) ->
                 core.join(core.store.message(
                                         messages.getFirst().source(),
@@ -205,7 +207,7 @@ final class VirtualShard implements ShardDriver.Host {
     void recover(long epoch, Duration ahead) {
         horizon = clock.shows(core.now()).plus(ahead);
         lookAhead(ahead);
-        // Whatever was caused is in what is read now. Nothing is on its way for longer than two lives of a shard.
+        // The snapshot contains all caused messages. No command is in transit for longer than two incarnations.
         recovered.clear();
         inbound.stream().filter(ShardCommand.Caused.class::isInstance).forEach(recovered::add);
         var snapshot = core.join(core.store.shard(number, horizon));
@@ -217,7 +219,7 @@ final class VirtualShard implements ShardDriver.Host {
         whenUp.clear();
     }
 
-    // The next timers, once these have passed.
+    // Reads the next timers when the horizon is reached.
     private void lookAhead(Duration ahead) {
         clock.at(horizon, () -> {
             var from = horizon;
@@ -227,12 +229,12 @@ final class VirtualShard implements ShardDriver.Host {
         });
     }
 
-    /** Does something unless the shard has died meanwhile. */
+    /** Queues an action, which is skipped if the shard dies first. */
     void task(Runnable action) {
         core.task(alive(action));
     }
 
-    /** The action, done only as long as the shard that is alive now still is. */
+    /** Wraps an action so that it runs only during the current incarnation. */
     Runnable alive(Runnable action) {
         int now = life;
         return () -> {
@@ -242,7 +244,7 @@ final class VirtualShard implements ShardDriver.Host {
         };
     }
 
-    /** Takes an answer only as long as the shard that is alive now still is. */
+    /** Wraps a consumer so that it accepts answers only during the current incarnation. */
     <T> Consumer<T> alive(Consumer<T> taker) {
         int now = life;
         return answer -> {
@@ -376,7 +378,7 @@ final class VirtualShard implements ShardDriver.Host {
         }
     }
 
-    /** Comes back at a time, unless that is so far off that the store will tell. */
+    /** Sets a timer, unless it is beyond the horizon and will be read from the store later. */
     private void timer(Due due) {
         if (!due.at().isAfter(horizon)) {
             clock.at(due.at(), () -> tell(new ShardCommand.Woken(due)));

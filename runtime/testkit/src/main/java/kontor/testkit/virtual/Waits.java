@@ -7,8 +7,8 @@ import kontor.kernel.where.WaitQueries;
 import kontor.kernel.where.Wanted;
 
 /**
- * Brings together messages and the runs that wait for them. Waiting writes the wait, then reads the messages; accepting
- * writes the message, then reads the waits: so neither order misses.
+ * Matches messages with the runs that wait for them. Waiting writes the wait and then reads the messages; accepting writes the
+ * message and then reads the waits, so no interleaving misses a match.
  */
 final class Waits {
     private final VirtualNode node;
@@ -32,8 +32,8 @@ final class Waits {
     }
 
     /**
-     * Looks again for what every run waits for: a shard that died may have written messages without announcing them, and
-     * the runs that wait for those may live on other shards.
+     * Searches all waits again: a shard that died may have written messages without announcing them, and the runs that wait for
+     * those may live on other shards.
      */
     void searchAll() {
         for (var verb : core.model.verbs()) {

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** The wall clock of a shard, which may be set against the true virtual time, and the alarms that go by it. */
+/** The wall clock of a shard, which may be offset from the true virtual time, and its alarms. */
 final class WallClock {
     private final Core core;
     private final Set<Alarm> alarms = new LinkedHashSet<>();
@@ -17,7 +17,7 @@ final class WallClock {
         this.core = core;
     }
 
-    /** What the clock shows at a true time. */
+    /** Returns the clock's reading at a true time. */
     Instant shows(Instant time) {
         return time.plus(offset);
     }
@@ -27,7 +27,7 @@ final class WallClock {
         alarms.forEach(this::arm);
     }
 
-    /** Does something once the clock shows a time. */
+    /** Runs an action when the clock shows a time. */
     void at(Instant time, Runnable action) {
         var alarm = new Alarm(time, action);
         alarms.add(alarm);

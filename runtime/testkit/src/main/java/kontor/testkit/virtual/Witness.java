@@ -19,16 +19,16 @@ public interface Witness {
     /** A shard or the whole node died. */
     default void crashed(String where, Instant at) {}
 
-    /** A write was refused because it breaks the order: a shard begins anew from the store. */
+    /** A write was refused as out of order, so its shard restarts from the store. */
     default void refused(Write write, String why, Instant at) {}
 
     /**
      * A call of the outside world.
      *
      * @param connector the connector's name
-     * @param operation what it was asked to do
-     * @param request with what
-     * @param key the idempotency key: the same for each try of one step
+     * @param operation the operation's name
+     * @param request the request
+     * @param key the idempotency key: the same for each attempt of one step
      */
     record Call(String connector, String operation, JsonNode request, String key) {}
 }

@@ -1,4 +1,7 @@
-/** A whole node in one thread of control, in virtual time: what rehearsals and simulations run on. */
+/**
+ * A whole node in one thread of control and in virtual time, on which rehearsals and simulations run. Begin with
+ * {@link VirtualNode}.
+ */
 @NullMarked
 package kontor.testkit.virtual;
 

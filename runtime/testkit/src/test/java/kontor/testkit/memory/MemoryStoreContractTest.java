@@ -5,7 +5,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
 import kontor.testkit.contract.StoreContract;
 
-/** What rehearsals and simulations find out holds on a real store only if both do the same. */
+/** The results of rehearsals and simulations hold on a real store only if both stores behave the same. */
 final class MemoryStoreContractTest extends StoreContract {
     @Override
     protected Store open(List<NounModel> nouns, int shards) {

@@ -3,7 +3,7 @@ package kontor.testkit.words;
 import kontor.sdk.Noun;
 
 /**
- * What is to be paid for an order.
+ * The amount due for an order.
  *
  * @param id the id
  * @param order the order

@@ -29,7 +29,7 @@ public record Story(
     public record Find(String words) {}
 
     /**
-     * What was found.
+     * The result of a search.
      *
      * @param ids the stories, nearest first
      * @param reads how often all of them were read

@@ -7,7 +7,7 @@ import kontor.sdk.Subject;
 import kontor.sdk.Verb;
 
 /**
- * What has happened to a subject, counted by each kind of rule.
+ * A subject's counters, one for each kind of rule.
  *
  * @param id the subject
  * @param hits hits that were counted
