@@ -2,7 +2,7 @@ package kontor.pekko;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,30 +32,14 @@ final class Duplicates {
     private static final Duration WATCH = Duration.ofSeconds(10);
 
     private final Parts parts;
-    private final Map<String, CompletableFuture<Void>> underWay = new ConcurrentHashMap<>();
 
     Duplicates(Parts parts) {
         this.parts = parts;
     }
 
-    /** Serializes submissions that share a message identity, so that the later one sees the result of the earlier one. */
-    <T> CompletionStage<T> oneAtATime(List<Message> messages, Supplier<CompletionStage<T>> submit) {
-        var done = new CompletableFuture<Void>();
-        var mine = new java.util.ArrayList<String>();
-        for (var message : messages) {
-            var key = message.identity();
-            var before = underWay.putIfAbsent(key, done);
-            if (before != null && before != done) {
-                mine.forEach(one -> underWay.remove(one, done));
-                done.complete(null);
-                return before.thenCompose(_ -> oneAtATime(messages, submit));
-            }
-            mine.add(key);
-        }
-        return submit.get().whenComplete((_, _) -> {
-            mine.forEach(one -> underWay.remove(one, done));
-            done.complete(null);
-        });
+    /** Returns the stored original of each message, where there is one. */
+    CompletionStage<List<Optional<LoggedMessage>>> lookUp(List<Message> messages) {
+        return AsyncOps.each(messages, message -> parts.store().message(message.source(), message.id()));
     }
 
     /**
@@ -71,7 +55,7 @@ final class Duplicates {
         return parts.store().message(message.source(), message.id()).thenCompose(found -> {
             var first = found.orElseThrow(() -> new KontorException(
                     "KON-1503", "the first message with the id '" + message.id() + "' cannot be read yet; try again"));
-            refuseConflict(message, parts.model().translate(first.message()));
+            refuseConflict(message, first);
             var open = first.runs().stream().filter(run -> !run.state().ended()).findFirst();
             var left = Duration.ofNanos(untilNanos - System.nanoTime());
             return open.isEmpty() || !left.isPositive()
@@ -81,7 +65,7 @@ final class Duplicates {
     }
 
     private CompletionStage<Boolean> watch(Message message, String run, Duration wait) {
-        int shard = Ids.shard(message.subject(), parts.settings().shards());
+        int shard = parts.shardOf(message.subject());
         // Waits in slices, because a node that dies does not answer.
         var part = wait.compareTo(WATCH) < 0 ? wait : WATCH;
         return AskPattern.<Routed, Object>ask(
@@ -92,7 +76,7 @@ final class Duplicates {
                 .handle((answer, _) -> answer instanceof Effect.Operated operated && operated.refused() == null)
                 .thenCompose(answered -> answered
                         ? CompletableFuture.completedStage(true)
-                        : later(PAUSE, () -> CompletableFuture.completedStage(false)));
+                        : AsyncOps.later(PAUSE, () -> CompletableFuture.completedStage(false)));
     }
 
     /**
@@ -100,7 +84,7 @@ final class Duplicates {
      * {@code failure}.
      */
     CompletionStage<List<Result>> accepted(List<Message> messages, KontorException failure) {
-        return LocalGateway.each(messages, message -> parts.store().message(message.source(), message.id()))
+        return lookUp(messages)
                 .thenApply(found -> found.stream()
                         .map(one -> one.map(logged -> (Result) taken(logged)).orElseThrow(() -> failure))
                         .toList());
@@ -120,12 +104,6 @@ final class Duplicates {
     private Result.Taken taken(LoggedMessage logged) {
         var admitted = admitted(logged);
         return new Result.Taken(logged.message(), admitted.done(), admitted.runs(), admitted.answer());
-    }
-
-    static <T> CompletionStage<T> later(Duration pause, Supplier<CompletionStage<T>> action) {
-        return CompletableFuture.supplyAsync(
-                        action, CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS))
-                .thenCompose(stage -> stage);
     }
 
     private Admitted admitted(LoggedMessage found) {
@@ -156,8 +134,9 @@ final class Duplicates {
         };
     }
 
-    static void refuseConflict(Message given, Message before) {
-        if (!SameContent.test(given, before)) {
+    /** Fails with KON-1409 if a message differs from its stored original. */
+    void refuseConflict(Message given, LoggedMessage original) {
+        if (!SameContent.test(given, parts.model().translate(original.message()))) {
             throw conflict(given);
         }
     }

@@ -12,11 +12,11 @@ final class FlowQueries {
     private static final FlowFigures.Place NOWHERE = new FlowFigures.Place(null);
 
     private final Parts parts;
-    private final Fronts fronts;
+    private final ShardClient client;
 
-    FlowQueries(Parts parts, Fronts fronts) {
+    FlowQueries(Parts parts, ShardClient client) {
         this.parts = parts;
-        this.fronts = fronts;
+        this.client = client;
     }
 
     CompletionStage<FlowFigures> figures() {
@@ -24,17 +24,17 @@ final class FlowQueries {
             return CompletableFuture.completedStage(FlowFigures.NONE);
         }
         var shards = IntStream.range(0, parts.settings().shards()).boxed().toList();
-        return LocalGateway.each(shards, this::figures).thenApply(FlowFigures::sum);
+        return AsyncOps.each(shards, this::figures).thenApply(FlowFigures::sum);
     }
 
     private CompletionStage<FlowFigures> figures(int shard) {
-        return fronts.<FlowFigures>ask(replyTo -> new Routed.Queues(shard, replyTo), PATIENCE)
+        return client.<FlowFigures>ask(replyTo -> new Routed.Queues(shard, replyTo), PATIENCE)
                 .exceptionally(_ -> FlowFigures.UNKNOWN);
     }
 
     CompletionStage<FlowFigures.Place> placeOf(int shard, String run) {
         return isInUse()
-                ? fronts.<FlowFigures.Place>ask(replyTo -> new Routed.PlaceOf(shard, run, replyTo), PATIENCE)
+                ? client.<FlowFigures.Place>ask(replyTo -> new Routed.PlaceOf(shard, run, replyTo), PATIENCE)
                         .exceptionally(_ -> NOWHERE)
                 : CompletableFuture.completedStage(NOWHERE);
     }

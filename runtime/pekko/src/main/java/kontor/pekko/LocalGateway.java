@@ -35,110 +35,24 @@ final class LocalGateway implements Gateway {
     private final Parts parts;
     private final Membership membership;
     private final @Nullable Reach reach;
-    private final Duplicates duplicates;
-    private final Fronts fronts;
+    private final Submissions submissions;
+    private final ShardClient shards;
     private final FlowQueries flow;
 
     LocalGateway(Parts parts, Membership membership, @Nullable Reach reach) {
         this.parts = parts;
         this.membership = membership;
         this.reach = reach;
-        this.duplicates = new Duplicates(parts);
-        this.fronts = new Fronts(parts, membership, duplicates);
-        this.flow = new FlowQueries(parts, fronts);
+        this.shards = new ShardClient(parts);
+        this.submissions = new Submissions(parts, membership, shards);
+        this.flow = new FlowQueries(parts, shards);
     }
 
     // --- messages
 
     @Override
     public CompletionStage<List<Admitted>> submit(List<Message> messages, Duration wait, boolean fresh) {
-        var full = parts.store().diskFull();
-        if (full != null) {
-            return CompletableFuture.failedStage(full);
-        }
-        if (fresh && messages.size() == 1) {
-            var message = messages.getFirst();
-            return fronts.submitFresh(shard(message.subject()), message, wait)
-                    .thenCompose(results -> admitted(results.getFirst(), wait).thenApply(List::of));
-        }
-        return duplicates.oneAtATime(messages, () -> known(messages, wait));
-    }
-
-    private int shard(String subject) {
-        return Ids.shard(subject, parts.settings().shards());
-    }
-
-    // Messages that the store already has are answered from it. The others go to their shards.
-    private CompletionStage<List<Admitted>> known(List<Message> messages, Duration wait) {
-        return each(messages, message -> parts.store().message(message.source(), message.id()))
-                .thenCompose(found -> {
-                    for (int i = 0; i < messages.size(); i++) {
-                        var before = found.get(i);
-                        if (before.isPresent()) {
-                            Duplicates.refuseConflict(
-                                    messages.get(i),
-                                    parts.model().translate(before.get().message()));
-                        }
-                    }
-                    return submitNew(messages, found, wait);
-                });
-    }
-
-    private CompletionStage<List<Admitted>> submitNew(
-            List<Message> messages, List<Optional<LoggedMessage>> found, Duration wait) {
-        Map<Integer, List<Message>> byShard = new TreeMap<>();
-        for (int i = 0; i < messages.size(); i++) {
-            if (found.get(i).isEmpty()) {
-                byShard.computeIfAbsent(shard(messages.get(i).subject()), _ -> new ArrayList<>())
-                        .add(messages.get(i));
-            }
-        }
-        var portions = new ArrayList<Portion>();
-        byShard.forEach((shard, some) ->
-                FrameBatches.ofMessages(some).forEach(portion -> portions.add(new Portion(shard, portion))));
-        // A whole batch gets one timestamp, whichever shard takes its part first.
-        var stamp = messages.size() > 1 ? parts.stamps().stamp(parts.clock().instant()) : null;
-        var asked = each(portions, portion -> fronts.submit(portion.shard(), portion.messages(), stamp, wait));
-        return asked.thenCompose(answers -> {
-            var results = new HashMap<String, Result>();
-            answers.forEach(
-                    list -> list.forEach(result -> results.put(result.message().identity(), result)));
-            return each(messages, message -> {
-                var result = results.get(message.identity());
-                return result == null ? duplicates.again(message, wait) : admitted(result, wait);
-            });
-        });
-    }
-
-    /** Messages that go to a shard in one request. */
-    private record Portion(int shard, List<Message> messages) {}
-
-    private CompletionStage<Admitted> admitted(Result result, Duration wait) {
-        return switch (result) {
-            case Result.Taken(var message, var done, var runs, var answer) ->
-                CompletableFuture.completedStage(new Admitted(
-                        message.id(), message.type(), false, done, runs, answer, RunTraces.placeOf(message, parts)));
-            case Result.Duplicate(var message) -> duplicates.again(message, wait);
-            // The hashes differ. Only a comparison with the original shows whether the contents do.
-            case Result.Conflict(var message) -> duplicates.again(message, wait);
-            case Result.Full(var message) ->
-                CompletableFuture.failedStage(new KontorException(
-                        "KON-1503",
-                        "too much is under way for messages like " + message.type() + "; try again in a moment"));
-        };
-    }
-
-    /** Starts an action for each item, and collects the results in order. */
-    static <A, B> CompletionStage<List<B>> each(List<A> items, Function<A, CompletionStage<B>> action) {
-        if (items.size() == 1) {
-            return action.apply(items.getFirst()).thenApply(List::of);
-        }
-        var stages = items.stream()
-                .map(action)
-                .map(CompletionStage::toCompletableFuture)
-                .toList();
-        return CompletableFuture.allOf(stages.toArray(CompletableFuture[]::new))
-                .thenApply(_ -> stages.stream().map(CompletableFuture::join).toList());
+        return submissions.submit(messages, wait, fresh);
     }
 
     // --- runs
@@ -157,8 +71,8 @@ final class LocalGateway implements Gateway {
             int shard = found.get().run().shard();
             var checked =
                     operation == Operation.NEWEST ? requireForcible(run) : CompletableFuture.<Void>completedStage(null);
-            return checked.thenCompose(_ -> fronts.<Effect.Operated>ask(
-                            replyTo -> new Routed.Operate(shard, run, operation, by, replyTo), Fronts.PATIENCE))
+            return checked.thenCompose(_ -> shards.<Effect.Operated>ask(
+                            replyTo -> new Routed.Operate(shard, run, operation, by, replyTo), ShardClient.TIMEOUT))
                     .thenApply(LocalGateway::operated);
         });
     }
@@ -170,7 +84,7 @@ final class LocalGateway implements Gateway {
                                 open.orElseThrow(() -> ShardMachine.noRun(run)),
                                 Thread::startVirtualThread)
                         .completeOnTimeout(
-                                Optional.of("its replay does not end"), Fronts.PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                                Optional.of("its replay does not end"), ShardClient.TIMEOUT.toSeconds(), TimeUnit.SECONDS))
                 .thenAccept(obstacle -> {
                     if (obstacle.isPresent()) {
                         throw new KontorException(
@@ -219,12 +133,12 @@ final class LocalGateway implements Gateway {
     @Override
     public CompletionStage<Admitted> tickNow(String name, @Nullable String by) {
         var rule = parts.model().firstNameOf(name);
-        return fronts.<Object>ask(
-                        replyTo -> new Routed.Command(shard(rule), new ShardCommand.TickNow(rule, by, replyTo)),
-                        Fronts.PATIENCE)
+        return shards.<Object>ask(
+                        replyTo -> new Routed.Command(parts.shardOf(rule), new ShardCommand.TickNow(rule, by, replyTo)),
+                        ShardClient.TIMEOUT)
                 .thenCompose(answer -> switch (answer) {
                     case Effect.Submitted submitted ->
-                        admitted(submitted.results().getFirst(), Duration.ZERO);
+                        submissions.admitted(submitted.results().getFirst(), Duration.ZERO);
                     case Effect.Operated operated -> CompletableFuture.failedStage(refusal(operated));
                     default -> throw new IllegalStateException("an answer to a tick: " + answer);
                 });
@@ -242,9 +156,9 @@ final class LocalGateway implements Gateway {
     @Override
     public CompletionStage<Void> pause(String name, boolean paused, @Nullable String by) {
         var rule = parts.model().firstNameOf(name);
-        return fronts.<Effect.Operated>ask(
-                        replyTo -> new Routed.Command(shard(rule), new ShardCommand.Pause(rule, paused, by, replyTo)),
-                        Fronts.PATIENCE)
+        return shards.<Effect.Operated>ask(
+                        replyTo -> new Routed.Command(parts.shardOf(rule), new ShardCommand.Pause(rule, paused, by, replyTo)),
+                        ShardClient.TIMEOUT)
                 .thenAccept(LocalGateway::operated);
     }
 
@@ -283,8 +197,8 @@ final class LocalGateway implements Gateway {
         if (model == null || model.fact()) {
             return parts.store().entity(noun, id);
         }
-        return fronts.<EntityState>ask(
-                        replyTo -> new Routed.Look(model.firstName(), id, replyTo.narrow()), Fronts.PATIENCE)
+        return shards.<EntityState>ask(
+                        replyTo -> new Routed.Look(model.firstName(), id, replyTo.narrow()), ShardClient.TIMEOUT)
                 .thenApply(Optional::of);
     }
 

@@ -1,5 +1,6 @@
 package kontor.pekko;
 
+import kontor.kernel.message.Ids;
 import java.time.Clock;
 import java.util.Map;
 import kontor.kernel.message.LogicalClock;
@@ -44,5 +45,9 @@ record Parts(
         Traffic traffic) {
     Model model() {
         return models.get();
+    }
+
+    int shardOf(String subject) {
+        return Ids.shard(subject, settings.shards());
     }
 }

@@ -271,7 +271,7 @@ final class PekkoRunHost implements RunHost {
 
     private CompletionStage<EntityAnswer> create(EntityRequest request) {
         var writes = new EntityWrites(
-                model, parts.stamps(), Ids.shard(request.id(), parts.settings().shards()), ONLY_EPOCH);
+                model, parts.stamps(), parts.shardOf(request.id()), ONLY_EPOCH);
         return DirectCreate.create(
                 writes,
                 request,

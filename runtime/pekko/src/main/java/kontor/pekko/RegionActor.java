@@ -62,7 +62,7 @@ final class RegionActor {
     private static CompletionStage<Behavior<Routed>> entity(
             EntityContext<Routed> context, ActorRef<Routed> parent, Parts parts) {
         var id = Routed.Extractor.idOf(context.getEntityId());
-        int shard = Ids.shard(id, parts.settings().shards());
+        int shard = parts.shardOf(id);
         var up = parts.fronts().of(shard);
         if (!up.isDone()) {
             parent.tell(new Routed.Ping(shard, null));

@@ -230,7 +230,7 @@ final class ShardActor {
     }
 
     private void refused(ShardRecord record, Throwable failure) {
-        var cause = Fronts.cause(failure);
+        var cause = AsyncOps.cause(failure);
         if (!driver.isFull()) {
             LOG.warn("{}; record {} of shard {} is refused", cause.getMessage(), record.sequence(), shard);
         }

@@ -3,29 +3,52 @@ package kontor.pekko;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.flow.FlowFigures;
+import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
-import kontor.kernel.shard.Effect;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.message.SameContent;
+import kontor.kernel.model.RuleModel.Listens;
+import kontor.kernel.port.Gateway.Admitted;
+import kontor.kernel.port.Gateway.RunView;
+import kontor.kernel.port.Gateway;
+import kontor.kernel.port.Store.LoggedMessage;
+import kontor.kernel.port.Store.RunBrief;
+import kontor.kernel.port.Store.ScheduleRow;
+import kontor.kernel.run.DryRun;
+import kontor.kernel.run.OpenRun;
+import kontor.kernel.run.RunState;
 import kontor.kernel.shard.Effect.Result;
+import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.ShardCommand;
+import kontor.kernel.shard.ShardMachine;
 import kontor.sdk.KontorException;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests to the shard actors, on whichever node they are. A shard that moves, or whose node dies, may never answer. */
-final class Fronts {
-    /** How long a shard may take to answer, in addition to the time that the caller waits for runs. */
-    static final Duration PATIENCE = Duration.ofSeconds(20);
+/**
+ * Takes messages from outside to their shards. Messages that are already stored are answered by {@link Duplicates}. In a cluster,
+ * messages that a shard has not answered are resubmitted to its next owner, which is safe because their ids are the same.
+ */
+final class Submissions {
     /** The timeout of one attempt in a cluster, where attempts are retried. */
     private static final Duration CLUSTERED = Duration.ofSeconds(3);
 
@@ -36,7 +59,11 @@ final class Fronts {
     private static final Duration AGAIN = Duration.ofMillis(50);
 
     private final Parts parts;
+    private final ShardClient shards;
     private final Duplicates duplicates;
+
+    /** The submissions in flight, by message identity. */
+    private final Map<String, CompletableFuture<Void>> underWay = new ConcurrentHashMap<>();
 
     /** For each unanswered attempt, the trigger that starts its retry. */
     private final Set<CompletableFuture<Void>> doubts = ConcurrentHashMap.newKeySet();
@@ -52,24 +79,120 @@ final class Fronts {
         }
 
         boolean isOverdue() {
-            return System.nanoTime() - until > PATIENCE.toNanos();
+            return System.nanoTime() - until > ShardClient.TIMEOUT.toNanos();
         }
     }
 
-    Fronts(Parts parts, Membership membership, Duplicates duplicates) {
+    Submissions(Parts parts, Membership membership, ShardClient shards) {
         this.parts = parts;
-        this.duplicates = duplicates;
+        this.shards = shards;
+        this.duplicates = new Duplicates(parts);
         if (parts.settings().clustered()) {
             // We do not know which node each attempt went to, so all are retried. That is safe: the ids are the same.
             membership.onRemoved(() -> List.copyOf(doubts).forEach(doubt -> doubt.complete(null)));
         }
     }
 
+    /** See {@link kontor.kernel.port.Gateway#submit}. */
+    CompletionStage<List<Admitted>> submit(List<Message> messages, Duration wait, boolean fresh) {
+        var full = parts.store().diskFull();
+        if (full != null) {
+            return CompletableFuture.failedStage(full);
+        }
+        if (fresh && messages.size() == 1) {
+            var message = messages.getFirst();
+            return submitFresh(parts.shardOf(message.subject()), message, wait)
+                    .thenCompose(results -> admitted(results.getFirst(), wait).thenApply(List::of));
+        }
+        return oneAtATime(messages, () -> submitUnlessStored(messages, wait));
+    }
+
+    /** Serializes submissions that share a message identity, so that the later one sees the result of the earlier one. */
+    private <T> CompletionStage<T> oneAtATime(List<Message> messages, Supplier<CompletionStage<T>> submit) {
+        var done = new CompletableFuture<Void>();
+        var mine = new ArrayList<String>();
+        for (var message : messages) {
+            var key = message.identity();
+            var before = underWay.putIfAbsent(key, done);
+            if (before != null && before != done) {
+                mine.forEach(one -> underWay.remove(one, done));
+                done.complete(null);
+                return before.thenCompose(_ -> oneAtATime(messages, submit));
+            }
+            mine.add(key);
+        }
+        return submit.get().whenComplete((_, _) -> {
+            mine.forEach(one -> underWay.remove(one, done));
+            done.complete(null);
+        });
+    }
+
+    // Messages that the store already has are answered from it. The others go to their shards.
+    private CompletionStage<List<Admitted>> submitUnlessStored(List<Message> messages, Duration wait) {
+        return duplicates.lookUp(messages)
+                .thenCompose(found -> {
+                    for (int i = 0; i < messages.size(); i++) {
+                        var before = found.get(i);
+                        if (before.isPresent()) {
+                            duplicates.refuseConflict(messages.get(i), before.get());
+                        }
+                    }
+                    return submitNew(messages, found, wait);
+                });
+    }
+
+    private CompletionStage<List<Admitted>> submitNew(
+            List<Message> messages, List<Optional<LoggedMessage>> found, Duration wait) {
+        Map<Integer, List<Message>> byShard = new TreeMap<>();
+        for (int i = 0; i < messages.size(); i++) {
+            if (found.get(i).isEmpty()) {
+                byShard.computeIfAbsent(parts.shardOf(messages.get(i).subject()), _ -> new ArrayList<>())
+                        .add(messages.get(i));
+            }
+        }
+        var portions = new ArrayList<Portion>();
+        byShard.forEach((shard, some) ->
+                FrameBatches.ofMessages(some).forEach(portion -> portions.add(new Portion(shard, portion))));
+        // A whole batch gets one timestamp, whichever shard takes its part first.
+        var stamp = messages.size() > 1 ? parts.stamps().stamp(parts.clock().instant()) : null;
+        var asked = AsyncOps.each(portions, portion -> submitToShard(portion.shard(), portion.messages(), stamp, wait));
+        return asked.thenCompose(answers -> {
+            var results = new HashMap<String, Result>();
+            answers.forEach(
+                    list -> list.forEach(result -> results.put(result.message().identity(), result)));
+            return AsyncOps.each(messages, message -> {
+                var result = results.get(message.identity());
+                return result == null ? duplicates.again(message, wait) : admitted(result, wait);
+            });
+        });
+    }
+
+    /** Messages that go to a shard in one request. */
+    private record Portion(int shard, List<Message> messages) {}
+
+    /** Converts a shard's result into the reply to the sender. */
+    CompletionStage<Admitted> admitted(Result result, Duration wait) {
+        return switch (result) {
+            case Result.Taken(var message, var done, var runs, var answer) ->
+                CompletableFuture.completedStage(new Admitted(
+                        message.id(), message.type(), false, done, runs, answer, RunTraces.placeOf(message, parts)));
+            case Result.Duplicate(var message) -> duplicates.again(message, wait);
+            // The hashes differ. Only a comparison with the original shows whether the contents do.
+            case Result.Conflict(var message) -> duplicates.again(message, wait);
+            case Result.Full(var message) ->
+                CompletableFuture.failedStage(new KontorException(
+                        "KON-1503",
+                        "too much is under way for messages like " + message.type() + "; try again in a moment"));
+        };
+    }
+
+    // --- the messages of one shard
+
     /** Submits messages to their shard. Fails with KON-1507 if their outcome is unknown. */
-    CompletionStage<List<Result>> submit(int shard, List<Message> messages, @Nullable Instant stamp, Duration wait) {
+    private CompletionStage<List<Result>> submitToShard(int shard, List<Message> messages, @Nullable Instant stamp, Duration wait) {
         var submission = new Submission(shard, messages, stamp, System.nanoTime() + wait.toNanos());
-        return (parts.settings().clustered() ? insist(submission) : tryOnce(submission, PATIENCE))
-                .exceptionallyCompose(failure -> cause(failure) instanceof Lost lost
+        return (parts.settings().clustered() ? insist(submission) : tryOnce(submission, ShardClient.TIMEOUT))
+                .exceptionallyCompose(failure -> AsyncOps.cause(failure) instanceof ShardClient.Lost lost
                         ? duplicates.accepted(messages, lost)
                         : CompletableFuture.failedStage(failure));
     }
@@ -78,16 +201,16 @@ final class Fronts {
      * Submits a message whose id was just generated. A single node makes only one attempt, so it needs neither an actor for the
      * reply nor a record of the id.
      */
-    CompletionStage<List<Result>> submitFresh(int shard, Message message, Duration wait) {
+    private CompletionStage<List<Result>> submitFresh(int shard, Message message, Duration wait) {
         var local = parts.fronts().of(shard);
         if (parts.settings().clustered() || !local.isDone()) {
-            return submit(shard, List.of(message), null, wait);
+            return submitToShard(shard, List.of(message), null, wait);
         }
         var answer = new CompletableFuture<Object>();
         var timer = parts.system()
                 .scheduler()
                 .scheduleOnce(
-                        wait.plus(PATIENCE),
+                        wait.plus(ShardClient.TIMEOUT),
                         () -> answer.complete(new ShardActor.ShardStopped()),
                         parts.system().executionContext());
         local.resultNow().actor().tell(new Routed.SubmitFresh(message, wait, answer));
@@ -95,7 +218,7 @@ final class Fronts {
             timer.cancel();
             return given instanceof Effect effect
                     ? results(effect, List.of(message))
-                    : duplicates.accepted(List.of(message), new Lost());
+                    : duplicates.accepted(List.of(message), new ShardClient.Lost());
         });
     }
 
@@ -105,7 +228,7 @@ final class Fronts {
         var local = parts.fronts().of(submission.shard());
         var way =
                 submission.stamp() == null && local.isDone() ? local.resultNow().actor() : parts.region();
-        return this.<Effect>ask(
+        return shards.<Effect>ask(
                         way,
                         replyTo -> new Routed.Submit(
                                 submission.shard(), submission.messages(), wait, submission.stamp(), replyTo),
@@ -120,6 +243,8 @@ final class Fronts {
                 : CompletableFuture.completedStage(((Effect.Submitted) answer).results());
     }
 
+    // --- retries, in a cluster
+
     // An attempt stays open while it is retried: its shard may be healthy, and only that shard knows the secrets in an answer.
     private CompletionStage<List<Result>> insist(Submission submission) {
         var doubt = new CompletableFuture<Void>();
@@ -127,7 +252,7 @@ final class Fronts {
         var next = doubt.thenCompose(_ -> whenUp(submission));
         return tryOnce(submission, CLUSTERED)
                 .exceptionallyCompose(failure -> {
-                    if (!(cause(failure) instanceof Lost)) {
+                    if (!(AsyncOps.cause(failure) instanceof ShardClient.Lost)) {
                         return CompletableFuture.failedStage(failure);
                     }
                     doubt.complete(null);
@@ -140,7 +265,7 @@ final class Fronts {
     // The tables are guaranteed to show everything that the previous owner accepted only when the next owner is up.
     private CompletionStage<List<Result>> whenUp(Submission submission) {
         if (submission.isOverdue()) {
-            return CompletableFuture.failedStage(new Lost());
+            return CompletableFuture.failedStage(new ShardClient.Lost());
         }
         var up = new CompletableFuture<Void>();
         var shared = arrivals.putIfAbsent(submission.shard(), up);
@@ -156,9 +281,9 @@ final class Fronts {
     private void probe(int shard, CompletableFuture<Void> up, int left) {
         if (left == 0) {
             arrivals.remove(shard, up);
-            up.completeExceptionally(new Lost());
+            up.completeExceptionally(new ShardClient.Lost());
         } else if (!up.isDone()) {
-            ask(replyTo -> new Routed.Ping(shard, replyTo.narrow()), CLUSTERED).thenRun(() -> {
+            shards.ask(replyTo -> new Routed.Ping(shard, replyTo.narrow()), CLUSTERED).thenRun(() -> {
                 arrivals.remove(shard, up);
                 up.complete(null);
             });
@@ -168,8 +293,7 @@ final class Fronts {
     }
 
     private CompletionStage<List<Result>> again(Submission submission) {
-        return LocalGateway.each(
-                        submission.messages(), message -> parts.store().message(message.source(), message.id()))
+        return duplicates.lookUp(submission.messages())
                 .thenCompose(found -> {
                     var missing = new ArrayList<Message>();
                     var stored = new ArrayList<Result>();
@@ -183,46 +307,14 @@ final class Fronts {
                     }
                     CompletionStage<List<Result>> rest = missing.isEmpty()
                             ? CompletableFuture.completedStage(List.of())
-                            : Duplicates.later(
+                            : AsyncOps.later(
                                     AGAIN,
                                     () -> insist(new Submission(
                                             submission.shard(), missing, submission.stamp(), submission.until())));
-                    return rest.thenCompose(results -> LocalGateway.each(
+                    return rest.thenCompose(results -> AsyncOps.each(
                             Stream.concat(stored.stream(), results.stream()).toList(),
                             result -> duplicates.ownTry(result, submission.waitLeft())));
                 });
     }
 
-    static Throwable cause(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-    }
-
-    /** The shard stopped or did not answer, so the outcome of the request is unknown. */
-    private static final class Lost extends KontorException {
-        private static final long serialVersionUID = 1L;
-
-        Lost() {
-            super(
-                    "KON-1507",
-                    "the shard restarted or moved before it could answer; what was asked for may have happened. Send it again under"
-                            + " the same id");
-        }
-    }
-
-    /** Sends one request. Fails with KON-1507 if the shard stops or does not answer in time. */
-    <T> CompletionStage<T> ask(Function<ActorRef<Object>, Routed> message, Duration limit) {
-        return ask(parts.region(), message, limit);
-    }
-
-    @SuppressWarnings("unchecked")
-    private <T> CompletionStage<T> ask(
-            ActorRef<Routed> way, Function<ActorRef<Object>, Routed> message, Duration limit) {
-        return AskPattern.<Routed, Object>ask(
-                        way, message::apply, limit, parts.system().scheduler())
-                .exceptionallyCompose(failure -> CompletableFuture.failedStage(
-                        cause(failure) instanceof TimeoutException ? new Lost() : failure))
-                .thenCompose(answer -> answer instanceof ShardActor.ShardStopped
-                        ? CompletableFuture.failedStage(new Lost())
-                        : CompletableFuture.completedStage((T) answer));
-    }
 }
