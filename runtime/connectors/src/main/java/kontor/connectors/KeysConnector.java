@@ -38,7 +38,7 @@ public final class KeysConnector implements Connector {
     @Override
     public JsonNode call(String operation, JsonNode request, String idempotencyKey) {
         if (!operation.equals("generate")) {
-            throw unknown(NAME, operation, "generate");
+            throw Connector.unknownOperation(NAME, operation, "generate");
         }
         var secret = new byte[SECRET_BYTES];
         random.nextBytes(secret);
@@ -57,9 +57,14 @@ public final class KeysConnector implements Connector {
         }
     }
 
-    /** Returns the refusal of an unknown operation (KON-4002). */
+    /**
+     * Returns the refusal of an unknown operation (KON-4002).
+     *
+     * @deprecated use {@link Connector#unknownOperation}
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public static KontorException unknown(String connector, String operation, String known) {
-        return new KontorException(
-                "KON-4002", "the connector '" + connector + "' has no operation '" + operation + "'; it has " + known);
+        return Connector.unknownOperation(connector, operation, known);
     }
 }

@@ -64,7 +64,7 @@ public final class MailConnector implements Connector {
         return switch (operation) {
             case "compose" -> Json.of(compose(given(request, Email.Mail.class)));
             case "deliver" -> Json.of(deliver(given(request, Delivery.class)));
-            default -> throw KeysConnector.unknown(NAME, operation, "compose, deliver");
+            default -> throw Connector.unknownOperation(NAME, operation, "compose, deliver");
         };
     }
 

@@ -100,7 +100,7 @@ public final class SlackConnector implements Connector {
         return switch (operation) {
             case "compose" -> Json.of(compose(Objects.requireNonNull(Json.as(request, Slack.Post.class))));
             case "deliver" -> Json.of(deliver(Objects.requireNonNull(Json.as(request, Delivery.class))));
-            default -> throw KeysConnector.unknown(NAME, operation, "compose, deliver");
+            default -> throw Connector.unknownOperation(NAME, operation, "compose, deliver");
         };
     }
 

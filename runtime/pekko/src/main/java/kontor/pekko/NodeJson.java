@@ -1,5 +1,6 @@
 package kontor.pekko;
 
+import kontor.kernel.message.Wire;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -36,33 +37,14 @@ final class NodeJson {
 
     private NodeJson() {}
 
-    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
-    private interface Kind {}
-
     static JsonMapper mapper(ExtendedActorSystem system) {
-        var mapper = Json.mapper();
+        var mapper = Wire.newMapper(EntityCommand.class, EntityAnswer.class, Result.class, ShardCommand.class);
         mapper.getFactory()
                 .setStreamReadConstraints(
                         StreamReadConstraints.builder().maxNestingDepth(DEPTH).build());
         // Java nulls are omitted, because JSON's null is a value.
         mapper.setSerializationInclusion(JsonInclude.Include.NON_NULL);
-        for (var sealed : List.of(
-                Outcome.class,
-                Envelope.class,
-                EntityCommand.class,
-                EntityAnswer.class,
-                Result.class,
-                ShardCommand.class)) {
-            mapper.addMixIn(sealed, Kind.class);
-        }
         mapper.registerSubtypes(
-                new NamedType(Outcome.Done.class, "done"),
-                new NamedType(Outcome.Refused.class, "refused"),
-                new NamedType(Envelope.Sent.class, "sent"),
-                new NamedType(Envelope.Reply.class, "reply"),
-                new NamedType(Envelope.Flow.class, "flow"),
-                new NamedType(Envelope.PageDone.class, "page-done"),
-                new NamedType(Envelope.PageCancelled.class, "page-cancelled"),
                 new NamedType(EntityCommand.Create.class, "create"),
                 new NamedType(EntityCommand.Put.class, "put"),
                 new NamedType(EntityCommand.Update.class, "update"),

@@ -51,8 +51,7 @@ final class RatesConnector implements Connector {
     @Override
     public JsonNode call(String operation, JsonNode request, String idempotencyKey) throws Exception {
         if (!operation.equals("take")) {
-            throw new KontorException(
-                    "KON-4002", "the connector '" + NAME + "' has no operation '" + operation + "'; it has take");
+            throw Connector.unknownOperation(NAME, operation, "take");
         }
         var key = request.path("key").asText();
         var rate = Objects.requireNonNull(Json.as(request.path("rate"), Rate.class));

@@ -59,9 +59,7 @@ public final class AiConnector implements Connector {
             case "generate" -> generate(Question.of(request));
             case "embed" -> embed(request.path("text").asText());
             default ->
-                throw new KontorException(
-                        "KON-4002",
-                        "the connector '" + NAME + "' has no operation '" + operation + "'; it has generate, embed");
+                throw Connector.unknownOperation(NAME, operation, "generate, embed");
         };
     }
 

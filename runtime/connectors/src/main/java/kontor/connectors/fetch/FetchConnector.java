@@ -90,7 +90,7 @@ public final class FetchConnector implements Connector {
     @Override
     public JsonNode call(String operation, JsonNode request, String idempotencyKey) throws IOException {
         if (!operation.equals("fetch")) {
-            throw KeysConnector.unknown(NAME, operation, "fetch");
+            throw Connector.unknownOperation(NAME, operation, "fetch");
         }
         var wanted = Wanted.of(request, timeout);
         try {

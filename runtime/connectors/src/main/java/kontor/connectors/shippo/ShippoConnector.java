@@ -46,7 +46,7 @@ public final class ShippoConnector implements Connector {
                 switch (operation) {
                     case "createShipment" -> shipment(given(request, NewShipment.class), idempotencyKey);
                     case "createReturnLabel" -> returned(given(request, NewReturn.class), idempotencyKey);
-                    default -> throw KeysConnector.unknown(NAME, operation, "createShipment, createReturnLabel");
+                    default -> throw Connector.unknownOperation(NAME, operation, "createShipment, createReturnLabel");
                 });
     }
 

@@ -111,7 +111,7 @@ public final class StripeConnector implements Connector {
             case "accountStatus" -> accounts.status(request.asText());
             case "transfer" -> accounts.transfer(given(request, NewTransfer.class), key);
             default ->
-                throw KeysConnector.unknown(
+                throw Connector.unknownOperation(
                         NAME,
                         operation,
                         "createPaymentIntent, paymentStatus, refund, refundStatus, createConnectedAccount,"

@@ -19,7 +19,7 @@ public final class Wire {
     /** The version of this format, which is stored with the data. */
     public static final int VERSION = 1;
 
-    private static final JsonMapper MAPPER = mapper();
+    private static final JsonMapper MAPPER = newMapper();
 
     private static final Map<Class<?>, ObjectWriter> WRITERS = new ConcurrentHashMap<>();
 
@@ -28,11 +28,15 @@ public final class Wire {
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
     private interface Kind {}
 
-    private static JsonMapper mapper() {
+    /** Returns a new mapper for these forms. It also writes the kinds of further sealed types, whose names the caller registers. */
+    public static JsonMapper newMapper(Class<?>... sealedTypes) {
         var mapper = Json.mapper();
 
         mapper.addMixIn(Outcome.class, Kind.class);
         mapper.addMixIn(Envelope.class, Kind.class);
+        for (var type : sealedTypes) {
+            mapper.addMixIn(type, Kind.class);
+        }
         mapper.registerSubtypes(
                 new NamedType(Outcome.Done.class, "done"),
                 new NamedType(Outcome.Refused.class, "refused"),

@@ -1,5 +1,6 @@
 package kontor.kernel.port;
 
+import kontor.sdk.KontorException;
 import com.fasterxml.jackson.databind.JsonNode;
 import kontor.kernel.port.Meters.Called;
 
@@ -36,5 +37,11 @@ public interface Connector {
      */
     default Called outcome(String operation, JsonNode answer) {
         return Called.DONE;
+    }
+
+    /** Returns the refusal of an operation that a connector does not have (KON-4002); {@code known} lists those that it has. */
+    static KontorException unknownOperation(String connector, String operation, String known) {
+        return new KontorException(
+                "KON-4002", "the connector '" + connector + "' has no operation '" + operation + "'; it has " + known);
     }
 }

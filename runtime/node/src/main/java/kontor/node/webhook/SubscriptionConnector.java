@@ -83,7 +83,7 @@ final class SubscriptionConnector implements Connector, Subscribers {
                 case Outgoing.DELETE_SECRETS -> secrets.delete(request.asText());
                 case Outgoing.ANNOUNCE -> index.announce();
                 case Outgoing.WARN -> LOG.warn("{}", request.asText());
-                default -> throw KeysConnector.unknown(name(), operation, "those of the built-in rules");
+                default -> throw Connector.unknownOperation(name(), operation, "those of the built-in rules");
             }
             return Json.of(null);
         } catch (KontorException e) {
