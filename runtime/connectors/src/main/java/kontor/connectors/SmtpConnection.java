@@ -20,7 +20,8 @@ final class SmtpConnection extends SMTPTransport {
     /** The socket factory for the property {@code mail.smtp.socketFactory}. */
     static final SocketFactory SOCKETS = new Sockets();
 
-    // How long a server may take to accept a mail (RFC 5321, 4.5.3.2.6). A client that times out earlier sends it twice.
+    // How long a server may take to accept a mail (RFC 5321, 4.5.3.2.6). A client that times out earlier sends it
+    // twice.
     private static final Duration ACCEPTANCE = Duration.ofMinutes(10);
     private static final Duration FAREWELL = Duration.ofSeconds(1);
     private static final ScopedValue<SmtpConnection> CONNECTING = ScopedValue.newInstance();
@@ -50,7 +51,8 @@ final class SmtpConnection extends SMTPTransport {
         }
     }
 
-    // RSET is skipped: the connection is closed after each mail, and if the server hangs up after a refusal, a failed RSET would
+    // RSET is skipped: the connection is closed after each mail, and if the server hangs up after a refusal, a failed
+    // RSET would
     // hide that refusal.
     @Override
     public synchronized void issueCommand(String command, int expected) throws MessagingException {

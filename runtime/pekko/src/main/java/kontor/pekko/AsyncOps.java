@@ -1,48 +1,13 @@
 package kontor.pekko;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
-import kontor.kernel.entity.EntityState;
-import kontor.kernel.flow.FlowFigures;
-import kontor.kernel.message.Ids;
-import kontor.kernel.message.Message;
-import kontor.kernel.message.Outcome;
-import kontor.kernel.message.SameContent;
-import kontor.kernel.model.RuleModel.Listens;
-import kontor.kernel.port.Gateway.Admitted;
-import kontor.kernel.port.Gateway.RunView;
-import kontor.kernel.port.Gateway;
-import kontor.kernel.port.Store.LoggedMessage;
-import kontor.kernel.port.Store.RunBrief;
-import kontor.kernel.port.Store.ScheduleRow;
-import kontor.kernel.run.DryRun;
-import kontor.kernel.run.OpenRun;
-import kontor.kernel.run.RunState;
-import kontor.kernel.shard.Effect.Result;
-import kontor.kernel.shard.Effect;
-import kontor.kernel.shard.ShardCommand;
-import kontor.kernel.shard.ShardMachine;
-import kontor.sdk.KontorException;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.javadsl.AskPattern;
-import org.jspecify.annotations.Nullable;
 
 /** Operations that {@link CompletionStage} lacks. */
 final class AsyncOps {
@@ -72,5 +37,4 @@ final class AsyncOps {
     static Throwable cause(Throwable failure) {
         return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
-
 }

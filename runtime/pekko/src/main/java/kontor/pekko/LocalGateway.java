@@ -11,10 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.flow.FlowFigures;
-import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.port.Gateway;
@@ -24,7 +22,6 @@ import kontor.kernel.run.DryRun;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.Effect;
-import kontor.kernel.shard.Effect.Result;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardMachine;
 import kontor.sdk.KontorException;
@@ -84,7 +81,9 @@ final class LocalGateway implements Gateway {
                                 open.orElseThrow(() -> ShardMachine.noRun(run)),
                                 Thread::startVirtualThread)
                         .completeOnTimeout(
-                                Optional.of("its replay does not end"), ShardClient.TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+                                Optional.of("its replay does not end"),
+                                ShardClient.TIMEOUT.toSeconds(),
+                                TimeUnit.SECONDS))
                 .thenAccept(obstacle -> {
                     if (obstacle.isPresent()) {
                         throw new KontorException(
@@ -157,7 +156,8 @@ final class LocalGateway implements Gateway {
     public CompletionStage<Void> pause(String name, boolean paused, @Nullable String by) {
         var rule = parts.model().firstNameOf(name);
         return shards.<Effect.Operated>ask(
-                        replyTo -> new Routed.Command(parts.shardOf(rule), new ShardCommand.Pause(rule, paused, by, replyTo)),
+                        replyTo -> new Routed.Command(
+                                parts.shardOf(rule), new ShardCommand.Pause(rule, paused, by, replyTo)),
                         ShardClient.TIMEOUT)
                 .thenAccept(LocalGateway::operated);
     }

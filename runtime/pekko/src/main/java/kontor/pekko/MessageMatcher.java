@@ -56,7 +56,8 @@ final class MessageMatcher {
         });
     }
 
-    // The stamps of two nodes differ as their clocks do, so it is enough that the wait existed when the message arrived.
+    // The stamps of two nodes differ as their clocks do, so it is enough that the wait existed when the message
+    // arrived.
     private static boolean matches(Parts parts, Waiting wait, Message message) {
         var elsewhere = parts.settings().clustered() && !parts.status().isUp(wait.shard());
         return elsewhere ? Wanted.fits(wait, message) : Wanted.matches(wait, message);

@@ -1,8 +1,6 @@
 package kontor.pekko;
 
-import kontor.kernel.message.Wire;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
@@ -15,10 +13,8 @@ import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import java.io.IOException;
-import java.util.List;
 import kontor.kernel.entity.EntityCommand;
-import kontor.kernel.message.Envelope;
-import kontor.kernel.message.Outcome;
+import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.run.RunHost.EntityAnswer;

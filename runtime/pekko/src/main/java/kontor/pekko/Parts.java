@@ -1,8 +1,8 @@
 package kontor.pekko;
 
-import kontor.kernel.message.Ids;
 import java.time.Clock;
 import java.util.Map;
+import kontor.kernel.message.Ids;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Connector;

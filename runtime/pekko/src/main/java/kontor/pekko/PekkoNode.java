@@ -267,7 +267,8 @@ public final class PekkoNode implements AutoCloseable {
     @Override
     public void close() {
         closing = true;
-        // Waits for the shutdown phases, not for the end of the actor system: after a failed TLS handshake, Pekko's transport may
+        // Waits for the shutdown phases, not for the end of the actor system: after a failed TLS handshake, Pekko's
+        // transport may
         // never stop. The last phase times out, and by then all shards have been handed over.
         var stopped = CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.actorSystemTerminateReason());
         try {

@@ -14,7 +14,6 @@ import kontor.kernel.entity.DirectCreate;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.EntityWrites;
 import kontor.kernel.entity.Stored;
-import kontor.kernel.message.Ids;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
@@ -202,7 +201,8 @@ final class PekkoRunHost implements RunHost {
         abandoned();
     }
 
-    // Once its run is forgotten, this thread is unreachable and is garbage-collected while parked. No exception passes through
+    // Once its run is forgotten, this thread is unreachable and is garbage-collected while parked. No exception passes
+    // through
     // the author's code. Needs -Djdk.trackAllThreads=false.
     private static void abandoned() {
         while (true) {
@@ -270,8 +270,7 @@ final class PekkoRunHost implements RunHost {
     }
 
     private CompletionStage<EntityAnswer> create(EntityRequest request) {
-        var writes = new EntityWrites(
-                model, parts.stamps(), parts.shardOf(request.id()), ONLY_EPOCH);
+        var writes = new EntityWrites(model, parts.stamps(), parts.shardOf(request.id()), ONLY_EPOCH);
         return DirectCreate.create(
                 writes,
                 request,

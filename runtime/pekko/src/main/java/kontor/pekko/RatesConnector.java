@@ -7,7 +7,6 @@ import kontor.kernel.message.Ids;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Connector;
 import kontor.sdk.Allowance;
-import kontor.sdk.KontorException;
 import kontor.sdk.Rate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;

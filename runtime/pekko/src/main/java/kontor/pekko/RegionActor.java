@@ -3,7 +3,6 @@ package kontor.pekko;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.entity.EntityWrites;
-import kontor.kernel.message.Ids;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -46,7 +45,8 @@ final class RegionActor {
         });
     }
 
-    // No timeout: a shard with very many due runs takes as long as it takes. Each read of the store has its own timeout.
+    // No timeout: a shard with very many due runs takes as long as it takes. Each read of the store has its own
+    // timeout.
     private static CompletionStage<Behavior<Routed>> front(int shard, ActorRef<Routed> parent, Parts parts) {
         return parts.fronts()
                 .settled(shard)

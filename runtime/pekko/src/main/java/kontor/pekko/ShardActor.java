@@ -196,7 +196,8 @@ final class ShardActor {
         }
     }
 
-    // Another node may have claimed the shard and left again. An actor with nothing to write would never learn that its state is
+    // Another node may have claimed the shard and left again. An actor with nothing to write would never learn that its
+    // state is
     // stale, so it checks periodically. The store has the result by the next nudge.
     private void checkOwner() {
         if (!parts.store().owns(shard, epoch)) {

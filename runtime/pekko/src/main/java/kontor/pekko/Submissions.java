@@ -10,38 +10,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import kontor.kernel.entity.EntityState;
-import kontor.kernel.flow.FlowFigures;
-import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
-import kontor.kernel.message.Outcome;
-import kontor.kernel.message.SameContent;
-import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.port.Gateway.Admitted;
-import kontor.kernel.port.Gateway.RunView;
-import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Store.LoggedMessage;
-import kontor.kernel.port.Store.RunBrief;
-import kontor.kernel.port.Store.ScheduleRow;
-import kontor.kernel.run.DryRun;
-import kontor.kernel.run.OpenRun;
-import kontor.kernel.run.RunState;
-import kontor.kernel.shard.Effect.Result;
 import kontor.kernel.shard.Effect;
-import kontor.kernel.shard.ShardCommand;
-import kontor.kernel.shard.ShardMachine;
+import kontor.kernel.shard.Effect.Result;
 import kontor.sdk.KontorException;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,16 +108,15 @@ final class Submissions {
 
     // Messages that the store already has are answered from it. The others go to their shards.
     private CompletionStage<List<Admitted>> submitUnlessStored(List<Message> messages, Duration wait) {
-        return duplicates.lookUp(messages)
-                .thenCompose(found -> {
-                    for (int i = 0; i < messages.size(); i++) {
-                        var before = found.get(i);
-                        if (before.isPresent()) {
-                            duplicates.refuseConflict(messages.get(i), before.get());
-                        }
-                    }
-                    return submitNew(messages, found, wait);
-                });
+        return duplicates.lookUp(messages).thenCompose(found -> {
+            for (int i = 0; i < messages.size(); i++) {
+                var before = found.get(i);
+                if (before.isPresent()) {
+                    duplicates.refuseConflict(messages.get(i), before.get());
+                }
+            }
+            return submitNew(messages, found, wait);
+        });
     }
 
     private CompletionStage<List<Admitted>> submitNew(
@@ -189,7 +167,8 @@ final class Submissions {
     // --- the messages of one shard
 
     /** Submits messages to their shard. Fails with KON-1507 if their outcome is unknown. */
-    private CompletionStage<List<Result>> submitToShard(int shard, List<Message> messages, @Nullable Instant stamp, Duration wait) {
+    private CompletionStage<List<Result>> submitToShard(
+            int shard, List<Message> messages, @Nullable Instant stamp, Duration wait) {
         var submission = new Submission(shard, messages, stamp, System.nanoTime() + wait.toNanos());
         return (parts.settings().clustered() ? insist(submission) : tryOnce(submission, ShardClient.TIMEOUT))
                 .exceptionallyCompose(failure -> AsyncOps.cause(failure) instanceof ShardClient.Lost lost
@@ -245,7 +224,8 @@ final class Submissions {
 
     // --- retries, in a cluster
 
-    // An attempt stays open while it is retried: its shard may be healthy, and only that shard knows the secrets in an answer.
+    // An attempt stays open while it is retried: its shard may be healthy, and only that shard knows the secrets in an
+    // answer.
     private CompletionStage<List<Result>> insist(Submission submission) {
         var doubt = new CompletableFuture<Void>();
         doubts.add(doubt);
@@ -283,38 +263,37 @@ final class Submissions {
             arrivals.remove(shard, up);
             up.completeExceptionally(new ShardClient.Lost());
         } else if (!up.isDone()) {
-            shards.ask(replyTo -> new Routed.Ping(shard, replyTo.narrow()), CLUSTERED).thenRun(() -> {
-                arrivals.remove(shard, up);
-                up.complete(null);
-            });
+            shards.ask(replyTo -> new Routed.Ping(shard, replyTo.narrow()), CLUSTERED)
+                    .thenRun(() -> {
+                        arrivals.remove(shard, up);
+                        up.complete(null);
+                    });
             CompletableFuture.delayedExecutor(PROBE.toMillis(), TimeUnit.MILLISECONDS)
                     .execute(() -> probe(shard, up, left - 1));
         }
     }
 
     private CompletionStage<List<Result>> again(Submission submission) {
-        return duplicates.lookUp(submission.messages())
-                .thenCompose(found -> {
-                    var missing = new ArrayList<Message>();
-                    var stored = new ArrayList<Result>();
-                    for (int i = 0; i < found.size(); i++) {
-                        var message = submission.messages().get(i);
-                        if (found.get(i).isEmpty()) {
-                            missing.add(message);
-                        } else {
-                            stored.add(new Result.Duplicate(message));
-                        }
-                    }
-                    CompletionStage<List<Result>> rest = missing.isEmpty()
-                            ? CompletableFuture.completedStage(List.of())
-                            : AsyncOps.later(
-                                    AGAIN,
-                                    () -> insist(new Submission(
-                                            submission.shard(), missing, submission.stamp(), submission.until())));
-                    return rest.thenCompose(results -> AsyncOps.each(
-                            Stream.concat(stored.stream(), results.stream()).toList(),
-                            result -> duplicates.ownTry(result, submission.waitLeft())));
-                });
+        return duplicates.lookUp(submission.messages()).thenCompose(found -> {
+            var missing = new ArrayList<Message>();
+            var stored = new ArrayList<Result>();
+            for (int i = 0; i < found.size(); i++) {
+                var message = submission.messages().get(i);
+                if (found.get(i).isEmpty()) {
+                    missing.add(message);
+                } else {
+                    stored.add(new Result.Duplicate(message));
+                }
+            }
+            CompletionStage<List<Result>> rest = missing.isEmpty()
+                    ? CompletableFuture.completedStage(List.of())
+                    : AsyncOps.later(
+                            AGAIN,
+                            () -> insist(new Submission(
+                                    submission.shard(), missing, submission.stamp(), submission.until())));
+            return rest.thenCompose(results -> AsyncOps.each(
+                    Stream.concat(stored.stream(), results.stream()).toList(),
+                    result -> duplicates.ownTry(result, submission.waitLeft())));
+        });
     }
-
 }

@@ -127,7 +127,8 @@ class UniqueTest {
     void aClaimThatACrashLeftOverStopsNobody() {
         try (var range = Range.open(folder)) {
             happens(range, wish("joined", "1", "a", "ada@example.com"));
-            // As if the node had died between the claim and the write: once for an entity that never existed, once for an
+            // As if the node had died between the claim and the write: once for an entity that never existed, once for
+            // an
             // existing one.
             range.claim(new Claim("Member", "email", "ghost@example.com", "ghost", 1));
             range.claim(new Claim("Member", "email", "more@example.com", "a", 2));

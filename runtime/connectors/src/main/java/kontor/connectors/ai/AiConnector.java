@@ -58,8 +58,7 @@ public final class AiConnector implements Connector {
         return switch (operation) {
             case "generate" -> generate(Question.of(request));
             case "embed" -> embed(request.path("text").asText());
-            default ->
-                throw Connector.unknownOperation(NAME, operation, "generate, embed");
+            default -> throw Connector.unknownOperation(NAME, operation, "generate, embed");
         };
     }
 

@@ -97,7 +97,8 @@ final class Chat {
         }
     }
 
-    // Runs on its own thread: the client's timeout covers only the first line of the response, and some servers stall after it.
+    // Runs on its own thread: the client's timeout covers only the first line of the response, and some servers stall
+    // after it.
     // Returns empty if the request must be repeated with the other name of the token limit.
     private Optional<ChatResponse> response(ChatRequest request, Served served, Failures failures) throws Exception {
         var call = new FutureTask<>(Tracing.here(() -> model.chat(request)));

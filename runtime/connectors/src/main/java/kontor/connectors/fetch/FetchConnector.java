@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import kontor.connectors.KeysConnector;
 import kontor.connectors.OnFirstUse;
 import kontor.kernel.port.Connector;
 import kontor.kernel.port.Tracing;

@@ -12,7 +12,8 @@ import kontor.sdk.KontorException;
  * @param prefix how many leading bits count
  */
 record Network(InetAddress address, int prefix) {
-    // The ranges that IANA's special-purpose registries do not list as globally reachable (RFC 6890), and those that embed an
+    // The ranges that IANA's special-purpose registries do not list as globally reachable (RFC 6890), and those that
+    // embed an
     // IPv4 address.
     private static final List<Network> NOT_PUBLIC = List.of(
             of("0.0.0.0/8"),

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
-import kontor.connectors.KeysConnector;
 import kontor.connectors.OnFirstUse;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Connector;

@@ -1,8 +1,8 @@
 package kontor.kernel.port;
 
-import kontor.sdk.KontorException;
 import com.fasterxml.jackson.databind.JsonNode;
 import kontor.kernel.port.Meters.Called;
+import kontor.sdk.KontorException;
 
 /**
  * An adapter for an external service: mail, Slack, a payment provider. It is called on a virtual thread and may block.

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Set;
-import kontor.connectors.KeysConnector;
 import kontor.connectors.webhook.Sender;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;

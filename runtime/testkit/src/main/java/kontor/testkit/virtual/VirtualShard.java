@@ -184,7 +184,8 @@ final class VirtualShard implements ShardDriver.Host {
         incarnation = newIncarnation();
     }
 
-    // Commands from the shard's own runs and effects mean nothing to the next incarnation. Commands from other shards may still
+    // Commands from the shard's own runs and effects mean nothing to the next incarnation. Commands from other shards
+    // may still
     // be in transit.
     private boolean isLostWithMemory(ShardCommand command) {
         if (recovered.contains(command)) {
