@@ -13,7 +13,7 @@ public final class Domains {
     private Domains() {}
 
     // Loaded lazily: the rules take a tenth of a second to load, and few nodes need them.
-    private static final class Loaded {
+    private static final class Holder {
         private static final IDNA IDNA_2008 = IDNA.getUTS46Instance(RULES);
     }
 
@@ -33,7 +33,7 @@ public final class Domains {
         }
         var ascii = new StringBuilder();
         var info = new IDNA.Info();
-        Loaded.IDNA_2008.nameToASCII(domain, ascii, info);
+        Holder.IDNA_2008.nameToASCII(domain, ascii, info);
         if (info.hasErrors()) {
             throw new IllegalArgumentException("'" + domain + "' cannot be the name of a domain: "
                     + info.getErrors().toString().toLowerCase(Locale.ROOT));

@@ -47,21 +47,21 @@ final class MailServer {
         try {
             recipients = Addresses.all(delivery.to());
         } catch (AddressException e) {
-            return Handed.refused("KON-4010 '" + delivery.to() + "' is no mail address (" + words(e)
+            return Handed.refused("KON-4010 '" + delivery.to() + "' is no mail address (" + describe(e)
                     + "); expected something like ada@example.com or Ada Lovelace <ada@example.com>");
         }
         var asked = outage.now();
         connections.acquire();
         try {
             // Thousands of waiting mails learn of an outage together, instead of timing out one after another.
-            var known = outage.foundSince(asked);
-            return known == null ? tried(delivery, recipients) : Handed.later(known);
+            var known = outage.reasonSince(asked);
+            return known == null ? attempt(delivery, recipients) : Handed.later(known);
         } finally {
             connections.release();
         }
     }
 
-    private Handed tried(Delivery delivery, List<InternetAddress> recipients) {
+    private Handed attempt(Delivery delivery, List<InternetAddress> recipients) {
         var began = outage.now();
         try {
             return deliver(delivery, recipients);
@@ -78,7 +78,7 @@ final class MailServer {
         try (var connection = new SmtpConnection(session)) {
             connection.open(settings);
             if (needsUtf8.isPresent() && !connection.supportsExtension("SMTPUTF8")) {
-                return withBack(
+                return withRecovery(
                         Handed.refused(
                                 "KON-4011 the mail server " + settings.host() + " takes no address such as "
                                         + needsUtf8.get().getAddress()
@@ -86,26 +86,27 @@ final class MailServer {
             }
             var message = MailMessage.of(session, delivery, sender, recipients);
             connection.sendMessage(message, recipients.toArray(InternetAddress[]::new));
-            return withBack(Handed.sent());
+            return withRecovery(Handed.sent());
         }
     }
 
-    private Handed withBack(Handed answer) {
-        return outage.back() ? answer.andBack() : answer;
+    private Handed withRecovery(Handed answer) {
+        return outage.recovered() ? answer.andBack() : answer;
     }
 
     private Handed answerTo(MessagingException e, Instant began) {
         for (Exception at = e; at != null; at = at instanceof MessagingException one ? one.getNextException() : null) {
             var code = code(at);
             if (code >= 500 && !SETTINGS_ARE_WRONG.contains(code)) {
-                return withBack(Handed.refused(words(at)));
+                return withRecovery(Handed.refused(describe(at)));
             }
             if (code >= 400 && code < 500) {
-                return withBack(Handed.later(words(at)));
+                return withRecovery(Handed.later(describe(at)));
             }
         }
-        var reason =
-                e instanceof AuthenticationFailedException ? "the server does not let us in: " + words(e) : words(e);
+        var reason = e instanceof AuthenticationFailedException
+                ? "the server does not let us in: " + describe(e)
+                : describe(e);
         outage.away(reason, began);
         return Handed.later(reason);
     }
@@ -119,7 +120,7 @@ final class MailServer {
         };
     }
 
-    private static String words(Exception e) {
+    private static String describe(Exception e) {
         var message = e.getMessage();
         return message == null ? e.getClass().getSimpleName() : message.strip().replaceAll("\\s+", " ");
     }
@@ -136,7 +137,7 @@ final class MailServer {
         } catch (AddressException e) {
             throw new KontorException(
                     "KON-4003",
-                    "the sender of mails is '" + settings.from() + "', which is no address (" + words(e)
+                    "the sender of mails is '" + settings.from() + "', which is no address (" + describe(e)
                             + "); expected something like Acme <hello@acme.example>",
                     e);
         }

@@ -15,11 +15,11 @@ final class Outage {
     private static final Logger LOG = LoggerFactory.getLogger(Outage.class);
     private static final Duration REMINDER = Duration.ofHours(1);
     // After a shorter outage the retries are due soon anyway, and a flapping server is left alone.
-    private static final Duration WORTH_TELLING = Duration.ofMinutes(1);
+    private static final Duration LONG_OUTAGE = Duration.ofMinutes(1);
 
     private final String server;
     private final InstantSource clock;
-    private @Nullable Away away;
+    private @Nullable Ongoing away;
 
     /**
      * An ongoing outage.
@@ -29,7 +29,7 @@ final class Outage {
      * @param tried when the last failed attempt began
      * @param reason why that attempt failed
      */
-    private record Away(Instant since, Instant warned, Instant tried, String reason) {}
+    private record Ongoing(Instant since, Instant warned, Instant tried, String reason) {}
 
     Outage(String server, InstantSource clock) {
         this.server = server;
@@ -44,10 +44,10 @@ final class Outage {
     synchronized void away(String reason, Instant tried) {
         var now = now();
         if (away != null && now.isBefore(away.warned.plus(REMINDER))) {
-            away = new Away(away.since, away.warned, tried, reason);
+            away = new Ongoing(away.since, away.warned, tried, reason);
             return;
         }
-        away = new Away(away == null ? now : away.since, now, tried, reason);
+        away = new Ongoing(away == null ? now : away.since, now, tried, reason);
         LOG.warn(
                 "{} takes no deliveries since {}: {}. They stay queued, and each is tried for five days",
                 server,
@@ -56,18 +56,18 @@ final class Outage {
     }
 
     /** Returns the reason for the outage if an attempt that began after this time has failed, otherwise null. */
-    synchronized @Nullable String foundSince(Instant time) {
+    synchronized @Nullable String reasonSince(Instant time) {
         return away != null && away.tried.isAfter(time) ? away.reason : null;
     }
 
     /** Records that the server has answered. Returns whether the outage was so long that deliveries are waiting for a retry. */
-    synchronized boolean back() {
+    synchronized boolean recovered() {
         if (away == null) {
             return false;
         }
         var took = Duration.between(away.since, now());
         away = null;
         LOG.info("{} takes deliveries again, after {} s", server, took.toSeconds());
-        return took.compareTo(WORTH_TELLING) >= 0;
+        return took.compareTo(LONG_OUTAGE) >= 0;
     }
 }

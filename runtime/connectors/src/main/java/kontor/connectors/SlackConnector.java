@@ -41,7 +41,7 @@ public final class SlackConnector implements Connector {
     private static final Set<String> TOKEN_IS_WRONG =
             Set.of("invalid_auth", "not_authed", "account_inactive", "token_expired", "token_revoked");
     // Errors that Slack documents as transient.
-    private static final Set<String> PASSING = Set.of(
+    private static final Set<String> TRANSIENT = Set.of(
             "fatal_error",
             "internal_error",
             "ratelimited",
@@ -152,11 +152,11 @@ public final class SlackConnector implements Connector {
         if (!answer.isOk() && TOKEN_IS_WRONG.contains(error)) {
             return away("Slack does not let us in: " + error, began);
         }
-        if (!answer.isOk() && PASSING.contains(error)) {
+        if (!answer.isOk() && TRANSIENT.contains(error)) {
             return Handed.later(error);
         }
         var handed = answer.isOk() ? Handed.sent() : Handed.refused(error);
-        return outage.back() ? handed.andBack() : handed;
+        return outage.recovered() ? handed.andBack() : handed;
     }
 
     private static Handed answerTo(SlackApiException e) {

@@ -22,8 +22,8 @@ final class SmtpConnection extends SMTPTransport {
 
     // How long a server may take to accept a mail (RFC 5321, 4.5.3.2.6). A client that times out earlier sends it
     // twice.
-    private static final Duration ACCEPTANCE = Duration.ofMinutes(10);
-    private static final Duration FAREWELL = Duration.ofSeconds(1);
+    private static final Duration ACCEPT_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration QUIT_TIMEOUT = Duration.ofSeconds(1);
     private static final ScopedValue<SmtpConnection> CONNECTING = ScopedValue.newInstance();
 
     private @Nullable Socket socket;
@@ -41,7 +41,7 @@ final class SmtpConnection extends SMTPTransport {
 
     @Override
     protected void finishData() throws IOException, MessagingException {
-        waitFor(ACCEPTANCE);
+        waitFor(ACCEPT_TIMEOUT);
         super.finishData();
     }
 
@@ -65,7 +65,7 @@ final class SmtpConnection extends SMTPTransport {
     public synchronized void close() {
         try {
             try {
-                waitFor(FAREWELL);
+                waitFor(QUIT_TIMEOUT);
             } finally {
                 super.close();
             }

@@ -33,9 +33,9 @@ final class TemplateFilters extends AbstractExtension {
     @Override
     public Map<String, Filter> getFilters() {
         return Map.of(
-                "day", new Shown("a date or time, as 2026-11-01T00:00:00Z", TemplateFilters::day),
-                "time", new Shown("a time, as 2026-11-01T00:00:00Z", TemplateFilters::time),
-                "money", new Shown("a number, as 29.9", TemplateFilters::money),
+                "day", new Formatter("a date or time, as 2026-11-01T00:00:00Z", TemplateFilters::day),
+                "time", new Formatter("a time, as 2026-11-01T00:00:00Z", TemplateFilters::time),
+                "money", new Formatter("a number, as 29.9", TemplateFilters::money),
                 "default", new Default());
     }
 
@@ -59,7 +59,7 @@ final class TemplateFilters extends AbstractExtension {
     }
 
     /** A filter that formats a value; null stays null. */
-    private record Shown(String expected, Function<String, String> form) implements Filter {
+    private record Formatter(String expected, Function<String, String> form) implements Filter {
         @Override
         public @Nullable List<String> getArgumentNames() {
             return null;

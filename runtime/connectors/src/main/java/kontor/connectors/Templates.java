@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class Templates implements Renderer {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
     // Far above any sensible mail; a template that loops must not fill the memory.
-    private static final int MOST_CHARACTERS = 1_000_000;
+    private static final int MAX_CHARACTERS = 1_000_000;
 
     private final TemplateFiles files;
     private final PebbleEngine plain;
@@ -78,7 +78,7 @@ public final class Templates implements Renderer {
                 .autoEscaping(escaping)
                 .strictVariables(true)
                 .newLineTrimming(false)
-                .maxRenderedSize(MOST_CHARACTERS)
+                .maxRenderedSize(MAX_CHARACTERS)
                 .defaultLocale(Locale.ENGLISH)
                 .build();
     }

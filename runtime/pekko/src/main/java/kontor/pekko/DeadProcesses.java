@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DeadProcesses {
     private static final Logger LOG = LoggerFactory.getLogger(DeadProcesses.class);
-    private static final int PATIENCE_MILLIS = 500;
+    private static final int TIMEOUT_MILLIS = 500;
 
     private DeadProcesses() {}
 
@@ -75,7 +75,7 @@ final class DeadProcesses {
             socket.connect(
                     new InetSocketAddress(
                             address.getHost().orElseThrow(), address.getPort().orElseThrow()),
-                    PATIENCE_MILLIS);
+                    TIMEOUT_MILLIS);
             return Port.OPEN;
         } catch (ConnectException e) {
             return Port.CLOSED;

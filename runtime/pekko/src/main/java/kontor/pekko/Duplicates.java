@@ -25,30 +25,30 @@ final class Duplicates {
     /** The pause after a shard has failed to answer. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    private static final Duration WATCH = Duration.ofSeconds(10);
+    private static final Duration MAX_WATCH = Duration.ofSeconds(10);
 
-    private final Parts parts;
+    private final NodeContext node;
 
-    Duplicates(Parts parts) {
-        this.parts = parts;
+    Duplicates(NodeContext node) {
+        this.node = node;
     }
 
     /** Returns the stored original of each message, where there is one. */
     CompletionStage<List<Optional<LoggedMessage>>> lookUp(List<Message> messages) {
-        return AsyncOps.each(messages, message -> parts.store().message(message.source(), message.id()));
+        return AsyncOps.each(messages, message -> node.store().message(message.source(), message.id()));
     }
 
     /**
      * Returns the reply to the original message. With a positive {@code wait}, completes when its runs have ended or the time is
      * up.
      */
-    CompletionStage<Admitted> again(Message message, Duration wait) {
-        return again(message, System.nanoTime() + wait.toNanos());
+    CompletionStage<Admitted> originalReply(Message message, Duration wait) {
+        return originalReply(message, System.nanoTime() + wait.toNanos());
     }
 
     // A shard reports a duplicate only after the original is durable.
-    private CompletionStage<Admitted> again(Message message, long untilNanos) {
-        return parts.store().message(message.source(), message.id()).thenCompose(found -> {
+    private CompletionStage<Admitted> originalReply(Message message, long untilNanos) {
+        return node.store().message(message.source(), message.id()).thenCompose(found -> {
             var first = found.orElseThrow(() -> new KontorException(
                     "KON-1503", "the first message with the id '" + message.id() + "' cannot be read yet; try again"));
             refuseConflict(message, first);
@@ -56,19 +56,20 @@ final class Duplicates {
             var left = Duration.ofNanos(untilNanos - System.nanoTime());
             return open.isEmpty() || !left.isPositive()
                     ? CompletableFuture.completedStage(admitted(first))
-                    : watch(first.message(), open.get().id(), left).thenCompose(_ -> again(message, untilNanos));
+                    : watch(first.message(), open.get().id(), left)
+                            .thenCompose(_ -> originalReply(message, untilNanos));
         });
     }
 
     private CompletionStage<Boolean> watch(Message message, String run, Duration wait) {
-        int shard = parts.shardOf(message.subject());
+        int shard = node.shardOf(message.subject());
         // Waits in slices, because a node that dies does not answer.
-        var part = wait.compareTo(WATCH) < 0 ? wait : WATCH;
+        var part = wait.compareTo(MAX_WATCH) < 0 ? wait : MAX_WATCH;
         return AskPattern.<Routed, Object>ask(
-                        parts.region(),
+                        node.region(),
                         replyTo -> new Routed.Watch(shard, run, part, replyTo),
                         part.plus(PAUSE),
-                        parts.system().scheduler())
+                        node.system().scheduler())
                 .handle((answer, _) -> answer instanceof Effect.Operated operated && operated.refused() == null)
                 .thenCompose(answered -> answered
                         ? CompletableFuture.completedStage(true)
@@ -79,7 +80,7 @@ final class Duplicates {
      * For messages whose shard has not confirmed them: returns their results if the store has all of them, otherwise fails with
      * {@code failure}.
      */
-    CompletionStage<List<Result>> accepted(List<Message> messages, KontorException failure) {
+    CompletionStage<List<Result>> confirmFromStore(List<Message> messages, KontorException failure) {
         return lookUp(messages)
                 .thenApply(found -> found.stream()
                         .map(one -> one.map(logged -> (Result) taken(logged)).orElseThrow(() -> failure))
@@ -90,9 +91,9 @@ final class Duplicates {
      * Corrects the result of a message that this node has resubmitted: a duplicate is the node's own earlier attempt, so it
      * counts as accepted.
      */
-    CompletionStage<Result> ownTry(Result result, Duration wait) {
+    CompletionStage<Result> afterResubmission(Result result, Duration wait) {
         return result instanceof Result.Duplicate(var message)
-                ? again(message, wait)
+                ? originalReply(message, wait)
                         .thenApply(first -> new Result.Taken(message, first.done(), first.runs(), first.answer()))
                 : CompletableFuture.completedStage(result);
     }
@@ -106,7 +107,7 @@ final class Duplicates {
         var message = found.message();
         Outcome answer = null;
         for (var run : found.runs()) {
-            var rule = parts.model().rule(run.rule());
+            var rule = node.model().rule(run.rule());
             if (rule != null && rule.answers()) {
                 answer = answer(run);
             }
@@ -115,7 +116,7 @@ final class Duplicates {
                 .map(run -> new RunView(run.id(), run.rule(), run.state(), run.error()))
                 .toList();
         var done = runs.stream().allMatch(run -> run.state().ended());
-        var place = RunTraces.placeOf(message, parts);
+        var place = RunTraces.placeOf(message, node);
         return new Admitted(message.id(), message.type(), true, done, runs, answer, place);
     }
 
@@ -132,7 +133,7 @@ final class Duplicates {
 
     /** Fails with KON-1409 if a message differs from its stored original. */
     void refuseConflict(Message given, LoggedMessage original) {
-        if (!SameContent.test(given, parts.model().translate(original.message()))) {
+        if (!SameContent.test(given, node.model().translate(original.message()))) {
             throw conflict(given);
         }
     }

@@ -15,6 +15,7 @@ import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.shard.Incarnation;
 import kontor.kernel.shard.ShardCommand;
+import kontor.pekko.LocalShards.LocalShard;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -40,12 +41,12 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
     private static final Logger LOG = LoggerFactory.getLogger(EntityActor.class);
 
     /** The idle timeout of an entity that has received only one step, as most have during an import. */
-    private static final Duration ONCE = Duration.ofSeconds(5);
+    private static final Duration FIRST_STEP_IDLE = Duration.ofSeconds(5);
 
     private final ActorContext<Routed> context;
-    private final ActorRef<ClusterSharding.ShardCommand> shardActor;
-    private final Parts parts;
-    private final LocalFronts.Front front;
+    private final ActorRef<ClusterSharding.ShardCommand> sharding;
+    private final NodeContext node;
+    private final LocalShard shard;
     private final NounModel noun;
     private final String id;
     private final EntityWrites writes;
@@ -53,22 +54,22 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
     /** The store's erasure count before this entity was loaded; -1 if the noun has no personal data. */
     private final long erasures;
 
-    private Hosted current;
+    private MachineHost current;
     private int steps;
     private boolean passivating;
     private boolean stopping;
 
     /** An asynchronous result, addressed to the machine that requested it. A restart may have replaced that machine. */
-    private record Result(Hosted to, EntityInput input) implements Routed.Inner {}
+    private record Result(MachineHost to, EntityInput input) implements Routed.Inner {}
 
     /** Triggers a write that was decided when the previous one took its place in the log. */
     private record Continue() implements Routed.Inner {}
 
     private EntityActor(
             ActorContext<Routed> context,
-            ActorRef<ClusterSharding.ShardCommand> shardActor,
-            Parts parts,
-            LocalFronts.Front front,
+            ActorRef<ClusterSharding.ShardCommand> sharding,
+            NodeContext node,
+            LocalShard shard,
             NounModel noun,
             String id,
             EntityWrites writes) {
@@ -76,29 +77,30 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
                 PersistenceId.ofUniqueId("entity|" + noun.name() + "|" + id),
                 SupervisorStrategy.restartWithBackoff(Duration.ofMillis(100), Duration.ofSeconds(5), 0.2));
         this.context = context;
-        this.shardActor = shardActor;
-        this.parts = parts;
-        this.front = front;
+        this.sharding = sharding;
+        this.node = node;
+        this.shard = shard;
         this.noun = noun;
         this.id = id;
         this.writes = writes;
         this.erasures = writes.model().personal().ofNoun(noun.name()) == null
                 ? -1
-                : parts.store().erasures();
-        this.current = new Hosted(EntityState.NONE);
+                : node.store().erasures();
+        this.current = new MachineHost(EntityState.NONE);
     }
 
     static Behavior<Routed> create(
-            ActorRef<ClusterSharding.ShardCommand> shardActor,
-            Parts parts,
-            LocalFronts.Front front,
+            ActorRef<ClusterSharding.ShardCommand> sharding,
+            NodeContext node,
+            LocalShard shard,
             NounModel noun,
             String id,
             EntityWrites writes) {
         return Behaviors.setup(context -> {
-            var idle = parts.settings().idle();
-            context.setReceiveTimeout(idle.compareTo(ONCE) < 0 ? idle : ONCE, new Routed.Idle(noun.name(), id));
-            return new EntityActor(context, shardActor, parts, front, noun, id, writes);
+            var idle = node.settings().idle();
+            context.setReceiveTimeout(
+                    idle.compareTo(FIRST_STEP_IDLE) < 0 ? idle : FIRST_STEP_IDLE, new Routed.Idle(noun.name(), id));
+            return new EntityActor(context, sharding, node, shard, noun, id, writes);
         });
     }
 
@@ -129,12 +131,12 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
 
     private Effect<Incarnation.Entry, EntityState> handle(EntityState state, Routed message) {
         switch (message) {
-            case Routed.ForEntity asked when isOutdated() -> handOver(asked);
+            case Routed.ForEntity request when isOutdated() -> handOver(request);
             case Routed.Step(var request, var replyTo) -> step(request, replyTo);
             case Routed.InsideStep(var request, var caller) -> step(request, caller);
-            case Routed.Holds asked -> current.handle(new EntityInput.Holds(asked.value(), asked.replyTo()));
+            case Routed.Holds request -> current.handle(new EntityInput.Holds(request.value(), request.replyTo()));
             case Routed.Look look ->
-                front.incarnation().durable().thenRun(() -> look.replyTo().tell(state));
+                shard.incarnation().durable().thenRun(() -> look.replyTo().tell(state));
             case Routed.Idle _ -> {
                 if (current.machine.isIdle()) {
                     passivate();
@@ -158,14 +160,14 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
                 .onSignal(RecoveryCompleted.instance(), this::recovered)
                 .onSignal(PreRestart.instance(), _ -> current.machine.abort("its write has failed"))
                 .onSignal(PostStop.instance(), _ -> {
-                    front.entities().remove(noun, id);
+                    shard.entities().remove(noun, id);
                     current.machine.abort("its shard has stopped");
                 })
                 .build();
     }
 
     private void recovered(EntityState state) {
-        current = new Hosted(state);
+        current = new MachineHost(state);
         // The shard sends Stop only once, and the machine that received it has been replaced.
         if (stopping) {
             context.getSelf().tell(new Routed.Stop());
@@ -174,32 +176,32 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
 
     /** Whether the shard's incarnation has ended, another release was deployed, or the state may include a forgotten person. */
     private boolean isOutdated() {
-        return front.incarnation().isOver()
-                || !parts.models().isCurrent(writes.model())
-                || (erasures >= 0 && erasures != parts.store().erasures());
+        return shard.incarnation().isOver()
+                || !node.models().isCurrent(writes.model())
+                || (erasures >= 0 && erasures != node.store().erasures());
     }
 
     // The next actor starts from the store, with the current incarnation and model.
-    private void handOver(Routed.ForEntity asked) {
+    private void handOver(Routed.ForEntity request) {
         passivate();
         // The shard buffers the message until this actor has stopped.
-        if (asked instanceof Routed.InsideStep step) {
-            front.entities().tell(step);
-        } else if (!(asked instanceof Routed.Idle)) {
-            parts.region().tell(asked);
+        if (request instanceof Routed.InsideStep step) {
+            shard.entities().tell(step);
+        } else if (!(request instanceof Routed.Idle)) {
+            node.region().tell(request);
         }
     }
 
     private void passivate() {
         if (!passivating) {
             passivating = true;
-            front.entities().remove(noun, id);
-            shardActor.tell(new ClusterSharding.Passivate<>(context.getSelf()));
+            shard.entities().remove(noun, id);
+            sharding.tell(new ClusterSharding.Passivate<>(context.getSelf()));
         }
     }
 
     private void step(EntityRequest request, Object caller) {
-        if (front.incarnation().admits(caller)) {
+        if (shard.incarnation().admits(caller)) {
             stayIfAskedAgain();
             current.handle(new EntityInput.Step(request, caller));
         }
@@ -208,8 +210,8 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
     private void stayIfAskedAgain() {
         steps++;
         if (steps == 2 && !passivating) {
-            front.entities().add(noun, id, context.getSelf());
-            context.setReceiveTimeout(parts.settings().idle(), new Routed.Idle(noun.name(), id));
+            shard.entities().add(noun, id, context.getSelf());
+            context.setReceiveTimeout(node.settings().idle(), new Routed.Idle(noun.name(), id));
         }
     }
 
@@ -217,23 +219,23 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
      * Announces the messages caused by a durable write if no rule listens to them. The shard announces the others with their
      * runs.
      */
-    static void announce(Parts parts, Stored stored) {
-        parts.status().meters().written(stored.noun());
+    static void announce(NodeContext node, Stored stored) {
+        node.status().meters().written(stored.noun());
         for (var one : stored.caused()) {
             if (!one.pending()) {
-                parts.live().ring();
-                MessageMatcher.announce(parts, one.message());
+                node.feed().signal();
+                MessageMatcher.announce(node, one.message());
             }
         }
     }
 
     /** The machine of one recovery, and the host that carries out its decisions. */
-    private final class Hosted implements EntityMachine.Host {
+    private final class MachineHost implements EntityMachine.Host {
         final EntityMachine machine;
         private @Nullable Stored write;
         private boolean stopped;
 
-        Hosted(EntityState state) {
+        MachineHost(EntityState state) {
             machine = new EntityMachine(noun, id, state, writes, this);
         }
 
@@ -241,7 +243,7 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
             if (input instanceof EntityInput.Failed(var detail)) {
                 LOG.warn("a step on {} '{}' failed, and is retried: {}", noun.name(), id, detail);
             }
-            machine.handle(input, parts.clock().instant());
+            machine.handle(input, node.clock().instant());
         }
 
         Effect<Incarnation.Entry, EntityState> effect() {
@@ -251,7 +253,7 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
                 return stopped ? Effect().stop() : Effect().none();
             }
             return Effect()
-                    .persist(new Incarnation.Entry(front.incarnation(), stored))
+                    .persist(new Incarnation.Entry(shard.incarnation(), stored))
                     .thenRun(() -> {
                         handle(new EntityInput.Written());
                         if (write != null || stopped) {
@@ -262,7 +264,7 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
 
         @Override
         public CompletionStage<Void> durable() {
-            return front.incarnation().durableSoon();
+            return shard.incarnation().durableSoon();
         }
 
         @Override
@@ -276,16 +278,16 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
 
         @Override
         public void call(Function<Store, CompletionStage<EntityInput>> call) {
-            report(call.apply(parts.store()));
+            report(call.apply(node.store()));
         }
 
         @Override
         public void askOwner(String owner, Value value) {
             report(AskPattern.<Routed, Object>ask(
-                            parts.region(),
+                            node.region(),
                             replyTo -> new Routed.Holds(noun.firstName(), owner, value, replyTo.narrow()),
-                            parts.settings().patience(),
-                            parts.system().scheduler())
+                            node.settings().patience(),
+                            node.system().scheduler())
                     .thenApply(answer -> EntityInput.fromOwner(owner, answer)));
         }
 
@@ -305,13 +307,13 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
         public void publish(Stored stored) {
             var pending = stored.pending();
             if (!pending.isEmpty()) {
-                front.tell(new ShardCommand.Caused(pending));
+                shard.tell(new ShardCommand.Caused(pending));
             }
         }
 
         @Override
         public void giveUp(Store.Claim claim) {
-            parts.store().release(claim).whenComplete((_, failure) -> {
+            node.store().release(claim).whenComplete((_, failure) -> {
                 if (failure != null) {
                     LOG.debug("{} could not be released yet", claim, failure);
                 }

@@ -12,36 +12,36 @@ import kontor.kernel.shard.ShardSnapshot.Outgoing;
 final class FrameBatches {
 
     /** An allowance for the parts that the size estimate omits, such as a message's cause. */
-    private static final long AROUND = 1_000;
+    private static final long OVERHEAD = 1_000;
 
     private FrameBatches() {}
 
     static List<List<Outgoing>> ofEnvelopes(List<Outgoing> envelopes) {
-        return cut(envelopes, outgoing -> WriteSizes.envelope(outgoing.envelope()));
+        return split(envelopes, outgoing -> WriteSizes.envelope(outgoing.envelope()));
     }
 
     static List<List<Message>> ofMessages(List<Message> messages) {
-        return cut(messages, WriteSizes::message);
+        return split(messages, WriteSizes::message);
     }
 
-    private static <T> List<List<T>> cut(List<T> items, ToLongFunction<T> size) {
+    private static <T> List<List<T>> split(List<T> items, ToLongFunction<T> size) {
         if (items.size() <= 1) {
             return List.of(items);
         }
-        var portions = new ArrayList<List<T>>();
-        var portion = new ArrayList<T>();
+        var batches = new ArrayList<List<T>>();
+        var batch = new ArrayList<T>();
         long sum = 0;
         for (var item : items) {
-            var more = AROUND + size.applyAsLong(item);
-            if (!portion.isEmpty() && sum + more > Limits.FRAME_BATCH) {
-                portions.add(List.copyOf(portion));
-                portion.clear();
+            var more = OVERHEAD + size.applyAsLong(item);
+            if (!batch.isEmpty() && sum + more > Limits.FRAME_BATCH) {
+                batches.add(List.copyOf(batch));
+                batch.clear();
                 sum = 0;
             }
-            portion.add(item);
+            batch.add(item);
             sum += more;
         }
-        portions.add(List.copyOf(portion));
-        return portions;
+        batches.add(List.copyOf(batch));
+        return batches;
     }
 }

@@ -29,20 +29,20 @@ import org.jspecify.annotations.Nullable;
 
 /** The {@link Gateway} of this node: reads from the store, and sends commands to the shards. */
 final class LocalGateway implements Gateway {
-    private final Parts parts;
+    private final NodeContext node;
     private final Membership membership;
-    private final @Nullable Reach reach;
+    private final @Nullable ShardProbe probe;
     private final Submissions submissions;
     private final ShardClient shards;
     private final FlowQueries flow;
 
-    LocalGateway(Parts parts, Membership membership, @Nullable Reach reach) {
-        this.parts = parts;
+    LocalGateway(NodeContext node, Membership membership, @Nullable ShardProbe probe) {
+        this.node = node;
         this.membership = membership;
-        this.reach = reach;
-        this.shards = new ShardClient(parts);
-        this.submissions = new Submissions(parts, membership, shards);
-        this.flow = new FlowQueries(parts, shards);
+        this.probe = probe;
+        this.shards = new ShardClient(node);
+        this.submissions = new Submissions(node, membership, shards);
+        this.flow = new FlowQueries(node, shards);
     }
 
     // --- messages
@@ -61,7 +61,7 @@ final class LocalGateway implements Gateway {
 
     @Override
     public CompletionStage<RunState> operate(String run, Operation operation, @Nullable String by) {
-        return parts.store().parked(run).thenCompose(found -> {
+        return node.store().parked(run).thenCompose(found -> {
             if (found.isEmpty()) {
                 return CompletableFuture.failedStage(ShardMachine.noRun(run));
             }
@@ -75,9 +75,9 @@ final class LocalGateway implements Gateway {
     }
 
     private CompletionStage<Void> requireForcible(String run) {
-        return OpenRun.read(parts.store(), run)
+        return OpenRun.read(node.store(), run)
                 .thenCompose(open -> DryRun.obstacleToForcing(
-                                parts.model(),
+                                node.model(),
                                 open.orElseThrow(() -> ShardMachine.noRun(run)),
                                 Thread::startVirtualThread)
                         .completeOnTimeout(
@@ -105,15 +105,15 @@ final class LocalGateway implements Gateway {
 
     @Override
     public CompletionStage<List<ScheduleView>> schedules() {
-        return parts.store().schedules().thenApply(rows -> {
+        return node.store().schedules().thenApply(rows -> {
             var known = new HashMap<String, ScheduleRow>();
             rows.forEach(row -> known.put(row.rule(), row));
-            var now = parts.clock().instant();
+            var now = node.clock().instant();
             var views = new ArrayList<ScheduleView>();
-            for (var rule : parts.model().rules()) {
+            for (var rule : node.model().rules()) {
                 if (rule.listens() instanceof Listens.Ticks ticks) {
                     var row = known.getOrDefault(
-                            parts.model().firstNameOf(rule.name()), new ScheduleRow(rule.name(), false, List.of()));
+                            node.model().firstNameOf(rule.name()), new ScheduleRow(rule.name(), false, List.of()));
                     var cron = ticks.cron();
                     var next = row.paused() ? null : cron.next(now).orElse(null);
                     views.add(new ScheduleView(
@@ -131,9 +131,9 @@ final class LocalGateway implements Gateway {
 
     @Override
     public CompletionStage<Admitted> tickNow(String name, @Nullable String by) {
-        var rule = parts.model().firstNameOf(name);
+        var rule = node.model().firstNameOf(name);
         return shards.<Object>ask(
-                        replyTo -> new Routed.Command(parts.shardOf(rule), new ShardCommand.TickNow(rule, by, replyTo)),
+                        replyTo -> new Routed.Command(node.shardOf(rule), new ShardCommand.TickNow(rule, by, replyTo)),
                         ShardClient.TIMEOUT)
                 .thenCompose(answer -> switch (answer) {
                     case Effect.Submitted submitted ->
@@ -154,10 +154,10 @@ final class LocalGateway implements Gateway {
 
     @Override
     public CompletionStage<Void> pause(String name, boolean paused, @Nullable String by) {
-        var rule = parts.model().firstNameOf(name);
+        var rule = node.model().firstNameOf(name);
         return shards.<Effect.Operated>ask(
                         replyTo -> new Routed.Command(
-                                parts.shardOf(rule), new ShardCommand.Pause(rule, paused, by, replyTo)),
+                                node.shardOf(rule), new ShardCommand.Pause(rule, paused, by, replyTo)),
                         ShardClient.TIMEOUT)
                 .thenAccept(LocalGateway::operated);
     }
@@ -166,22 +166,22 @@ final class LocalGateway implements Gateway {
 
     @Override
     public AutoCloseable listen(Consumer<LoggedMessage> listener) {
-        return parts.live().listen(listener);
+        return node.feed().listen(listener);
     }
 
     @Override
     public Map<String, String> notReady() {
         var problems = new TreeMap<String, String>();
-        if (reach == null) {
-            var up = parts.status().shardsUp();
-            if (up < parts.settings().shards()) {
-                problems.put("shards", up + " of " + parts.settings().shards() + " shards are up");
+        if (probe == null) {
+            var up = node.status().shardsUp();
+            if (up < node.settings().shards()) {
+                problems.put("shards", up + " of " + node.settings().shards() + " shards are up");
             }
         } else {
-            put(problems, "shards", reach.trouble());
+            put(problems, "shards", probe.trouble());
             put(problems, "cluster", membership.trouble());
         }
-        put(problems, "store", parts.store().trouble());
+        put(problems, "store", node.store().trouble());
         return problems;
     }
 
@@ -193,9 +193,9 @@ final class LocalGateway implements Gateway {
 
     @Override
     public CompletionStage<Optional<EntityState>> live(String noun, String id) {
-        var model = parts.model().noun(noun);
+        var model = node.model().noun(noun);
         if (model == null || model.fact()) {
-            return parts.store().entity(noun, id);
+            return node.store().entity(noun, id);
         }
         return shards.<EntityState>ask(
                         replyTo -> new Routed.Look(model.firstName(), id, replyTo.narrow()), ShardClient.TIMEOUT)
@@ -204,14 +204,14 @@ final class LocalGateway implements Gateway {
 
     @Override
     public Map<String, Double> figures() {
-        var figures = parts.status().figures();
-        figures.put("messages_dropped_total", (double) parts.traffic().dropped());
-        return figures;
+        var metrics = node.status().metrics();
+        metrics.put("messages_dropped_total", (double) node.traffic().dropped());
+        return metrics;
     }
 
     @Override
     public CompletionStage<FlowFigures> flow() {
-        return flow.figures();
+        return flow.metrics();
     }
 
     @Override
@@ -221,6 +221,6 @@ final class LocalGateway implements Gateway {
 
     @Override
     public List<Member> members() {
-        return membership.members(parts.status().shardsUp());
+        return membership.members(node.status().shardsUp());
     }
 }

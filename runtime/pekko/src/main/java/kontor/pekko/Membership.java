@@ -63,7 +63,7 @@ final class Membership {
                 throw new KontorException(
                         "KON-1205",
                         "this node (" + self.hostPort() + ") could not join a cluster within "
-                                + settings.patience().toSeconds() + " s. " + tried(settings, self));
+                                + settings.patience().toSeconds() + " s. " + describeSeeds(settings, self));
             }
             pause();
         }
@@ -96,30 +96,30 @@ final class Membership {
                                 + " another one; the log names the setting. Configure this node like the others")
                 : new KontorException(
                         "KON-1205",
-                        "this node stopped while it was joining the cluster at " + seeds + ": " + why(reason));
+                        "this node stopped while it was joining the cluster at " + seeds + ": " + describe(reason));
     }
 
     /** Describes why the node has left the cluster. */
-    static String why(CoordinatedShutdown.Reason reason) {
+    static String describe(CoordinatedShutdown.Reason reason) {
         return reason instanceof CoordinatedShutdown.ClusterDowningReason$
                 ? "the other nodes took it for gone, or it found itself on the smaller side of a split"
                 : reason.getClass().getSimpleName().replace("Reason$", "");
     }
 
     // Describes, seed by seed, what prevents joining.
-    private static String tried(ClusterSettings settings, Address self) {
+    private static String describeSeeds(ClusterSettings settings, Address self) {
         var first = settings.seeds().getFirst();
         var found = settings.seeds().stream()
                 .filter(seed ->
                         !seed.equals(self.hostPort()) && !self.hostPort().endsWith("@" + seed))
-                .map(seed -> seed + " " + reached(seed))
+                .map(seed -> seed + " " + describeSeed(seed))
                 .collect(Collectors.joining("; "));
         return "Seeds asked: " + (found.isEmpty() ? "none but itself" : found) + ". Only the first seed (" + first
                 + ") may form a new cluster: see that it runs; that every node has the same seeds, and the same answer to whether"
                 + " TLS is used; and that names and ports (KONTOR_CLUSTER_HOST, KONTOR_CLUSTER_PORT) are those in the seeds";
     }
 
-    private static String reached(String seed) {
+    private static String describeSeed(String seed) {
         int colon = seed.lastIndexOf(':');
         var host = seed.substring(0, colon);
         try (var socket = new Socket()) {
@@ -165,7 +165,7 @@ final class Membership {
     }
 
     /** Updates the number of shards on each node. */
-    void learn(Map<Address, Integer> counts) {
+    void setShardCounts(Map<Address, Integer> counts) {
         shards = Map.copyOf(counts);
     }
 

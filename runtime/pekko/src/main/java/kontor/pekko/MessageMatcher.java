@@ -23,58 +23,58 @@ final class MessageMatcher {
     private MessageMatcher() {}
 
     /** Notifies the runs that wait for a message that was just written. They may be on other nodes. */
-    static void announce(Parts parts, Message message) {
-        var known = parts.settings().clustered()
-                || parts.model().lineage().spellings(message.type()).stream().anyMatch(parts.awaited()::contains);
-        if (known && parts.awaited().queue(message)) {
-            look(parts, message.type());
+    static void announce(NodeContext node, Message message) {
+        var known = node.settings().clustered()
+                || node.model().lineage().spellings(message.type()).stream().anyMatch(node.awaited()::contains);
+        if (known && node.awaited().queue(message)) {
+            findWaits(node, message.type());
         }
     }
 
-    private static void look(Parts parts, String type) {
-        var messages = parts.awaited().take(type);
+    private static void findWaits(NodeContext node, String type) {
+        var messages = node.awaited().take(type);
         if (!messages.isEmpty()) {
-            look(parts, type, messages);
+            findWaits(node, type, messages);
         }
     }
 
-    private static void look(Parts parts, String type, List<Message> messages) {
-        var model = parts.model();
-        new WaitQueries(model, parts.store()).waiting(type).whenComplete((waits, failure) -> {
+    private static void findWaits(NodeContext node, String type, List<Message> messages) {
+        var model = node.model();
+        new WaitQueries(model, node.store()).waiting(type).whenComplete((waits, failure) -> {
             if (failure != null) {
                 LOG.warn("waits for {} could not be read; tried again", type, failure);
-                later(parts, () -> look(parts, type, messages));
+                later(node, () -> findWaits(node, type, messages));
                 return;
             }
             for (var message : messages) {
                 var translated = model.translate(message);
                 waits.stream()
-                        .filter(wait -> matches(parts, wait, translated))
-                        .forEach(wait -> matched(parts, wait, message));
+                        .filter(wait -> matches(node, wait, translated))
+                        .forEach(wait -> matched(node, wait, message));
             }
-            look(parts, type);
+            findWaits(node, type);
         });
     }
 
     // The stamps of two nodes differ as their clocks do, so it is enough that the wait existed when the message
     // arrived.
-    private static boolean matches(Parts parts, Waiting wait, Message message) {
-        var elsewhere = parts.settings().clustered() && !parts.status().isUp(wait.shard());
+    private static boolean matches(NodeContext node, Waiting wait, Message message) {
+        var elsewhere = node.settings().clustered() && !node.status().isUp(wait.shard());
         return elsewhere ? Wanted.fits(wait, message) : Wanted.matches(wait, message);
     }
 
     /** Searches for a message that arrived before a wait was written. */
-    static void search(Parts parts, Waiting wait) {
-        parts.awaited().add(wait.type());
-        var arrived = new WaitQueries(parts.model(), parts.store()).arrived(wait);
+    static void search(NodeContext node, Waiting wait) {
+        node.awaited().add(wait.type());
+        var arrived = new WaitQueries(node.model(), node.store()).arrived(wait);
         arrived.whenComplete((found, failure) -> {
             if (failure != null) {
                 try (var _ = MDC.putCloseable("run", wait.run())) {
                     LOG.warn("messages for run {} could not be read; tried again", wait.run(), failure);
                 }
-                later(parts, () -> search(parts, wait));
+                later(node, () -> search(node, wait));
             } else {
-                found.ifPresent(message -> matched(parts, wait, message));
+                found.ifPresent(message -> matched(node, wait, message));
             }
         });
     }
@@ -85,40 +85,40 @@ final class MessageMatcher {
      *
      * @param again whether the shard has been up in this process before
      */
-    static void frontUp(Parts parts, boolean again) {
-        if ((again || parts.settings().clustered()) && parts.awaited().wantSearch()) {
-            later(parts, () -> {
-                parts.awaited().searching();
-                searchAll(parts);
+    static void shardStarted(NodeContext node, boolean again) {
+        if ((again || node.settings().clustered()) && node.awaited().requestSearch()) {
+            later(node, () -> {
+                node.awaited().searchStarted();
+                searchAll(node);
             });
         }
     }
 
-    private static void searchAll(Parts parts) {
-        var types = new TreeSet<>(parts.awaited().types());
-        if (parts.settings().clustered()) {
-            types.addAll(parts.model().types());
+    private static void searchAll(NodeContext node) {
+        var types = new TreeSet<>(node.awaited().types());
+        if (node.settings().clustered()) {
+            types.addAll(node.model().types());
         }
-        types.forEach(type -> searchAll(parts, type));
+        types.forEach(type -> searchAll(node, type));
     }
 
-    private static void searchAll(Parts parts, String type) {
-        new WaitQueries(parts.model(), parts.store()).waiting(type).whenComplete((waits, failure) -> {
+    private static void searchAll(NodeContext node, String type) {
+        new WaitQueries(node.model(), node.store()).waiting(type).whenComplete((waits, failure) -> {
             if (failure != null) {
                 LOG.warn("waits for {} could not be read; tried again", type, failure);
-                later(parts, () -> searchAll(parts, type));
+                later(node, () -> searchAll(node, type));
             } else {
-                waits.forEach(wait -> search(parts, wait));
+                waits.forEach(wait -> search(node, wait));
             }
         });
     }
 
-    private static void later(Parts parts, Runnable again) {
-        parts.system().scheduler().scheduleOnce(PAUSE, again, parts.system().executionContext());
+    private static void later(NodeContext node, Runnable again) {
+        node.system().scheduler().scheduleOnce(PAUSE, again, node.system().executionContext());
     }
 
-    private static void matched(Parts parts, Waiting wait, Message message) {
+    private static void matched(NodeContext node, Waiting wait, Message message) {
         var matched = new ShardCommand.Matched(wait.run(), wait.step(), message);
-        parts.region().tell(new Routed.Command(wait.shard(), matched));
+        node.region().tell(new Routed.Command(wait.shard(), matched));
     }
 }

@@ -76,10 +76,11 @@ final class NodeJson {
         };
         var module = new SimpleModule("kontor-node");
         module.addSerializer(
-                ActorRef.class, new Written<>((ref, out) -> out.writeString(resolver.toSerializationFormat(ref))));
+                ActorRef.class,
+                new ValueSerializer<>((ref, out) -> out.writeString(resolver.toSerializationFormat(ref))));
         addDeserializer(module, ActorRef.class, actors);
         module.addDeserializer(Object.class, actors);
-        module.addSerializer(NounModel.class, new Written<>((noun, out) -> out.writeString(noun.name())));
+        module.addSerializer(NounModel.class, new ValueSerializer<>((noun, out) -> out.writeString(noun.name())));
         addDeserializer(module, NounModel.class, new JsonDeserializer<NounModel>() {
             @Override
             public NounModel deserialize(JsonParser in, DeserializationContext context) throws IOException {
@@ -91,7 +92,7 @@ final class NodeJson {
                 return noun;
             }
         });
-        module.addSerializer(KontorException.class, new Written<>((refused, out) -> {
+        module.addSerializer(KontorException.class, new ValueSerializer<>((refused, out) -> {
             out.writeStartObject();
             out.writeStringField("code", refused.code());
             out.writeStringField("detail", refused.getMessage());
@@ -113,14 +114,14 @@ final class NodeJson {
         module.addDeserializer(type, (JsonDeserializer<? extends T>) deserializer);
     }
 
-    private interface Writing<T> {
+    private interface ValueWriter<T> {
         void write(T value, JsonGenerator out) throws IOException;
     }
 
-    private static final class Written<T> extends JsonSerializer<T> {
-        private final Writing<T> writing;
+    private static final class ValueSerializer<T> extends JsonSerializer<T> {
+        private final ValueWriter<T> writing;
 
-        Written(Writing<T> writing) {
+        ValueSerializer(ValueWriter<T> writing) {
             this.writing = writing;
         }
 

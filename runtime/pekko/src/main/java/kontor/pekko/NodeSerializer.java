@@ -56,7 +56,7 @@ final class NodeSerializer extends SerializerWithStringManifest {
             .collect(Collectors.toUnmodifiableMap(entry -> VERSION + entry.getValue(), Map.Entry::getKey));
 
     /** The commands that a shard receives from other shards and nodes. It sends all other commands to itself. */
-    static final Set<Class<? extends ShardCommand>> CROSSING = Set.of(
+    static final Set<Class<? extends ShardCommand>> REMOTE_COMMANDS = Set.of(
             ShardCommand.Deliver.class,
             ShardCommand.Acknowledged.class,
             ShardCommand.Nudge.class,
@@ -96,7 +96,7 @@ final class NodeSerializer extends SerializerWithStringManifest {
 
     @Override
     public byte[] toBinary(Object message) {
-        if (message instanceof Routed.Command(var _, var command) && !CROSSING.contains(command.getClass())) {
+        if (message instanceof Routed.Command(var _, var command) && !REMOTE_COMMANDS.contains(command.getClass())) {
             throw new IllegalArgumentException(command.getClass().getName() + " is not for other nodes");
         }
         try {

@@ -22,10 +22,10 @@ final class Ownership {
     private final LiveModel.Releases releases;
     private final Executor later =
             CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS, Runnable::run);
-    private final ConcurrentHashMap<Integer, Owned> shards = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<Integer, ShardClaim> shards = new ConcurrentHashMap<>();
 
     /** The claim of an incarnation, which is identified by Pekko's actor for the shard. */
-    private record Owned(Object incarnation, CompletableFuture<Long> epoch) {}
+    private record ShardClaim(Object incarnation, CompletableFuture<Long> epoch) {}
 
     Ownership(Store store, LiveModel.Releases releases) {
         this.releases = releases;
@@ -36,10 +36,10 @@ final class Ownership {
     CompletionStage<Long> epoch(int shard, Object incarnation) {
         return shards.compute(shard, (_, before) -> {
                     if (before == null || !before.incarnation().equals(incarnation)) {
-                        return new Owned(incarnation, claim(shard));
+                        return new ShardClaim(incarnation, claim(shard));
                     }
                     return isOver(shard, before.epoch())
-                            ? new Owned(
+                            ? new ShardClaim(
                                     incarnation,
                                     CompletableFuture.runAsync(() -> {}, later).thenCompose(_ -> claim(shard)))
                             : before;

@@ -46,19 +46,19 @@ public final class PekkoNode implements AutoCloseable {
     private static final Duration STOP = Duration.ofSeconds(80);
 
     private final ActorSystem<Void> system;
-    private final Parts parts;
+    private final NodeContext context;
     private final Membership membership;
-    private final @Nullable Reach reach;
+    private final @Nullable ShardProbe probe;
     private final LocalGateway gateway;
     private final CompletableFuture<String> lost = new CompletableFuture<>();
     private volatile boolean closing;
 
-    private PekkoNode(ActorSystem<Void> system, Parts parts, Membership membership) {
+    private PekkoNode(ActorSystem<Void> system, NodeContext context, Membership membership) {
         this.system = system;
-        this.parts = parts;
+        this.context = context;
         this.membership = membership;
-        this.reach = parts.settings().clustered() ? new Reach(parts, membership, KEY) : null;
-        this.gateway = new LocalGateway(parts, membership, reach);
+        this.probe = context.settings().clustered() ? new ShardProbe(context, membership, KEY) : null;
+        this.gateway = new LocalGateway(context, membership, probe);
     }
 
     /**
@@ -114,8 +114,8 @@ public final class PekkoNode implements AutoCloseable {
             install.accept(system);
             var membership = new Membership(system, cluster);
             membership.join();
-            var parts = shards(system, model, store, byName(connectors), settings, meters);
-            var node = new PekkoNode(system, parts, membership);
+            var context = shards(system, model, store, byName(connectors), settings, meters);
+            var node = new PekkoNode(system, context, membership);
             node.watch();
             node.wake();
             return node;
@@ -146,7 +146,7 @@ public final class PekkoNode implements AutoCloseable {
         var shutdown = CoordinatedShutdown.get(system);
         shutdown.addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "tell", () -> {
             if (!closing) {
-                var why = shutdown.getShutdownReason().map(Membership::why).orElse("it was told to");
+                var why = shutdown.getShutdownReason().map(Membership::describe).orElse("it was told to");
                 // Not on this thread: a listener that closes the node would wait for this very phase to end.
                 lost.completeAsync(() -> why);
             }
@@ -160,7 +160,7 @@ public final class PekkoNode implements AutoCloseable {
         return byName;
     }
 
-    private static Parts shards(
+    private static NodeContext shards(
             ActorSystem<Void> system,
             LiveModel model,
             Store store,
@@ -170,36 +170,36 @@ public final class PekkoNode implements AutoCloseable {
         var stamps = new LogicalClock();
         stamps.resume(store).toCompletableFuture().join();
         // The region and the context refer to each other. No actor is created before the first message.
-        var parts = new CompletableFuture<Parts>();
-        var entity = Entity.of(KEY, context -> RegionActor.create(context, parts.join()))
+        var context = new CompletableFuture<NodeContext>();
+        var entity = Entity.of(KEY, entityContext -> ActorFactory.create(entityContext, context.join()))
                 .withMessageExtractor(new Routed.Extractor(settings.shards()))
                 .withStopMessage(new Routed.Stop());
         var region = ClusterSharding.get(system).init(entity);
-        var ways = new TreeMap<>(connectors);
-        ways.put(RatesConnector.NAME, new RatesConnector(system, region, settings.shards()));
-        parts.complete(new Parts(
+        var all = new TreeMap<>(connectors);
+        all.put(RatesConnector.NAME, new RatesConnector(system, region, settings.shards()));
+        context.complete(new NodeContext(
                 system,
                 region,
                 model,
                 store,
-                ways,
+                all,
                 CLOCK,
                 stamps,
                 settings,
-                new Live(store),
-                new Awaited(),
-                new Status(settings.shards(), meters),
+                new MessageFeed(store),
+                new AwaitedTypes(),
+                new NodeStatus(settings.shards(), meters),
                 new Ownership(store, model.releases()),
-                new LocalFronts(),
-                new Traffic(system)));
-        return parts.join();
+                new LocalShards(),
+                new RemoteTraffic(system)));
+        return context.join();
     }
 
     // Shard actors are started and kept running from outside: they have timers to fire and envelopes to resend.
     private void wake() {
-        Repeated.start(system, "waking the shards", Duration.ofSeconds(1), this::nudge);
-        if (parts.settings().clustered()) {
-            parts.live().poll(parts);
+        PeriodicTask.start(system, "waking the shards", Duration.ofSeconds(1), this::nudge);
+        if (context.settings().clustered()) {
+            context.feed().poll(context);
             DeadProcesses.watch(system);
         }
     }
@@ -210,17 +210,17 @@ public final class PekkoNode implements AutoCloseable {
         if (closing || lost.isDone()) {
             return;
         }
-        var alone = reach == null;
+        var alone = probe == null;
         var leads = alone || membership.isLeader();
-        for (int shard = 0; shard < parts.settings().shards(); shard++) {
-            if (alone || parts.status().isUp(shard)) {
-                parts.region().tell(new Routed.Command(shard, new ShardCommand.Nudge()));
+        for (int shard = 0; shard < context.settings().shards(); shard++) {
+            if (alone || context.status().isUp(shard)) {
+                context.region().tell(new Routed.Command(shard, new ShardCommand.Nudge()));
             } else if (leads) {
-                parts.region().tell(new Routed.Ping(shard, null));
+                context.region().tell(new Routed.Ping(shard, null));
             }
         }
-        if (reach != null) {
-            reach.ask();
+        if (probe != null) {
+            probe.probe();
         }
     }
 
@@ -254,7 +254,7 @@ public final class PekkoNode implements AutoCloseable {
     /** Waits until no rule body is executing. Returns false on a timeout. */
     public boolean awaitQuiet(Duration limit) throws InterruptedException {
         var until = System.nanoTime() + limit.toNanos();
-        while (parts.status().atWork() > 0) {
+        while (context.status().executing() > 0) {
             if (System.nanoTime() > until) {
                 return false;
             }

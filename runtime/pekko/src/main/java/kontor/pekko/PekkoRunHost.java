@@ -30,6 +30,7 @@ import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.Incarnation;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.pekko.LocalShards.LocalShard;
 import kontor.sdk.KontorException;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 
@@ -40,30 +41,35 @@ final class PekkoRunHost implements RunHost {
     /** The epoch of a single node. */
     private static final long ONLY_EPOCH = 1;
 
-    private final Parts parts;
-    private final FrontRuns runs;
-    private final FrontRuns.AtWork one;
-    private final LocalFronts.Front front;
+    private final NodeContext node;
+    private final RunExecutor runs;
+    private final RunExecutor.Execution execution;
+    private final LocalShard localShard;
     private final RunTraces traces;
     private Ticket ticket;
     private Model model;
 
     PekkoRunHost(
-            Parts parts, FrontRuns runs, FrontRuns.AtWork one, Ticket ticket, RunTrace trace, LocalFronts.Front front) {
+            NodeContext node,
+            RunExecutor runs,
+            RunExecutor.Execution execution,
+            Ticket ticket,
+            RunTrace trace,
+            LocalShard localShard) {
         this.traces = new RunTraces(
-                parts.status().meters().spans(), trace, parts.clock().instant());
-        this.parts = parts;
+                node.status().meters().spans(), trace, node.clock().instant());
+        this.node = node;
         this.runs = runs;
-        this.one = one;
-        this.front = front;
+        this.execution = execution;
+        this.localShard = localShard;
         this.ticket = ticket;
-        this.model = parts.model();
+        this.model = node.model();
     }
 
     /** Runs the rule's body on the calling thread, which belongs to it from now on. Never returns. */
     void execute() {
-        traces.log();
-        model = parts.models().ready().join();
+        traces.bindLogContext();
+        model = node.models().ready().join();
         Resumption.execute(ticket, this);
     }
 
@@ -71,9 +77,9 @@ final class PekkoRunHost implements RunHost {
      * After a deployment, replays the attempt from its record and never returns. The run keeps its turn, and no step is repeated.
      */
     private void followDeployment(Progress progress) {
-        if (!parts.models().isCurrent(model)) {
+        if (!node.models().isCurrent(model)) {
             record(progress);
-            var stored = await(store().parked(one.run)).orElseThrow();
+            var stored = await(store().parked(execution.run)).orElseThrow();
             ticket = new Ticket(stored.run(), ticket.message(), stored.steps(), ticket.first(), ticket.interrupted());
             execute();
         }
@@ -81,22 +87,23 @@ final class PekkoRunHost implements RunHost {
 
     /** Ends the attempt if it executes for longer than this. */
     void limit(Duration limit) {
-        one.timeout = parts.system()
+        execution.timeout = node.system()
                 .scheduler()
                 .scheduleOnce(
                         limit,
                         () -> {
-                            if (!one.over) {
-                                one.over = true;
+                            if (!execution.over) {
+                                execution.over = true;
                                 var end = new End.Threw("KON-5201", "at work for longer than its timeout of " + limit);
                                 traces.ended(end);
-                                var _ = runs.callEnded(one).thenRun(() -> {
-                                    front.tell(new ShardCommand.Finish(one.run, one.token, NOTHING, end));
-                                    runs.forget(one.run, one.token);
+                                var _ = runs.callEnded(execution).thenRun(() -> {
+                                    localShard.tell(
+                                            new ShardCommand.Finish(execution.run, execution.token, NOTHING, end));
+                                    runs.forget(execution.run, execution.token);
                                 });
                             }
                         },
-                        parts.system().executionContext());
+                        node.system().executionContext());
     }
 
     @Override
@@ -106,40 +113,40 @@ final class PekkoRunHost implements RunHost {
 
     @Override
     public Model release(String id) {
-        return parts.models().releases().load(id, model);
+        return node.models().releases().load(id, model);
     }
 
     @Override
     public Store store() {
-        return await(front.incarnation().store());
+        return await(localShard.incarnation().store());
     }
 
     @Override
     public CompletionStage<Optional<EntityState>> read(NounModel noun, String id) {
-        return front.incarnation().entity(noun, id);
+        return localShard.incarnation().entity(noun, id);
     }
 
     @Override
     public CompletionStage<Boolean> isForgotten(String person) {
-        return parts.store().isForgotten(person);
+        return node.store().isForgotten(person);
     }
 
     /** Must precede any effect that leaves the shard. An attempt that ends while it waits never gets past this call. */
     private void awaitDurable() {
-        await(front.incarnation().durable());
-        if (one.over) {
-            abandoned();
+        await(localShard.incarnation().durable());
+        if (execution.over) {
+            abandon();
         }
     }
 
     @Override
     public Instant clock() {
-        return parts.clock().instant();
+        return node.clock().instant();
     }
 
     @Override
     public void began(String kind) {
-        parts.status().meters().began(kind);
+        node.status().meters().began(kind);
     }
 
     // A connector call gets its own spans, one for each attempt.
@@ -157,22 +164,22 @@ final class PekkoRunHost implements RunHost {
 
     @Override
     public void checkpoint(Progress progress) {
-        if (!runs.isOpen() || one.over) {
-            abandoned();
+        if (!runs.isOpen() || execution.over) {
+            abandon();
         }
-        if (one.cancelled) {
+        if (execution.cancelled) {
             traces.cancelled();
-            front.tell(new ShardCommand.Cancelled(one.run, one.token, progress));
-            runs.forget(one.run, one.token);
-            abandoned();
+            localShard.tell(new ShardCommand.Cancelled(execution.run, execution.token, progress));
+            runs.forget(execution.run, execution.token);
+            abandon();
         }
         followDeployment(progress);
     }
 
     @Override
     public void record(Progress progress) {
-        var placed = one.record();
-        front.tell(new ShardCommand.Record(one.run, one.token, progress));
+        var placed = execution.record();
+        localShard.tell(new ShardCommand.Record(execution.run, execution.token, progress));
         placed.join();
         if (progress.choice() != null) {
             RunTraces.chose(ticket.run(), progress.choice().release());
@@ -182,29 +189,29 @@ final class PekkoRunHost implements RunHost {
     @Override
     public void suspend(Progress progress, Suspension reason) {
         traces.suspended(reason);
-        front.tell(new ShardCommand.Suspend(one.run, one.token, progress, reason));
-        runs.forget(one.run, one.token);
-        abandoned();
+        localShard.tell(new ShardCommand.Suspend(execution.run, execution.token, progress, reason));
+        runs.forget(execution.run, execution.token);
+        abandon();
     }
 
     @Override
     public void finish(Progress progress, End end) {
-        if (!one.over) {
+        if (!execution.over) {
             // The answer to its last step may already use the names of the new release.
             if (!(end instanceof End.Unreachable || end instanceof End.Undone)) {
                 followDeployment(progress);
             }
             traces.ended(end);
-            front.tell(new ShardCommand.Finish(one.run, one.token, progress, end));
-            runs.forget(one.run, one.token);
+            localShard.tell(new ShardCommand.Finish(execution.run, execution.token, progress, end));
+            runs.forget(execution.run, execution.token);
         }
-        abandoned();
+        abandon();
     }
 
     // Once its run is forgotten, this thread is unreachable and is garbage-collected while parked. No exception passes
     // through
     // the author's code. Needs -Djdk.trackAllThreads=false.
-    private static void abandoned() {
+    private static void abandon() {
         while (true) {
             LockSupport.park();
         }
@@ -212,14 +219,15 @@ final class PekkoRunHost implements RunHost {
 
     @Override
     public Outcome reply(int step) {
-        return one.reply(step).join();
+        return execution.reply(step).join();
     }
 
     @Override
     public boolean repliesSoon(int step) {
-        return one.reply(step)
+        return execution
+                .reply(step)
                 .thenApply(_ -> true)
-                .completeOnTimeout(false, parts.settings().patience().toMillis(), TimeUnit.MILLISECONDS)
+                .completeOnTimeout(false, node.settings().patience().toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }
 
@@ -230,7 +238,7 @@ final class PekkoRunHost implements RunHost {
 
     @Override
     public EntityAnswer entity(EntityRequest request) {
-        var answer = await(front.incarnation().contains(request.id()) ? inside(request) : elsewhere(request));
+        var answer = await(localShard.incarnation().contains(request.id()) ? inside(request) : elsewhere(request));
         if (answer instanceof EntityAnswer.Unavailable(var detail)) {
             finish(NOTHING, new End.Unreachable(detail));
         }
@@ -239,52 +247,53 @@ final class PekkoRunHost implements RunHost {
 
     private CompletionStage<EntityAnswer> inside(EntityRequest request) {
         var answer = new CompletableFuture<EntityAnswer>();
-        var patience = parts.settings().patience();
-        var timer = parts.system()
+        var timeout = node.settings().patience();
+        var timer = node.system()
                 .scheduler()
                 .scheduleOnce(
-                        patience,
+                        timeout,
                         () -> answer.complete(new EntityAnswer.Unavailable(
-                                request.noun().name() + " '" + request.id() + "' did not answer within " + patience)),
-                        parts.system().executionContext());
-        front.entities()
+                                request.noun().name() + " '" + request.id() + "' did not answer within " + timeout)),
+                        node.system().executionContext());
+        localShard
+                .entities()
                 .tell(new Routed.InsideStep(
-                        request, new Incarnation.Insider(front.incarnation(), new LocalEntities.Caller(answer))));
+                        request, new Incarnation.Insider(localShard.incarnation(), new LocalEntities.Caller(answer))));
         return answer.whenComplete((_, _) -> timer.cancel());
     }
 
     private CompletionStage<EntityAnswer> elsewhere(EntityRequest request) {
         awaitDurable();
-        if (parts.settings().clustered()) {
+        if (node.settings().clustered()) {
             // The shard's owner writes, which may be another node.
-            return parts.traffic().bounded(() -> ask(request));
+            return node.traffic().bounded(() -> ask(request));
         }
         return DirectCreate.suits(request) ? create(request) : ask(request);
     }
 
     private void created(Stored stored) {
-        EntityActor.announce(parts, stored);
+        EntityActor.announce(node, stored);
         if (!stored.pending().isEmpty()) {
-            parts.region().tell(new Routed.Command(stored.shard(), new ShardCommand.Caused(stored.pending())));
+            node.region().tell(new Routed.Command(stored.shard(), new ShardCommand.Caused(stored.pending())));
         }
     }
 
     private CompletionStage<EntityAnswer> create(EntityRequest request) {
-        var writes = new EntityWrites(model, parts.stamps(), parts.shardOf(request.id()), ONLY_EPOCH);
+        var writes = new EntityWrites(model, node.stamps(), node.shardOf(request.id()), ONLY_EPOCH);
         return DirectCreate.create(
                 writes,
                 request,
                 clock(),
-                stored -> parts.store().write(stored).thenRun(() -> created(stored)),
+                stored -> node.store().write(stored).thenRun(() -> created(stored)),
                 this::ask);
     }
 
     private CompletionStage<EntityAnswer> ask(EntityRequest request) {
         return AskPattern.<Routed, EntityAnswer>ask(
-                parts.region(),
+                node.region(),
                 replyTo -> new Routed.Step(request, replyTo),
-                parts.settings().patience(),
-                parts.system().scheduler());
+                node.settings().patience(),
+                node.system().scheduler());
     }
 
     @Override
@@ -300,25 +309,25 @@ final class PekkoRunHost implements RunHost {
 
     @Override
     public boolean reads(String connector, String operation) {
-        var known = parts.connectors().get(connector);
+        var known = node.connectors().get(connector);
         return known != null && known.reads(operation);
     }
 
     @Override
     public JsonNode connector(String name, String operation, JsonNode request, String key) throws Exception {
-        var connector = parts.connectors().get(name);
+        var connector = node.connectors().get(name);
         if (connector == null) {
             throw new KontorException(
                     "KON-4031",
                     "there is no connector '" + name + "'; known are "
-                            + String.join(", ", parts.connectors().keySet()));
+                            + String.join(", ", node.connectors().keySet()));
         }
         awaitDurable();
-        var call = runs.calling(one.run);
+        var call = runs.registerCall(execution.run);
         // The attempt may have ended before its call was registered.
-        if (one.over) {
+        if (execution.over) {
             call.complete(null);
-            abandoned();
+            abandon();
         }
         try {
             return measured(connector, operation, request, key);
@@ -344,7 +353,7 @@ final class PekkoRunHost implements RunHost {
             throw e;
         } finally {
             var took = System.nanoTime() - began;
-            parts.status().meters().called(connector.name(), operation, outcome, took);
+            node.status().meters().called(connector.name(), operation, outcome, took);
             if (traces.isRecorded()) {
                 var target = connector.name() + "." + operation;
                 traces.spans().over(traces.trace().called(place, target, from, from.plusNanos(took), error));

@@ -20,7 +20,7 @@ final class RatesConnector implements Connector {
     /** The name by which rules call it. */
     static final String NAME = "rates";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final ActorSystem<?> system;
     private final ActorRef<Routed> region;
@@ -56,7 +56,7 @@ final class RatesConnector implements Connector {
         var rate = Objects.requireNonNull(Json.as(request.path("rate"), Rate.class));
         var shard = Ids.shard(key, shards);
         return Json.of(AskPattern.<Routed, Allowance>ask(
-                        region, replyTo -> new Routed.Take(shard, key, rate, replyTo), PATIENCE, system.scheduler())
+                        region, replyTo -> new Routed.Take(shard, key, rate, replyTo), TIMEOUT, system.scheduler())
                 .toCompletableFuture()
                 .get());
     }

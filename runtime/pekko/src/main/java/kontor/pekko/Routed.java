@@ -123,7 +123,7 @@ public sealed interface Routed {
      * Routes by the shard of the subject, so that an entity and the shard actor that handles its messages are on the same node.
      */
     final class Extractor extends ShardingMessageExtractor<Routed, Routed> {
-        private static final String FRONT = "front|";
+        private static final String SHARD_ACTOR = "front|";
         private static final String ENTITY = "entity|";
         private final int shards;
 
@@ -134,7 +134,7 @@ public sealed interface Routed {
         @Override
         public String entityId(Routed message) {
             return switch (message) {
-                case ForFront front -> FRONT + front.shard();
+                case ForFront target -> SHARD_ACTOR + target.shard();
                 case ForEntity entity -> ENTITY + entity.noun() + "|" + entity.id();
                 case Stop _, Inner _ -> throw new IllegalArgumentException("not to be routed: " + message);
             };
@@ -142,8 +142,8 @@ public sealed interface Routed {
 
         @Override
         public String shardId(String entityId) {
-            if (entityId.startsWith(FRONT)) {
-                return entityId.substring(FRONT.length());
+            if (entityId.startsWith(SHARD_ACTOR)) {
+                return entityId.substring(SHARD_ACTOR.length());
             }
             var id = entityId.substring(entityId.indexOf('|', ENTITY.length()) + 1);
             return Integer.toString(Ids.shard(id, shards));
@@ -154,12 +154,12 @@ public sealed interface Routed {
             return message;
         }
 
-        static boolean isFront(String entityId) {
-            return entityId.startsWith(FRONT);
+        static boolean isShardActor(String entityId) {
+            return entityId.startsWith(SHARD_ACTOR);
         }
 
-        static int shardOfFront(String entityId) {
-            return Integer.parseInt(entityId.substring(FRONT.length()));
+        static int shardOf(String entityId) {
+            return Integer.parseInt(entityId.substring(SHARD_ACTOR.length()));
         }
 
         static String nounOf(String entityId) {

@@ -37,39 +37,39 @@ final class RunTraces {
     // --- messages
 
     /** Returns a message's own position in its trace, as a {@code traceparent} header value. */
-    static String placeOf(Message message, Parts parts) {
-        return TraceContext.above(message, parts.status().meters().spans()::samples)
+    static String placeOf(Message message, NodeContext node) {
+        return TraceContext.above(message, node.status().meters().spans()::samples)
                 .at(TraceContext.spanOf(message))
                 .traceparent();
     }
 
     /** Reports that a message was accepted. */
-    static void accepted(Message message, Parts parts) {
-        var spans = parts.status().meters().spans();
+    static void accepted(Message message, NodeContext node) {
+        var spans = node.status().meters().spans();
         if (spans != Spans.NONE) {
             var above = TraceContext.above(message, spans::samples);
             if (spans.records(above)) {
-                spans.over(RunTrace.accepted(message, above, parts.clock().instant()));
+                spans.over(RunTrace.accepted(message, above, node.clock().instant()));
             }
         }
     }
 
     /** Reports runs that have reached a final state. */
-    static void over(List<Out.Over> ended, Parts parts) {
-        ended.forEach(one -> tellFailure(one.run()));
-        var spans = parts.status().meters().spans();
+    static void over(List<Out.Over> ended, NodeContext node) {
+        ended.forEach(one -> logFailure(one.run()));
+        var spans = node.status().meters().spans();
         if (spans == Spans.NONE) {
             return;
         }
         for (var one : ended) {
             var trace = RunTrace.of(one.run(), one.message(), spans::samples);
             if (spans.records(trace.place())) {
-                spans.over(trace.over(one.run(), parts.clock().instant()));
+                spans.over(trace.over(one.run(), node.clock().instant()));
             }
         }
     }
 
-    private static void tellFailure(RunRecord run) {
+    private static void logFailure(RunRecord run) {
         if (run.state() == RunState.FAILED && run.error() != null) {
             LOG.warn(
                     "a run of {} has failed with {}; GET /runs/{} tells of it",
@@ -92,7 +92,7 @@ final class RunTraces {
     // --- one attempt of a run
 
     /** Adds the ids to everything that this thread logs from now on. The thread belongs to this run alone. */
-    void log() {
+    void bindLogContext() {
         MDC.put("event", trace.message().id());
         MDC.put("run", trace.run().id());
         MDC.put("rule", trace.run().rule());

@@ -29,17 +29,17 @@ final class Scheduler extends AbstractActorWithTimers {
     private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
     private static final String NEXT = "next";
     /** The maximum sleep, which bounds how late a change of the clock is noticed. */
-    private static final Duration LONGEST = Duration.ofSeconds(10);
+    private static final Duration MAX_SLEEP = Duration.ofSeconds(10);
 
     private final int shard;
-    private final Parts parts;
-    private final Consumer<ShardCommand> front;
+    private final NodeContext node;
+    private final Consumer<ShardCommand> shardActor;
     private final PriorityQueue<Due> heap = new PriorityQueue<>(Comparator.comparing(Due::at));
     // The keys of the heap's timers: the same timer may come from both the store and the shard actor.
     private final Set<Key> known = new HashSet<>();
     private final Map<String, Instant> ticks = new HashMap<>();
     // Timers beyond the horizon that were set during a read of the store, which may not see them.
-    private final List<Due> meanwhile = new ArrayList<>();
+    private final List<Due> addedDuringRead = new ArrayList<>();
     private Instant horizon;
     private boolean reading;
 
@@ -49,26 +49,26 @@ final class Scheduler extends AbstractActorWithTimers {
         }
     }
 
-    private record Ring() {}
+    private record Wake() {}
 
     private record Refilled(List<Due> dues, Instant until) {}
 
-    private record NotRefilled() {}
+    private record RefillFailed() {}
 
-    private Scheduler(int shard, Parts parts, Instant horizon, Consumer<ShardCommand> front) {
+    private Scheduler(int shard, NodeContext node, Instant horizon, Consumer<ShardCommand> shardActor) {
         this.shard = shard;
-        this.parts = parts;
-        this.front = front;
+        this.node = node;
+        this.shardActor = shardActor;
         this.horizon = horizon;
     }
 
     /** A scheduler that is sent all timers before {@code horizon}, and reads later ones itself. */
-    static Props props(int shard, Parts parts, Instant horizon, Consumer<ShardCommand> front) {
-        return Props.create(Scheduler.class, () -> new Scheduler(shard, parts, horizon, front));
+    static Props props(int shard, NodeContext node, Instant horizon, Consumer<ShardCommand> shardActor) {
+        return Props.create(Scheduler.class, () -> new Scheduler(shard, node, horizon, shardActor));
     }
 
     private Instant now() {
-        return parts.clock().instant();
+        return node.clock().instant();
     }
 
     @Override
@@ -84,11 +84,11 @@ final class Scheduler extends AbstractActorWithTimers {
                     ticks.put(tick.rule(), tick.at());
                     plan();
                 })
-                .match(Ring.class, _ -> ring())
+                .match(Wake.class, _ -> fireDue())
                 .match(Refilled.class, this::refilled)
-                .match(NotRefilled.class, _ -> {
+                .match(RefillFailed.class, _ -> {
                     reading = false;
-                    meanwhile.clear();
+                    addedDuringRead.clear();
                 })
                 .build();
     }
@@ -100,13 +100,13 @@ final class Scheduler extends AbstractActorWithTimers {
                 plan();
             }
         } else if (reading) {
-            meanwhile.add(due);
+            addedDuringRead.add(due);
         }
     }
 
     private void plan() {
         var now = now();
-        var at = now.plus(LONGEST);
+        var at = now.plus(MAX_SLEEP);
         var first = heap.peek();
         if (first != null && first.at().isBefore(at)) {
             at = first.at();
@@ -118,24 +118,24 @@ final class Scheduler extends AbstractActorWithTimers {
             at = tick.isBefore(at) ? tick : at;
         }
         var pause = Duration.between(now, at);
-        getTimers().startSingleTimer(NEXT, new Ring(), pause.isNegative() ? Duration.ZERO : pause.plusMillis(1));
+        getTimers().startSingleTimer(NEXT, new Wake(), pause.isNegative() ? Duration.ZERO : pause.plusMillis(1));
     }
 
     private Instant refillAt() {
-        return horizon.minus(parts.settings().horizon().dividedBy(2));
+        return horizon.minus(node.settings().horizon().dividedBy(2));
     }
 
-    private void ring() {
+    private void fireDue() {
         var now = now();
         while (!heap.isEmpty() && !heap.peek().at().isAfter(now)) {
             var due = heap.remove();
             known.remove(new Key(due));
-            front.accept(new ShardCommand.Woken(due));
+            shardActor.accept(new ShardCommand.Woken(due));
         }
         ticks.entrySet().removeIf(tick -> {
             var due = !tick.getValue().isAfter(now);
             if (due) {
-                front.accept(new ShardCommand.TickDue(tick.getKey()));
+                shardActor.accept(new ShardCommand.TickDue(tick.getKey()));
             }
             return due;
         });
@@ -149,13 +149,13 @@ final class Scheduler extends AbstractActorWithTimers {
         }
         reading = true;
         var self = getSelf();
-        var until = now.plus(parts.settings().horizon());
+        var until = now.plus(node.settings().horizon());
         // The range includes the old horizon and excludes the new one, which belongs to the next read.
-        parts.store().due(shard, horizon.minusNanos(1), until.minusNanos(1)).whenComplete((dues, failure) -> {
+        node.store().due(shard, horizon.minusNanos(1), until.minusNanos(1)).whenComplete((dues, failure) -> {
             if (failure != null) {
                 LOG.warn("shard {}: timers until {} could not be read; tried again", shard, until, failure);
             }
-            self.tell(failure == null ? new Refilled(dues, until) : new NotRefilled(), ActorRef.noSender());
+            self.tell(failure == null ? new Refilled(dues, until) : new RefillFailed(), ActorRef.noSender());
         });
     }
 
@@ -163,8 +163,8 @@ final class Scheduler extends AbstractActorWithTimers {
         reading = false;
         horizon = refilled.until();
         refilled.dues().forEach(this::keep);
-        meanwhile.stream().filter(due -> due.at().isBefore(horizon)).forEach(this::keep);
-        meanwhile.clear();
+        addedDuringRead.stream().filter(due -> due.at().isBefore(horizon)).forEach(this::keep);
+        addedDuringRead.clear();
         plan();
     }
 

@@ -18,6 +18,7 @@ import kontor.kernel.shard.ShardMachine;
 import kontor.kernel.shard.ShardQueries;
 import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.shard.ShardSnapshot;
+import kontor.pekko.LocalShards.LocalShard;
 import kontor.sdk.KontorException;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -35,27 +36,27 @@ final class ShardActor {
     private static final Logger LOG = LoggerFactory.getLogger(ShardActor.class);
     private static final Duration PAUSE = Duration.ofMillis(200);
     /** The number of nudges (one per second) without a write after which the actor checks that it still owns the shard. */
-    private static final int QUIET = 10;
+    private static final int IDLE_NUDGES = 10;
 
     /** How long decisions are held back to fill a record. The scheduler rounds this up to its next tick. */
     private static final Duration LINGER = Duration.ofMillis(5);
 
     private final int shard;
     private final long epoch;
-    private final Parts parts;
+    private final NodeContext node;
     private final ActorRef<Routed> self;
     private final Incarnation incarnation;
-    private final FrontRuns runs;
+    private final RunExecutor runs;
     private final ShardDriver driver;
     private final ActorRef<Object> scheduler;
-    private final Map<Object, Cancellable> patience = new IdentityHashMap<>();
+    private final Map<Object, Cancellable> waitTimers = new IdentityHashMap<>();
     // Rate counts are never stored.
     private final Buckets buckets = new Buckets();
     private CompletionStage<Void> lastWrite = CompletableFuture.completedStage(null);
     private @Nullable Cancellable linger;
     // Nudges since the last write.
-    private int quiet;
-    private CompletableFuture<Boolean> asked = CompletableFuture.completedFuture(true);
+    private int idleNudges;
+    private CompletableFuture<Boolean> ownerCheck = CompletableFuture.completedFuture(true);
 
     /** An action that another thread wants run inside this actor. */
     private record Task(Runnable action) implements Routed.Inner {}
@@ -67,40 +68,40 @@ final class ShardActor {
 
     private ShardActor(
             ActorContext<Routed> context,
-            Parts parts,
+            NodeContext node,
             ActorRef<Routed> entities,
             long epoch,
             ShardSnapshot snapshot,
             Instant horizon) {
         this.shard = snapshot.shard();
         this.epoch = epoch;
-        this.parts = parts;
+        this.node = node;
         this.self = context.getSelf();
-        var settings = parts.settings();
+        var settings = node.settings();
         var limits = new ShardMachine.Settings(
                 shard, settings.shards(), settings.maxRuns(), settings.pageSize(), settings.pagesInFlight());
         var machine = new ShardMachine(
                 limits,
-                parts.model(),
+                node.model(),
                 snapshot,
                 () -> ThreadLocalRandom.current().nextDouble(),
-                parts.stamps());
-        this.incarnation = new Incarnation(shard, settings.shards(), parts.store(), this::enqueue);
-        var front = new LocalFronts.Front(incarnation, shard, epoch, self, new LocalEntities(entities));
-        this.runs = new FrontRuns(parts, front);
+                node.stamps());
+        this.incarnation = new Incarnation(shard, settings.shards(), node.store(), this::enqueue);
+        var localShard = new LocalShard(incarnation, shard, epoch, self, new LocalEntities(entities));
+        this.runs = new RunExecutor(node, localShard);
         this.scheduler = Adapter.toTyped(
-                Adapter.actorOf(context, Scheduler.props(shard, parts, horizon, this::enqueue), "scheduler"));
+                Adapter.actorOf(context, Scheduler.props(shard, node, horizon, this::enqueue), "scheduler"));
         this.driver = new ShardDriver(machine, snapshot, epoch, now(), new DriverHost());
         driver.flush();
-        parts.fronts().up(front);
-        MessageMatcher.frontUp(parts, parts.status().up(shard));
+        node.localShards().up(localShard);
+        MessageMatcher.shardStarted(node, node.status().up(shard));
     }
 
     /** Creates a shard actor that writes under an epoch. The snapshot has everything that is due before the horizon. */
     static Behavior<Routed> create(
-            Parts parts, ActorRef<Routed> entities, long epoch, ShardSnapshot snapshot, Instant horizon) {
+            NodeContext node, ActorRef<Routed> entities, long epoch, ShardSnapshot snapshot, Instant horizon) {
         return Behaviors.setup(context -> {
-            var actor = new ShardActor(context, parts, entities, epoch, snapshot, horizon);
+            var actor = new ShardActor(context, node, entities, epoch, snapshot, horizon);
             return Behaviors.receive((_, message) -> actor.receive(message), (_, _) -> {
                 actor.driver.abort();
                 return Behaviors.same();
@@ -109,7 +110,7 @@ final class ShardActor {
     }
 
     private Instant now() {
-        return parts.clock().instant();
+        return node.clock().instant();
     }
 
     // --- commands
@@ -167,30 +168,30 @@ final class ShardActor {
     }
 
     private void limit(Object waiter, Duration wait) {
-        patience.put(waiter, later(wait, () -> handle(new ShardCommand.StopWaiting(waiter))));
+        waitTimers.put(waiter, later(wait, () -> handle(new ShardCommand.StopWaiting(waiter))));
     }
 
     /** Runs an action inside this actor after a pause. May be called from any thread. */
     private Cancellable later(Duration pause, Runnable action) {
-        return parts.system()
+        return node.system()
                 .scheduler()
                 .scheduleOnce(
-                        pause, () -> self.tell(new Task(action)), parts.system().executionContext());
+                        pause, () -> self.tell(new Task(action)), node.system().executionContext());
     }
 
     private void handle(ShardCommand command) {
         var now = now();
-        if (driver.deploy(parts.model(), now)) {
+        if (driver.deploy(node.model(), now)) {
             // Other nodes may have written waits and messages under names that this one did not know yet.
-            MessageMatcher.frontUp(parts, false);
+            MessageMatcher.shardStarted(node, false);
         }
         driver.handle(command, now);
         proceed();
         if (command instanceof ShardCommand.Nudge && !incarnation.isOver()) {
             var machine = driver.machine();
-            parts.status().stands(shard, machine.liveRuns(), machine.outgoing(), machine.backlog());
-            parts.status().queued(shard, machine.queued());
-            if (parts.settings().clustered()) {
+            node.status().setGauges(shard, machine.liveRuns(), machine.outgoing(), machine.backlog());
+            node.status().queued(shard, machine.queued());
+            if (node.settings().clustered()) {
                 checkOwner();
             }
         }
@@ -200,11 +201,11 @@ final class ShardActor {
     // state is
     // stale, so it checks periodically. The store has the result by the next nudge.
     private void checkOwner() {
-        if (!parts.store().owns(shard, epoch)) {
+        if (!node.store().owns(shard, epoch)) {
             driver.abort();
-        } else if (!driver.isWriting() && asked.isDone() && ++quiet >= QUIET) {
-            quiet = 0;
-            asked = parts.store().stillOwns(shard, epoch).toCompletableFuture();
+        } else if (!driver.isWriting() && ownerCheck.isDone() && ++idleNudges >= IDLE_NUDGES) {
+            idleNudges = 0;
+            ownerCheck = node.store().stillOwns(shard, epoch).toCompletableFuture();
         }
     }
 
@@ -225,8 +226,8 @@ final class ShardActor {
 
     private void written(ShardRecord record) {
         incarnation.written(record);
-        parts.status().record(record.events());
-        record.entities().forEach(stored -> EntityActor.announce(parts, stored));
+        node.status().record(record.events());
+        record.entities().forEach(stored -> EntityActor.announce(node, stored));
         driver.written();
     }
 
@@ -242,15 +243,15 @@ final class ShardActor {
     private final class DriverHost implements ShardDriver.Host {
         @Override
         public void write(ShardRecord record) {
-            quiet = 0;
-            lastWrite = parts.store().write(record);
+            idleNudges = 0;
+            lastWrite = node.store().write(record);
             lastWrite.whenComplete((_, failure) ->
                     self.tell(new Task(failure == null ? () -> written(record) : () -> refused(record, failure))));
         }
 
         @Override
         public void release(Out decisions) {
-            RunTraces.over(decisions.over(), parts);
+            RunTraces.over(decisions.over(), node);
             decisions.effects().forEach(ShardActor.this::carryOut);
         }
 
@@ -267,8 +268,8 @@ final class ShardActor {
         @Override
         public void stop() {
             runs.close();
-            parts.fronts().down(shard, lastWrite);
-            parts.status().down(shard);
+            node.localShards().down(shard, lastWrite);
+            node.status().down(shard);
             incarnation.end();
             // Queued behind the commands in the mailbox, so that their callers get a reply.
             var _ = runs.limitedCallsEnded().thenRun(() -> self.tell(new Ended()));
@@ -295,18 +296,18 @@ final class ShardActor {
             case Effect.Load(var run) -> load(run);
             case Effect.ReadPage page -> read(page);
             case Effect.FindTick find -> query(find, queries().tick(find));
-            case Effect.Search(var wait) -> MessageMatcher.search(parts, wait);
+            case Effect.Search(var wait) -> MessageMatcher.search(node, wait);
             case Effect.Announce(var message) -> {
-                parts.status().accepted(message.type());
-                RunTraces.accepted(message, parts);
-                parts.live().ring();
-                MessageMatcher.announce(parts, message);
+                node.status().accepted(message.type());
+                RunTraces.accepted(message, node);
+                node.feed().signal();
+                MessageMatcher.announce(node, message);
             }
         }
     }
 
     private void reply(Object waiter, Object answer) {
-        var timer = patience.remove(waiter);
+        var timer = waitTimers.remove(waiter);
         if (timer != null) {
             timer.cancel();
         }
@@ -323,11 +324,11 @@ final class ShardActor {
     }
 
     private void route(int to, ShardCommand command) {
-        parts.region().tell(new Routed.Command(to, command));
+        node.region().tell(new Routed.Command(to, command));
     }
 
     private ShardQueries queries() {
-        return new ShardQueries(parts.model(), parts.store());
+        return new ShardQueries(node.model(), node.store());
     }
 
     private void load(String run) {
@@ -343,7 +344,7 @@ final class ShardActor {
 
     private void read(Effect.ReadPage page) {
         // During a deployment a column may be half filled.
-        if (!parts.models().ready().isDone()) {
+        if (!node.models().ready().isDone()) {
             later(PAUSE, () -> carryOut(page));
             return;
         }

@@ -14,17 +14,17 @@ final class ShardClient {
     /** How long a shard may take to answer, in addition to the time that the caller waits for runs. */
     static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    private final Parts parts;
+    private final NodeContext node;
 
-    ShardClient(Parts parts) {
-        this.parts = parts;
+    ShardClient(NodeContext node) {
+        this.node = node;
     }
 
     /** The shard stopped or did not answer, so the outcome of the request is unknown. */
-    static final class Lost extends KontorException {
+    static final class OutcomeUnknown extends KontorException {
         private static final long serialVersionUID = 1L;
 
-        Lost() {
+        OutcomeUnknown() {
             super(
                     "KON-1507",
                     "the shard restarted or moved before it could answer; what was asked for may have happened. Send it again under"
@@ -33,19 +33,19 @@ final class ShardClient {
     }
 
     /** Sends one request. Fails with KON-1507 if the shard stops or does not answer in time. */
-    <T> CompletionStage<T> ask(Function<ActorRef<Object>, Routed> message, Duration limit) {
-        return ask(parts.region(), message, limit);
+    <T> CompletionStage<T> ask(Function<ActorRef<Object>, Routed> message, Duration timeout) {
+        return ask(node.region(), message, timeout);
     }
 
     /** The same, to the region or directly to a shard actor of this node. */
     @SuppressWarnings("unchecked")
-    <T> CompletionStage<T> ask(ActorRef<Routed> way, Function<ActorRef<Object>, Routed> message, Duration limit) {
+    <T> CompletionStage<T> ask(ActorRef<Routed> route, Function<ActorRef<Object>, Routed> message, Duration timeout) {
         return AskPattern.<Routed, Object>ask(
-                        way, message::apply, limit, parts.system().scheduler())
+                        route, message::apply, timeout, node.system().scheduler())
                 .exceptionallyCompose(failure -> CompletableFuture.failedStage(
-                        AsyncOps.cause(failure) instanceof TimeoutException ? new Lost() : failure))
+                        AsyncOps.cause(failure) instanceof TimeoutException ? new OutcomeUnknown() : failure))
                 .thenCompose(answer -> answer instanceof ShardActor.ShardStopped
-                        ? CompletableFuture.failedStage(new Lost())
+                        ? CompletableFuture.failedStage(new OutcomeUnknown())
                         : CompletableFuture.completedStage((T) answer));
     }
 }

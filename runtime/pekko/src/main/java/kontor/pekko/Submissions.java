@@ -29,26 +29,26 @@ import org.jspecify.annotations.Nullable;
  */
 final class Submissions {
     /** The timeout of one attempt in a cluster, where attempts are retried. */
-    private static final Duration CLUSTERED = Duration.ofSeconds(3);
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(3);
 
     /** The interval at which a moving shard is pinged until it is up. */
-    private static final Duration PROBE = Duration.ofMillis(500);
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(500);
 
     private static final int PROBES = 6;
-    private static final Duration AGAIN = Duration.ofMillis(50);
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
 
-    private final Parts parts;
+    private final NodeContext node;
     private final ShardClient shards;
     private final Duplicates duplicates;
 
     /** The submissions in flight, by message identity. */
-    private final Map<String, CompletableFuture<Void>> underWay = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<Void>> inFlight = new ConcurrentHashMap<>();
 
     /** For each unanswered attempt, the trigger that starts its retry. */
-    private final Set<CompletableFuture<Void>> doubts = ConcurrentHashMap.newKeySet();
+    private final Set<CompletableFuture<Void>> retryTriggers = ConcurrentHashMap.newKeySet();
 
     /** The shards that are being pinged until they are up. All retries for a shard share one probe. */
-    private final Map<Integer, CompletableFuture<Void>> arrivals = new ConcurrentHashMap<>();
+    private final Map<Integer, CompletableFuture<Void>> probes = new ConcurrentHashMap<>();
 
     /** Messages for one shard. Their sender waits for the runs until {@code until}, a value of {@link System#nanoTime}. */
     private record Submission(
@@ -62,25 +62,25 @@ final class Submissions {
         }
     }
 
-    Submissions(Parts parts, Membership membership, ShardClient shards) {
-        this.parts = parts;
+    Submissions(NodeContext node, Membership membership, ShardClient shards) {
+        this.node = node;
         this.shards = shards;
-        this.duplicates = new Duplicates(parts);
-        if (parts.settings().clustered()) {
+        this.duplicates = new Duplicates(node);
+        if (node.settings().clustered()) {
             // We do not know which node each attempt went to, so all are retried. That is safe: the ids are the same.
-            membership.onRemoved(() -> List.copyOf(doubts).forEach(doubt -> doubt.complete(null)));
+            membership.onRemoved(() -> List.copyOf(retryTriggers).forEach(trigger -> trigger.complete(null)));
         }
     }
 
     /** See {@link kontor.kernel.port.Gateway#submit}. */
     CompletionStage<List<Admitted>> submit(List<Message> messages, Duration wait, boolean fresh) {
-        var full = parts.store().diskFull();
+        var full = node.store().diskFull();
         if (full != null) {
             return CompletableFuture.failedStage(full);
         }
         if (fresh && messages.size() == 1) {
             var message = messages.getFirst();
-            return submitFresh(parts.shardOf(message.subject()), message, wait)
+            return submitFresh(node.shardOf(message.subject()), message, wait)
                     .thenCompose(results -> admitted(results.getFirst(), wait).thenApply(List::of));
         }
         return oneAtATime(messages, () -> submitUnlessStored(messages, wait));
@@ -92,16 +92,16 @@ final class Submissions {
         var mine = new ArrayList<String>();
         for (var message : messages) {
             var key = message.identity();
-            var before = underWay.putIfAbsent(key, done);
+            var before = inFlight.putIfAbsent(key, done);
             if (before != null && before != done) {
-                mine.forEach(one -> underWay.remove(one, done));
+                mine.forEach(one -> inFlight.remove(one, done));
                 done.complete(null);
                 return before.thenCompose(_ -> oneAtATime(messages, submit));
             }
             mine.add(key);
         }
         return submit.get().whenComplete((_, _) -> {
-            mine.forEach(one -> underWay.remove(one, done));
+            mine.forEach(one -> inFlight.remove(one, done));
             done.complete(null);
         });
     }
@@ -124,39 +124,39 @@ final class Submissions {
         Map<Integer, List<Message>> byShard = new TreeMap<>();
         for (int i = 0; i < messages.size(); i++) {
             if (found.get(i).isEmpty()) {
-                byShard.computeIfAbsent(parts.shardOf(messages.get(i).subject()), _ -> new ArrayList<>())
+                byShard.computeIfAbsent(node.shardOf(messages.get(i).subject()), _ -> new ArrayList<>())
                         .add(messages.get(i));
             }
         }
-        var portions = new ArrayList<Portion>();
-        byShard.forEach((shard, some) ->
-                FrameBatches.ofMessages(some).forEach(portion -> portions.add(new Portion(shard, portion))));
+        var batches = new ArrayList<Batch>();
+        byShard.forEach(
+                (shard, some) -> FrameBatches.ofMessages(some).forEach(batch -> batches.add(new Batch(shard, batch))));
         // A whole batch gets one timestamp, whichever shard takes its part first.
-        var stamp = messages.size() > 1 ? parts.stamps().stamp(parts.clock().instant()) : null;
-        var asked = AsyncOps.each(portions, portion -> submitToShard(portion.shard(), portion.messages(), stamp, wait));
+        var stamp = messages.size() > 1 ? node.stamps().stamp(node.clock().instant()) : null;
+        var asked = AsyncOps.each(batches, batch -> submitToShard(batch.shard(), batch.messages(), stamp, wait));
         return asked.thenCompose(answers -> {
             var results = new HashMap<String, Result>();
             answers.forEach(
                     list -> list.forEach(result -> results.put(result.message().identity(), result)));
             return AsyncOps.each(messages, message -> {
                 var result = results.get(message.identity());
-                return result == null ? duplicates.again(message, wait) : admitted(result, wait);
+                return result == null ? duplicates.originalReply(message, wait) : admitted(result, wait);
             });
         });
     }
 
     /** Messages that go to a shard in one request. */
-    private record Portion(int shard, List<Message> messages) {}
+    private record Batch(int shard, List<Message> messages) {}
 
     /** Converts a shard's result into the reply to the sender. */
     CompletionStage<Admitted> admitted(Result result, Duration wait) {
         return switch (result) {
             case Result.Taken(var message, var done, var runs, var answer) ->
                 CompletableFuture.completedStage(new Admitted(
-                        message.id(), message.type(), false, done, runs, answer, RunTraces.placeOf(message, parts)));
-            case Result.Duplicate(var message) -> duplicates.again(message, wait);
+                        message.id(), message.type(), false, done, runs, answer, RunTraces.placeOf(message, node)));
+            case Result.Duplicate(var message) -> duplicates.originalReply(message, wait);
             // The hashes differ. Only a comparison with the original shows whether the contents do.
-            case Result.Conflict(var message) -> duplicates.again(message, wait);
+            case Result.Conflict(var message) -> duplicates.originalReply(message, wait);
             case Result.Full(var message) ->
                 CompletableFuture.failedStage(new KontorException(
                         "KON-1503",
@@ -170,9 +170,9 @@ final class Submissions {
     private CompletionStage<List<Result>> submitToShard(
             int shard, List<Message> messages, @Nullable Instant stamp, Duration wait) {
         var submission = new Submission(shard, messages, stamp, System.nanoTime() + wait.toNanos());
-        return (parts.settings().clustered() ? insist(submission) : tryOnce(submission, ShardClient.TIMEOUT))
-                .exceptionallyCompose(failure -> AsyncOps.cause(failure) instanceof ShardClient.Lost lost
-                        ? duplicates.accepted(messages, lost)
+        return (node.settings().clustered() ? submitWithRetry(submission) : attempt(submission, ShardClient.TIMEOUT))
+                .exceptionallyCompose(failure -> AsyncOps.cause(failure) instanceof ShardClient.OutcomeUnknown lost
+                        ? duplicates.confirmFromStore(messages, lost)
                         : CompletableFuture.failedStage(failure));
     }
 
@@ -181,44 +181,44 @@ final class Submissions {
      * reply nor a record of the id.
      */
     private CompletionStage<List<Result>> submitFresh(int shard, Message message, Duration wait) {
-        var local = parts.fronts().of(shard);
-        if (parts.settings().clustered() || !local.isDone()) {
+        var local = node.localShards().of(shard);
+        if (node.settings().clustered() || !local.isDone()) {
             return submitToShard(shard, List.of(message), null, wait);
         }
         var answer = new CompletableFuture<Object>();
-        var timer = parts.system()
+        var timer = node.system()
                 .scheduler()
                 .scheduleOnce(
                         wait.plus(ShardClient.TIMEOUT),
                         () -> answer.complete(new ShardActor.ShardStopped()),
-                        parts.system().executionContext());
+                        node.system().executionContext());
         local.resultNow().actor().tell(new Routed.SubmitFresh(message, wait, answer));
         return answer.thenCompose(given -> {
             timer.cancel();
             return given instanceof Effect effect
                     ? results(effect, List.of(message))
-                    : duplicates.accepted(List.of(message), new ShardClient.Lost());
+                    : duplicates.confirmFromStore(List.of(message), new ShardClient.OutcomeUnknown());
         });
     }
 
-    private CompletionStage<List<Result>> tryOnce(Submission submission, Duration patience) {
+    private CompletionStage<List<Result>> attempt(Submission submission, Duration timeout) {
         var wait = submission.waitLeft();
         // All parts of a batch take the same route, so that they stay in order.
-        var local = parts.fronts().of(submission.shard());
-        var way =
-                submission.stamp() == null && local.isDone() ? local.resultNow().actor() : parts.region();
+        var local = node.localShards().of(submission.shard());
+        var route =
+                submission.stamp() == null && local.isDone() ? local.resultNow().actor() : node.region();
         return shards.<Effect>ask(
-                        way,
+                        route,
                         replyTo -> new Routed.Submit(
                                 submission.shard(), submission.messages(), wait, submission.stamp(), replyTo),
-                        wait.plus(patience))
+                        wait.plus(timeout))
                 .thenCompose(effect -> results(effect, submission.messages()));
     }
 
     // A full disk also ends the wait for runs whose messages are stored.
     private CompletionStage<List<Result>> results(Effect answer, List<Message> messages) {
         return answer instanceof Effect.Operated refusal && refusal.refused() != null
-                ? duplicates.accepted(messages, refusal.refused())
+                ? duplicates.confirmFromStore(messages, refusal.refused())
                 : CompletableFuture.completedStage(((Effect.Submitted) answer).results());
     }
 
@@ -226,54 +226,54 @@ final class Submissions {
 
     // An attempt stays open while it is retried: its shard may be healthy, and only that shard knows the secrets in an
     // answer.
-    private CompletionStage<List<Result>> insist(Submission submission) {
-        var doubt = new CompletableFuture<Void>();
-        doubts.add(doubt);
-        var next = doubt.thenCompose(_ -> whenUp(submission));
-        return tryOnce(submission, CLUSTERED)
+    private CompletionStage<List<Result>> submitWithRetry(Submission submission) {
+        var trigger = new CompletableFuture<Void>();
+        retryTriggers.add(trigger);
+        var next = trigger.thenCompose(_ -> retryWhenUp(submission));
+        return attempt(submission, ATTEMPT_TIMEOUT)
                 .exceptionallyCompose(failure -> {
-                    if (!(AsyncOps.cause(failure) instanceof ShardClient.Lost)) {
+                    if (!(AsyncOps.cause(failure) instanceof ShardClient.OutcomeUnknown)) {
                         return CompletableFuture.failedStage(failure);
                     }
-                    doubt.complete(null);
+                    trigger.complete(null);
                     return next;
                 })
                 .applyToEither(next, results -> results)
-                .whenComplete((_, _) -> doubts.remove(doubt));
+                .whenComplete((_, _) -> retryTriggers.remove(trigger));
     }
 
     // The tables are guaranteed to show everything that the previous owner accepted only when the next owner is up.
-    private CompletionStage<List<Result>> whenUp(Submission submission) {
+    private CompletionStage<List<Result>> retryWhenUp(Submission submission) {
         if (submission.isOverdue()) {
-            return CompletableFuture.failedStage(new ShardClient.Lost());
+            return CompletableFuture.failedStage(new ShardClient.OutcomeUnknown());
         }
         var up = new CompletableFuture<Void>();
-        var shared = arrivals.putIfAbsent(submission.shard(), up);
+        var shared = probes.putIfAbsent(submission.shard(), up);
         if (shared == null) {
             probe(submission.shard(), up, PROBES);
         }
         return (shared == null ? up : shared)
-                .handle((_, silent) -> silent == null ? again(submission) : whenUp(submission))
+                .handle((_, silent) -> silent == null ? resubmitMissing(submission) : retryWhenUp(submission))
                 .thenCompose(results -> results);
     }
 
     // Pings overlap: one that went to a dead node is never answered, and a slow answer counts too.
     private void probe(int shard, CompletableFuture<Void> up, int left) {
         if (left == 0) {
-            arrivals.remove(shard, up);
-            up.completeExceptionally(new ShardClient.Lost());
+            probes.remove(shard, up);
+            up.completeExceptionally(new ShardClient.OutcomeUnknown());
         } else if (!up.isDone()) {
-            shards.ask(replyTo -> new Routed.Ping(shard, replyTo.narrow()), CLUSTERED)
+            shards.ask(replyTo -> new Routed.Ping(shard, replyTo.narrow()), ATTEMPT_TIMEOUT)
                     .thenRun(() -> {
-                        arrivals.remove(shard, up);
+                        probes.remove(shard, up);
                         up.complete(null);
                     });
-            CompletableFuture.delayedExecutor(PROBE.toMillis(), TimeUnit.MILLISECONDS)
+            CompletableFuture.delayedExecutor(PROBE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)
                     .execute(() -> probe(shard, up, left - 1));
         }
     }
 
-    private CompletionStage<List<Result>> again(Submission submission) {
+    private CompletionStage<List<Result>> resubmitMissing(Submission submission) {
         return duplicates.lookUp(submission.messages()).thenCompose(found -> {
             var missing = new ArrayList<Message>();
             var stored = new ArrayList<Result>();
@@ -288,12 +288,12 @@ final class Submissions {
             CompletionStage<List<Result>> rest = missing.isEmpty()
                     ? CompletableFuture.completedStage(List.of())
                     : AsyncOps.later(
-                            AGAIN,
-                            () -> insist(new Submission(
+                            RETRY_PAUSE,
+                            () -> submitWithRetry(new Submission(
                                     submission.shard(), missing, submission.stamp(), submission.until())));
             return rest.thenCompose(results -> AsyncOps.each(
                     Stream.concat(stored.stream(), results.stream()).toList(),
-                    result -> duplicates.ownTry(result, submission.waitLeft())));
+                    result -> duplicates.afterResubmission(result, submission.waitLeft())));
         });
     }
 }

@@ -22,13 +22,13 @@ import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class ClusterTest {
-    private static final List<String> CUPS = Range.cups(20);
+    private static final List<String> CUPS = FaultyNode.cups(20);
 
     private static void fill(PekkoNode node, String run, int count) {
         IntStream.range(0, count)
-                .forEach(i -> Town.insist(
+                .forEach(i -> LocalCluster.submitUntilAccepted(
                         node.gateway(),
-                        Range.message(
+                        FaultyNode.message(
                                 "filled",
                                 run + "-" + i,
                                 CUPS.get(i % CUPS.size()),
@@ -38,29 +38,29 @@ class ClusterTest {
 
     @Test
     void nodesShareTheShardsAndHandThemOver() {
-        try (var town = new Town()) {
+        try (var cluster = new LocalCluster()) {
             int port = FreePorts.one();
-            var first = town.start(port, port);
-            Town.awaitReady(first);
-            assertThat(first.gateway().members()).extracting(Member::shards).containsExactly(Town.SHARDS);
-            var second = town.start(FreePorts.one(), port);
-            Town.awaitReady(second);
-            Range.await("both have shards", () -> shards(first) < Town.SHARDS && shards(second) > 0);
+            var first = cluster.start(port, port);
+            LocalCluster.awaitReady(first);
+            assertThat(first.gateway().members()).extracting(Member::shards).containsExactly(LocalCluster.SHARDS);
+            var second = cluster.start(FreePorts.one(), port);
+            LocalCluster.awaitReady(second);
+            FaultyNode.await("both have shards", () -> shards(first) < LocalCluster.SHARDS && shards(second) > 0);
             fill(first, "first", 40);
             fill(second, "second", 40);
-            Range.await("each knows how many the other has", () -> knownShards(first) == Town.SHARDS);
+            FaultyNode.await("each knows how many the other has", () -> knownShards(first) == LocalCluster.SHARDS);
             assertThat(first.isLeader()).isNotEqualTo(second.isLeader());
 
             // The second leaves in the middle of it.
             var late = Thread.ofVirtual().start(() -> fill(first, "third", 80));
             second.close();
             join(late);
-            Range.await("the first has all again", () -> shards(first) == Town.SHARDS);
-            Range.await("every run ended", () -> town.openRuns() == 0 && town.sum(CUPS, Cup::echoes) >= 160);
-            assertThat(town.sum(CUPS, Cup::fills)).isEqualTo(160);
-            assertThat(town.sum(CUPS, Cup::echoes)).isEqualTo(160);
+            FaultyNode.await("the first has all again", () -> shards(first) == LocalCluster.SHARDS);
+            FaultyNode.await("every run ended", () -> cluster.openRuns() == 0 && cluster.sum(CUPS, Cup::echoes) >= 160);
+            assertThat(cluster.sum(CUPS, Cup::fills)).isEqualTo(160);
+            assertThat(cluster.sum(CUPS, Cup::echoes)).isEqualTo(160);
             assertThat(second.lost()).isNotDone();
-            assertThat(town.store().fenced())
+            assertThat(cluster.store().fenced())
                     .as("writes of who has a shard for the second time, and has not claimed it anew")
                     .isZero();
         }
@@ -86,13 +86,13 @@ class ClusterTest {
 
     @Test
     void whatRunsAskOfOneAnotherCrossesTheNetwork() {
-        try (var town = new Town()) {
+        try (var cluster = new LocalCluster()) {
             int port = FreePorts.one();
-            var first = town.start(port, port);
-            var second = town.start(FreePorts.one(), port);
-            Town.awaitReady(first);
-            Town.awaitReady(second);
-            Range.await("both have shards", () -> shards(first) < Town.SHARDS && shards(second) > 0);
+            var first = cluster.start(port, port);
+            var second = cluster.start(FreePorts.one(), port);
+            LocalCluster.awaitReady(first);
+            LocalCluster.awaitReady(second);
+            FaultyNode.await("both have shards", () -> shards(first) < LocalCluster.SHARDS && shards(second) > 0);
             largeAnswersArriveOrAreRefused(first);
             var heard = new CopyOnWriteArraySet<String>();
             var twice = new CopyOnWriteArrayList<String>();
@@ -105,46 +105,52 @@ class ClusterTest {
             for (int i = 0; i < CUPS.size(); i++) {
                 var cup = CUPS.get(i);
                 var near = CUPS.get((i + 3) % CUPS.size());
-                Town.insist(second.gateway(), Range.message("listened", "l" + i, "bell-" + i, cup, 0));
-                Town.insist(first.gateway(), Range.message("wondered", "w" + i, cup, near, 0));
-                Town.insist(second.gateway(), Range.message("posted", "p" + i, cup, near, 10));
-                Town.insist(second.gateway(), Range.message("metered", "m" + i, cup, near, 100));
+                LocalCluster.submitUntilAccepted(
+                        second.gateway(), FaultyNode.message("listened", "l" + i, "bell-" + i, cup, 0));
+                LocalCluster.submitUntilAccepted(
+                        first.gateway(), FaultyNode.message("wondered", "w" + i, cup, near, 0));
+                LocalCluster.submitUntilAccepted(
+                        second.gateway(), FaultyNode.message("posted", "p" + i, cup, near, 10));
+                LocalCluster.submitUntilAccepted(
+                        second.gateway(), FaultyNode.message("metered", "m" + i, cup, near, 100));
             }
-            Range.await(
+            FaultyNode.await(
                     "only those that listen are open",
-                    () -> town.openRuns() == CUPS.size() && town.sum(CUPS, Cup::letters) == CUPS.size());
+                    () -> cluster.openRuns() == CUPS.size() && cluster.sum(CUPS, Cup::letters) == CUPS.size());
             for (int i = 0; i < CUPS.size(); i++) {
-                Town.insist(first.gateway(), Range.message("rung", "r" + i, "bell-" + i, CUPS.get(i), 0));
+                LocalCluster.submitUntilAccepted(
+                        first.gateway(), FaultyNode.message("rung", "r" + i, "bell-" + i, CUPS.get(i), 0));
             }
-            Range.await("every run ended", () -> town.openRuns() == 0);
-            assertThat(town.sum(CUPS, Cup::bells)).isEqualTo(CUPS.size());
-            assertThat(town.sum(CUPS, Cup::answers)).isEqualTo(CUPS.size());
-            assertThat(town.sum(CUPS, Cup::asked)).isEqualTo(2L * CUPS.size());
+            FaultyNode.await("every run ended", () -> cluster.openRuns() == 0);
+            assertThat(cluster.sum(CUPS, Cup::bells)).isEqualTo(CUPS.size());
+            assertThat(cluster.sum(CUPS, Cup::answers)).isEqualTo(CUPS.size());
+            assertThat(cluster.sum(CUPS, Cup::asked)).isEqualTo(2L * CUPS.size());
             var wanted = IntStream.range(0, CUPS.size()).mapToObj(i -> "w" + i).toList();
-            Range.await("a listener hears of all", () -> heard.containsAll(wanted));
+            FaultyNode.await("a listener hears of all", () -> heard.containsAll(wanted));
             assertThat(twice).isEmpty();
         }
     }
 
     @Test
     void runsAndEntitiesAreReachedFromAnyNode() {
-        try (var town = new Town()) {
+        try (var cluster = new LocalCluster()) {
             int port = FreePorts.one();
-            var first = town.start(port, port);
-            var second = town.start(FreePorts.one(), port);
-            Town.awaitReady(second);
-            Range.await("both have shards", () -> shards(first) < Town.SHARDS && shards(second) > 0);
+            var first = cluster.start(port, port);
+            var second = cluster.start(FreePorts.one(), port);
+            LocalCluster.awaitReady(second);
+            FaultyNode.await("both have shards", () -> shards(first) < LocalCluster.SHARDS && shards(second) > 0);
             for (var cup : CUPS) {
-                Town.insist(first.gateway(), Range.message("napped", "nap-" + cup, cup, cup, 3_600_000));
+                LocalCluster.submitUntilAccepted(
+                        first.gateway(), FaultyNode.message("napped", "nap-" + cup, cup, cup, 3_600_000));
             }
-            var sleeping = town.store()
+            var sleeping = cluster.store()
                     .memory()
                     .runs(RunState.SLEEPING, null, 100, null)
                     .toCompletableFuture()
                     .join();
-            Range.await(
+            FaultyNode.await(
                     "all sleep",
-                    () -> town.store()
+                    () -> cluster.store()
                                     .memory()
                                     .runs(RunState.SLEEPING, null, 100, null)
                                     .toCompletableFuture()
@@ -152,7 +158,7 @@ class ClusterTest {
                                     .items()
                                     .size()
                             == CUPS.size());
-            town.store()
+            cluster.store()
                     .memory()
                     .runs(RunState.SLEEPING, null, 100, null)
                     .toCompletableFuture()
@@ -169,7 +175,7 @@ class ClusterTest {
                                 .join();
                     });
             assertThat(sleeping.items()).hasSizeLessThanOrEqualTo(CUPS.size());
-            Range.await("all are up", () -> town.sum(CUPS, Cup::naps) == CUPS.size());
+            FaultyNode.await("all are up", () -> cluster.sum(CUPS, Cup::naps) == CUPS.size());
             assertThat(code(() -> first.gateway().operate("no-such-run", Operation.CANCEL)))
                     .isEqualTo("KON-1404");
             for (var node : List.of(first, second)) {
@@ -186,26 +192,27 @@ class ClusterTest {
 
     private static String code(java.util.function.Supplier<java.util.concurrent.CompletionStage<?>> asked) {
         return asked.get()
-                .handle((_, failure) -> String.valueOf(Range.code(failure)))
+                .handle((_, failure) -> String.valueOf(FaultyNode.code(failure)))
                 .toCompletableFuture()
                 .join();
     }
 
     @Test
     void aNodeThatCannotJoinSaysWhy() {
-        try (var town = new Town()) {
+        try (var cluster = new LocalCluster()) {
             int port = FreePorts.one();
             int nobody = FreePorts.one();
-            assertThatThrownBy(() -> town.start(port, nobody, Town.SHARDS, Duration.ofSeconds(1), null))
+            assertThatThrownBy(() -> cluster.start(port, nobody, LocalCluster.SHARDS, Duration.ofSeconds(1), null))
                     .isInstanceOf(KontorException.class)
                     .hasMessageContaining("127.0.0.1:" + nobody + " cannot be connected to")
                     .extracting(e -> ((KontorException) e).code())
                     .isEqualTo("KON-1205");
-            town.start(port, port);
-            assertThatThrownBy(() -> town.start(port, port))
+            cluster.start(port, port);
+            assertThatThrownBy(() -> cluster.start(port, port))
                     .extracting(e -> ((KontorException) e).code())
                     .isEqualTo("KON-1207");
-            assertThatThrownBy(() -> town.start(FreePorts.one(), port, Town.SHARDS * 2, Duration.ofSeconds(20), null))
+            assertThatThrownBy(() ->
+                            cluster.start(FreePorts.one(), port, LocalCluster.SHARDS * 2, Duration.ofSeconds(20), null))
                     .extracting(e -> ((KontorException) e).code())
                     .isEqualTo("KON-1206");
         }
@@ -217,7 +224,7 @@ class ClusterTest {
                         Stream.of(Pantry.message("weighed", cup, 3_000_000), Pantry.message("weighed", cup, 1_500_000)))
                 .limit(16)
                 .toList();
-        messages.forEach(message -> Town.insist(node.gateway(), message));
+        messages.forEach(message -> LocalCluster.submitUntilAccepted(node.gateway(), message));
         assertThat(node.gateway().submit(messages, Duration.ofSeconds(60)).toCompletableFuture().join().stream()
                         .collect(Collectors.groupingBy(
                                 answer -> answer.runs().getFirst().state(), Collectors.counting())))

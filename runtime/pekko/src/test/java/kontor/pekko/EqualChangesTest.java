@@ -19,31 +19,31 @@ class EqualChangesTest {
 
     @Test
     void anEqualStateIsNoEventAlsoAfterARestart() {
-        try (var range = Range.open(folder)) {
-            range.ran(Pantry.message("labelled", "jar", 25));
-            range.restart();
-            range.ran(Pantry.message("labelled", "jar", 0));
-            assertThat(range.jar("jar").version()).isOne();
+        try (var node = FaultyNode.open(folder)) {
+            node.ran(Pantry.message("labelled", "jar", 25));
+            node.restart();
+            node.ran(Pantry.message("labelled", "jar", 0));
+            assertThat(node.jar("jar").version()).isOne();
         }
     }
 
     @Test
     void aRetriedStepThatIsWrittenOtherwiseFindsItsEarlierEffect() {
-        try (var range = Range.open(folder)) {
+        try (var node = FaultyNode.open(folder)) {
             // The record that would end the run is lost, after the entity was written.
             var records = new AtomicInteger();
-            range.store().refuse(write -> write instanceof ShardRecord && records.incrementAndGet() == 2);
-            range.insist(List.of(Pantry.message("labelled", "jar", 1)));
-            range.awaitRunsEnded();
-            assertThat(range.runs(RunState.COMPLETED)).isOne();
-            assertThat(range.jar("jar").version()).isOne();
+            node.store().refuse(write -> write instanceof ShardRecord && records.incrementAndGet() == 2);
+            node.submitUntilAccepted(List.of(Pantry.message("labelled", "jar", 1)));
+            node.awaitRunsEnded();
+            assertThat(node.runs(RunState.COMPLETED)).isOne();
+            assertThat(node.jar("jar").version()).isOne();
         }
     }
 
     @Test
     void anEntityCanBeCreatedAgainUnderAnIdThatItsRunHasMade() {
-        try (var range = Range.open(folder)) {
-            assertThat(range.ran(Pantry.message("renewed", "any", 0)).state()).isEqualTo(RunState.COMPLETED);
+        try (var node = FaultyNode.open(folder)) {
+            assertThat(node.ran(Pantry.message("renewed", "any", 0)).state()).isEqualTo(RunState.COMPLETED);
         }
     }
 }

@@ -57,7 +57,7 @@ final class FaultyStore {
     }
 
     /** Executes these methods at once, and delays their results. */
-    void dawdle(Duration time, String... methods) {
+    void delay(Duration time, String... methods) {
         dawdling = time;
         slow = Set.of(methods);
     }

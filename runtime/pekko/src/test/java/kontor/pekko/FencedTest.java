@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class FencedTest {
     private static final int MESSAGES = 60;
-    private static final List<String> CUPS = Range.cups(20);
+    private static final List<String> CUPS = FaultyNode.cups(20);
 
     /** Two clusters of one node each, over one store: each considers the other dead, and claims every shard. */
     @Test
     void twoThatTakeEachOtherForGoneLoseNothingAndDoNothingTwice() throws InterruptedException {
-        try (var town = new Town()) {
-            var one = alone(town);
-            var other = alone(town);
+        try (var cluster = new LocalCluster()) {
+            var one = alone(cluster);
+            var other = alone(cluster);
             var clients = new ArrayList<Thread>();
             for (int i = 0; i < MESSAGES; i++) {
                 clients.add(client(one, "one-" + i, i));
@@ -30,12 +30,13 @@ class FencedTest {
                 client.join();
             }
             one.close();
-            Range.await("every run ended", () -> town.openRuns() == 0 && town.sum(CUPS, Cup::echoes) >= 2 * MESSAGES);
-            assertThat(town.store().fenced()).isPositive();
-            assertThat(town.sum(CUPS, Cup::fills)).isEqualTo(2 * MESSAGES);
-            assertThat(town.sum(CUPS, Cup::echoes)).isEqualTo(2 * MESSAGES);
+            FaultyNode.await(
+                    "every run ended", () -> cluster.openRuns() == 0 && cluster.sum(CUPS, Cup::echoes) >= 2 * MESSAGES);
+            assertThat(cluster.store().fenced()).isPositive();
+            assertThat(cluster.sum(CUPS, Cup::fills)).isEqualTo(2 * MESSAGES);
+            assertThat(cluster.sum(CUPS, Cup::echoes)).isEqualTo(2 * MESSAGES);
             for (var cup : CUPS) {
-                var history = town.store()
+                var history = cluster.store()
                         .memory()
                         .history("Cup", cup, 0, 1_000)
                         .toCompletableFuture()
@@ -50,13 +51,13 @@ class FencedTest {
         }
     }
 
-    private static PekkoNode alone(Town town) {
+    private static PekkoNode alone(LocalCluster cluster) {
         int port = FreePorts.one();
-        return town.start(port, port);
+        return cluster.start(port, port);
     }
 
     private static Thread client(PekkoNode node, String id, int i) {
-        var message = Range.message("filled", id, CUPS.get(i % CUPS.size()), CUPS.get((i + 7) % CUPS.size()), 0);
-        return Thread.ofVirtual().start(() -> Town.insist(node.gateway(), message));
+        var message = FaultyNode.message("filled", id, CUPS.get(i % CUPS.size()), CUPS.get((i + 7) % CUPS.size()), 0);
+        return Thread.ofVirtual().start(() -> LocalCluster.submitUntilAccepted(node.gateway(), message));
     }
 }

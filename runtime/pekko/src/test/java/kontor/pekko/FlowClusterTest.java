@@ -26,22 +26,23 @@ class FlowClusterTest {
 
     @Test
     void thePartnerNeverSeesMoreCallsAtOnceThanAllowedWhileNodesComeAndGo() {
-        try (var town = new Town()) {
+        try (var cluster = new LocalCluster()) {
             int port = FreePorts.one();
-            var first = town.start(port, port);
-            Town.awaitReady(first);
+            var first = cluster.start(port, port);
+            LocalCluster.awaitReady(first);
             IntStream.range(0, RUNS)
-                    .forEach(i -> Town.insist(first.gateway(), Pantry.message("rationed", "jar-" + i, 2_000)));
+                    .forEach(i -> LocalCluster.submitUntilAccepted(
+                            first.gateway(), Pantry.message("rationed", "jar-" + i, 2_000)));
 
-            var second = town.start(FreePorts.one(), port);
-            Range.await("both have shards", () -> shards(first) < Town.SHARDS && shards(second) > 0);
+            var second = cluster.start(FreePorts.one(), port);
+            FaultyNode.await("both have shards", () -> shards(first) < LocalCluster.SHARDS && shards(second) > 0);
             for (var node : List.of(first, second)) {
-                Range.await("each node sees the one queue", () -> {
+                FaultyNode.await("each node sees the one queue", () -> {
                     var queue = figures(node).queue("Pantry.rationed", "concurrency");
                     return queue.permitsInUse() == 3 && queue.queued() > 0;
                 });
             }
-            var waiting = town.store()
+            var waiting = cluster.store()
                     .memory()
                     .runs(RunState.WAITING, null, 8, null)
                     .toCompletableFuture()
@@ -55,21 +56,23 @@ class FlowClusterTest {
                         .isEqualTo(new GateId("Pantry.rationed", "concurrency", ""));
             }
             // The shards are handed over just when calls have begun.
-            int calls = town.slow.together.size();
-            Range.await("a new call", () -> town.slow.together.size() > calls);
+            int calls = cluster.slow.together.size();
+            FaultyNode.await("a new call", () -> cluster.slow.together.size() > calls);
             second.close();
-            town.slow.hurry();
-            Range.await("every run ended", () -> town.openRuns() == 0);
-            assertThat(town.slow.together)
+            cluster.slow.hurry();
+            FaultyNode.await("every run ended", () -> cluster.openRuns() == 0);
+            assertThat(cluster.slow.together)
                     .hasSizeGreaterThanOrEqualTo(RUNS)
                     .contains(3)
                     .allMatch(together -> together <= 3);
             assertThat(figures(first).queues()).isEmpty();
 
-            town.slow.startAgain();
-            IntStream.range(0, 3).forEach(i -> Town.insist(first.gateway(), Pantry.message("rushed", "jar-" + i, 400)));
-            Range.await("every run timed out", () -> town.openRuns() == 0);
-            assertThat(town.slow.together).allMatch(together -> together == 1);
+            cluster.slow.startAgain();
+            IntStream.range(0, 3)
+                    .forEach(i -> LocalCluster.submitUntilAccepted(
+                            first.gateway(), Pantry.message("rushed", "jar-" + i, 400)));
+            FaultyNode.await("every run timed out", () -> cluster.openRuns() == 0);
+            assertThat(cluster.slow.together).allMatch(together -> together == 1);
         }
     }
 }

@@ -21,84 +21,85 @@ import org.junit.jupiter.api.io.TempDir;
 /** An overloaded store slows a node down, and a shard that dies leaves no caller waiting. */
 @Tag("slow")
 class FullStoreTest {
-    private static final List<String> CUPS = Range.cups(8);
+    private static final List<String> CUPS = FaultyNode.cups(8);
 
     @TempDir
     Path folder;
 
     private static Message touch(String verb, String id, String cup) {
-        return Range.message(verb, id, cup, CUPS.getFirst(), 50);
+        return FaultyNode.message(verb, id, cup, CUPS.getFirst(), 50);
     }
 
     @Test
     void whileTheStoreIsFullNothingIsLetInAndThenEverythingGoesOn() {
-        try (var range = Range.open(folder)) {
-            range.insist(IntStream.range(0, 40)
+        try (var node = FaultyNode.open(folder)) {
+            node.submitUntilAccepted(IntStream.range(0, 40)
                     .mapToObj(i -> touch("filled", "before-" + i, CUPS.get(i % CUPS.size())))
                     .toList());
-            range.awaitRunsEnded();
-            var recovered = range.store().calls("shard");
-            range.store().fill(_ -> true);
-            var first = range.answer(touch("filled", "first", "cup-1"), Duration.ZERO);
+            node.awaitRunsEnded();
+            var recovered = node.store().calls("shard");
+            node.store().fill(_ -> true);
+            var first = node.answer(touch("filled", "first", "cup-1"), Duration.ZERO);
             var codes = new ArrayList<CompletableFuture<String>>();
             // The shard learns of it with its first write; from then on it says so at once.
-            Range.await("a refusal", () -> {
-                codes.add(range.answer(touch("filled", "more-" + codes.size(), "cup-1"), Duration.ZERO)
-                        .handle((_, failure) -> String.valueOf(Range.code(failure))));
+            FaultyNode.await("a refusal", () -> {
+                codes.add(node.answer(touch("filled", "more-" + codes.size(), "cup-1"), Duration.ZERO)
+                        .handle((_, failure) -> String.valueOf(FaultyNode.code(failure))));
                 return codes.stream().anyMatch(code -> code.getNow("").equals("KON-1503"));
             });
-            range.store().heal();
+            node.store().heal();
             assertThat(first.join().duplicate()).isFalse();
-            range.awaitRunsEnded();
-            assertThat(range.store().calls("shard")).isEqualTo(recovered);
-            assertThat(range.runs(RunState.FAILED)).isZero();
-            assertThat(range.sum(CUPS, Cup::fills)).isGreaterThanOrEqualTo(41);
-            Range.await("every echo", () -> range.sum(CUPS, Cup::echoes) == range.sum(CUPS, Cup::fills));
+            node.awaitRunsEnded();
+            assertThat(node.store().calls("shard")).isEqualTo(recovered);
+            assertThat(node.runs(RunState.FAILED)).isZero();
+            assertThat(node.sum(CUPS, Cup::fills)).isGreaterThanOrEqualTo(41);
+            FaultyNode.await("every echo", () -> node.sum(CUPS, Cup::echoes) == node.sum(CUPS, Cup::fills));
         }
     }
 
     @Test
     void anEntityWhoseStoreIsFullForAWhileIsWritten() {
-        try (var range = Range.open(folder)) {
+        try (var node = FaultyNode.open(folder)) {
             var refused = new AtomicInteger();
-            range.store().fill(write -> !Write.entitiesOf(write).isEmpty() && refused.incrementAndGet() % 3 == 0);
-            range.insist(IntStream.range(0, 30)
+            node.store().fill(write -> !Write.entitiesOf(write).isEmpty() && refused.incrementAndGet() % 3 == 0);
+            node.submitUntilAccepted(IntStream.range(0, 30)
                     .mapToObj(i -> touch("filled", "f-" + i, CUPS.get(i % CUPS.size())))
                     .toList());
-            range.awaitRunsEnded();
-            Range.await("every echo", () -> range.sum(CUPS, Cup::echoes) == 30);
-            assertThat(range.sum(CUPS, Cup::fills)).isEqualTo(30);
-            assertThat(range.mostAttempts()).isEqualTo(1);
+            node.awaitRunsEnded();
+            FaultyNode.await("every echo", () -> node.sum(CUPS, Cup::echoes) == 30);
+            assertThat(node.sum(CUPS, Cup::fills)).isEqualTo(30);
+            assertThat(node.mostAttempts()).isEqualTo(1);
         }
     }
 
     @Test
     void whoWaitsForAFrontThatDiesIsToldAtOnce() {
-        try (var range = Range.open(folder)) {
-            range.store().refuse(write -> write instanceof ShardRecord);
-            var lost = range.answer(touch("filled", "lost", "cup-1"), Duration.ZERO);
-            assertThat(lost.handle((_, failure) -> Range.code(failure)).join()).isEqualTo("KON-1507");
-            range.store().heal();
-            range.insist(List.of(touch("filled", "lost", "cup-1")));
-            range.awaitRunsEnded();
-            assertThat(range.sum(List.of("cup-1"), Cup::fills)).isEqualTo(1);
+        try (var node = FaultyNode.open(folder)) {
+            node.store().refuse(write -> write instanceof ShardRecord);
+            var lost = node.answer(touch("filled", "lost", "cup-1"), Duration.ZERO);
+            assertThat(lost.handle((_, failure) -> FaultyNode.code(failure)).join())
+                    .isEqualTo("KON-1507");
+            node.store().heal();
+            node.submitUntilAccepted(List.of(touch("filled", "lost", "cup-1")));
+            node.awaitRunsEnded();
+            assertThat(node.sum(List.of("cup-1"), Cup::fills)).isEqualTo(1);
         }
     }
 
     @Test
     void whatWasAcceptedBeforeItsFrontDiedIsAcceptedForWhoWaits() {
-        try (var range = Range.open(folder)) {
+        try (var node = FaultyNode.open(folder)) {
             var records = new AtomicInteger();
-            var message = Range.message("napped", "nap", "cup-1", "cup-2", 200);
+            var message = FaultyNode.message("napped", "nap", "cup-1", "cup-2", 200);
             // Its first record accepts it; one of the next is refused, and stops the shard.
-            range.store()
+            node.store()
                     .refuse(write -> write instanceof ShardRecord record
-                            && record.shard() == range.shard("cup-1")
+                            && record.shard() == node.shard("cup-1")
                             && records.incrementAndGet() == 2);
-            var admitted = range.answer(message, Duration.ofSeconds(60)).join();
+            var admitted = node.answer(message, Duration.ofSeconds(60)).join();
             assertThat(admitted.duplicate()).isFalse();
             assertThat(admitted.runs()).hasSize(1);
-            Range.await("the nap", () -> range.sum(List.of("cup-1"), Cup::naps) == 1);
+            FaultyNode.await("the nap", () -> node.sum(List.of("cup-1"), Cup::naps) == 1);
         }
     }
 }

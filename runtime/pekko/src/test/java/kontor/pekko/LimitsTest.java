@@ -25,18 +25,18 @@ class LimitsTest {
     @TempDir
     static Path folder;
 
-    private static Range range;
+    private static FaultyNode node;
     private static final LongAccumulator LARGEST = new LongAccumulator(Math::max, 0);
 
     @BeforeAll
     static void start() {
-        range = Range.open(folder);
+        node = FaultyNode.open(folder);
     }
 
     @BeforeEach
     void measureRecords() {
         LARGEST.reset();
-        range.store().refuse(write -> {
+        node.store().refuse(write -> {
             if (write instanceof ShardRecord) {
                 LARGEST.accumulate(Wire.write(write, ShardRecord.class).length);
             }
@@ -46,25 +46,25 @@ class LimitsTest {
 
     @AfterAll
     static void stop() {
-        range.close();
+        node.close();
     }
 
     @Test
     void anEntityThatWouldBeTooLargeIsNotChangedAndStaysUsable() {
         for (int i = 0; i < 4; i++) {
-            assertThat(range.ran(Pantry.message("stuffed", "big", 250_000)).error())
+            assertThat(node.ran(Pantry.message("stuffed", "big", 250_000)).error())
                     .isNull();
         }
-        assertThat(range.ran(Pantry.message("stuffed", "big", 250_000)).error())
+        assertThat(node.ran(Pantry.message("stuffed", "big", 250_000)).error())
                 .asString()
                 .contains("KON-2414", "at most 1048576");
-        assertThat(range.jar("big").version()).isEqualTo(4);
-        assertThat(range.ran(Pantry.message("counted", "big", 1)).state()).isEqualTo(RunState.COMPLETED);
+        assertThat(node.jar("big").version()).isEqualTo(4);
+        assertThat(node.ran(Pantry.message("counted", "big", 1)).state()).isEqualTo(RunState.COMPLETED);
     }
 
     @Test
     void aRequestThatIsTooLargeIsNeitherSentNorRecorded() {
-        assertThat(range.ran(Pantry.message("stuffed", "huge", 5_000_000)).error())
+        assertThat(node.ran(Pantry.message("stuffed", "huge", 5_000_000)).error())
                 .asString()
                 .contains("KON-5105", "the request of step 0");
         assertThat(LARGEST.get()).isLessThan(1_000_000);
@@ -72,17 +72,17 @@ class LimitsTest {
 
     @Test
     void anAnswerThatIsTooLargeIsRefusedToTheRunThatWaits() {
-        assertThat(range.ran(Pantry.message("weighed", "any", 5_000_000)).error())
+        assertThat(node.ran(Pantry.message("weighed", "any", 5_000_000)).error())
                 .asString()
                 .contains("KON-5108", "at most 1572864");
     }
 
     @Test
     void rowsOfAnEachSeeWhatTheirParentReadThoughNoPageCarriesIt() {
-        range.ran(Pantry.message("stuffed", "read", 200_000));
-        assertThat(range.ran(Pantry.message("swept", "read", 30)).state()).isEqualTo(RunState.COMPLETED);
-        var store = range.store().port();
-        assertThat(Json.of(range.jar("read").state()).path("count").asLong())
+        node.ran(Pantry.message("stuffed", "read", 200_000));
+        assertThat(node.ran(Pantry.message("swept", "read", 30)).state()).isEqualTo(RunState.COMPLETED);
+        var store = node.store().port();
+        assertThat(Json.of(node.jar("read").state()).path("count").asLong())
                 .isEqualTo(30
                         * store.count("Jar", Filter.EVERY).toCompletableFuture().join());
         assertThat(store.messages(EachPage.TYPE, null, 10, null)
@@ -97,16 +97,16 @@ class LimitsTest {
 
     @Test
     void batchesThatComeDuringOneWriteBecomeSeveralRecords() {
-        range.store().dawdle(Duration.ofMillis(200), "write");
+        node.store().delay(Duration.ofMillis(200), "write");
         var messages = IntStream.range(0, 3_000)
-                .mapToObj(i -> Range.message("rung", "r" + i, "one", "x".repeat(1_500), 0))
+                .mapToObj(i -> FaultyNode.message("rung", "r" + i, "one", "x".repeat(1_500), 0))
                 .toList();
-        assertThat(range.gateway()
+        assertThat(node.gateway()
                         .submit(messages, Duration.ZERO)
                         .toCompletableFuture()
                         .join())
                 .hasSize(3_000);
-        range.store().heal();
+        node.store().heal();
         assertThat(LARGEST.get()).isLessThan(1_000_000);
     }
 }

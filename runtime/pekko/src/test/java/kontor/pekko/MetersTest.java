@@ -15,63 +15,63 @@ class MetersTest {
     @TempDir
     Path folder;
 
-    private static void posted(Range range, String verb, long millis) {
-        range.insist(IntStream.range(0, MESSAGES)
-                .mapToObj(i -> Range.message(verb, verb + millis + "-" + i, "cup " + i, "a", millis))
+    private static void posted(FaultyNode node, String verb, long millis) {
+        node.submitUntilAccepted(IntStream.range(0, MESSAGES)
+                .mapToObj(i -> FaultyNode.message(verb, verb + millis + "-" + i, "cup " + i, "a", millis))
                 .toList());
     }
 
-    private void told(Range range, String sentence, long times) {
-        Range.await(sentence + " " + times + " times", () -> range.told(sentence) >= times);
-        assertThat(range.told(sentence)).as(sentence).isEqualTo(times);
+    private void told(FaultyNode node, String sentence, long times) {
+        FaultyNode.await(sentence + " " + times + " times", () -> node.told(sentence) >= times);
+        assertThat(node.told(sentence)).as(sentence).isEqualTo(times);
     }
 
     @Test
     void whatMessagesLeadToIsToldOnceForEach() {
-        try (var range = Range.open(folder)) {
-            posted(range, "filled", 0);
-            range.awaitRunsEnded();
-            told(range, "accepted Cup.filled", MESSAGES);
-            told(range, "accepted Cup.echoed", MESSAGES);
-            told(range, "ended Kitchen.filled completed", MESSAGES);
-            told(range, "ended Kitchen.echoed completed", MESSAGES);
-            told(range, "began find", MESSAGES);
-            told(range, "began upsert", 2 * MESSAGES);
-            told(range, "written Cup", 2 * MESSAGES);
-            assertThat(range.told("recorded events")).isGreaterThan(range.told("recorded"));
-            assertThat(range.told("recorded")).isPositive();
-            assertThat(range.told("ended before it began")).isZero();
+        try (var node = FaultyNode.open(folder)) {
+            posted(node, "filled", 0);
+            node.awaitRunsEnded();
+            told(node, "accepted Cup.filled", MESSAGES);
+            told(node, "accepted Cup.echoed", MESSAGES);
+            told(node, "ended Kitchen.filled completed", MESSAGES);
+            told(node, "ended Kitchen.echoed completed", MESSAGES);
+            told(node, "began find", MESSAGES);
+            told(node, "began upsert", 2 * MESSAGES);
+            told(node, "written Cup", 2 * MESSAGES);
+            assertThat(node.told("recorded events")).isGreaterThan(node.told("recorded"));
+            assertThat(node.told("recorded")).isPositive();
+            assertThat(node.told("ended before it began")).isZero();
         }
     }
 
     @Test
     void callsOfConnectorsAreToldWithTheirOutcome() {
-        try (var range = Range.open(folder)) {
-            posted(range, "metered", 5);
-            range.awaitRunsEnded();
-            told(range, "called rates.take done", MESSAGES);
-            told(range, "began call", MESSAGES);
+        try (var node = FaultyNode.open(folder)) {
+            posted(node, "metered", 5);
+            node.awaitRunsEnded();
+            told(node, "called rates.take done", MESSAGES);
+            told(node, "began call", MESSAGES);
         }
     }
 
     @Test
     void aRunThatIsTriedAgainIsToldAsSuch() {
-        try (var range = Range.open(folder)) {
-            range.insist(List.of(Range.message("metered", "no rate", "cup", "a", 0)));
-            Range.await("a retry", () -> range.runs(RunState.RETRYING) == 1);
-            told(range, "retried Kitchen.metered", 1);
-            assertThat(range.told("ended Kitchen.metered failed")).isZero();
+        try (var node = FaultyNode.open(folder)) {
+            node.submitUntilAccepted(List.of(FaultyNode.message("metered", "no rate", "cup", "a", 0)));
+            FaultyNode.await("a retry", () -> node.runs(RunState.RETRYING) == 1);
+            told(node, "retried Kitchen.metered", 1);
+            assertThat(node.told("ended Kitchen.metered failed")).isZero();
         }
     }
 
     @Test
     void theRunsInMemoryAreAFigure() {
-        try (var range = Range.open(folder)) {
-            posted(range, "napped", 3_600_000);
-            Range.await("runs asleep", () -> range.runs(RunState.SLEEPING) == MESSAGES);
-            Range.await("no run in memory", () -> range.figure("runs_in_memory") == 0);
-            assertThat(range.figure("outbox_envelopes")).isZero();
-            assertThat(range.figure("shards_up")).isEqualTo(8);
+        try (var node = FaultyNode.open(folder)) {
+            posted(node, "napped", 3_600_000);
+            FaultyNode.await("runs asleep", () -> node.runs(RunState.SLEEPING) == MESSAGES);
+            FaultyNode.await("no run in memory", () -> node.figure("runs_in_memory") == 0);
+            assertThat(node.figure("outbox_envelopes")).isZero();
+            assertThat(node.figure("shards_up")).isEqualTo(8);
         }
     }
 }

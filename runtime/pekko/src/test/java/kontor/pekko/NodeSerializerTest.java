@@ -71,7 +71,7 @@ class NodeSerializerTest {
             ShardCommand.TickFound.class,
             ShardCommand.TickDue.class);
 
-    private static final LiveModel MODELS = new LiveModel(Town.MODEL);
+    private static final LiveModel MODELS = new LiveModel(LocalCluster.MODEL);
 
     private static ActorSystem<Object> system;
     private static NodeSerializer serializer;
@@ -85,7 +85,7 @@ class NodeSerializerTest {
 
     @AfterEach
     void beginAgain() {
-        MODELS.resume(Town.MODEL);
+        MODELS.resume(LocalCluster.MODEL);
     }
 
     @AfterAll
@@ -151,7 +151,7 @@ class NodeSerializerTest {
             return Json.parse("{\"a\":[1,2.50,null,\"x\"],\"b\":{\"c\":true},\"n\":null}");
         }
         if (raw == NounModel.class) {
-            return Town.MODEL.noun("Cup");
+            return LocalCluster.MODEL.noun("Cup");
         }
         if (raw == ActorRef.class || raw == Object.class) {
             return system.deadLetters();
@@ -261,7 +261,7 @@ class NodeSerializerTest {
         assertThat(leaves(ShardCommand.class)
                         .filter(type -> !HOME.contains(type))
                         .toList())
-                .containsExactlyInAnyOrderElementsOf(NodeSerializer.CROSSING);
+                .containsExactlyInAnyOrderElementsOf(NodeSerializer.REMOTE_COMMANDS);
     }
 
     @Test
@@ -283,7 +283,7 @@ class NodeSerializerTest {
                     .put("cup", "c")
                     .put("near", "😀".repeat(50_000))
                     .put("millis", 1);
-            messages.add(Range.message("Cup.filled", "m" + i, data));
+            messages.add(FaultyNode.message("Cup.filled", "m" + i, data));
         }
         var portions = FrameBatches.ofMessages(messages);
         assertThat(portions.stream().flatMap(List::stream)).containsExactlyElementsOf(messages);
@@ -297,11 +297,11 @@ class NodeSerializerTest {
     @Test
     void aMessageOfALaterDeploymentIsPutAsideAndPausesTheNodeUntilItHasThatOne() throws Exception {
         LongFunction<Model> deployment =
-                number -> Town.MODEL.in(new Deployment("r", number, Lineage.NONE, Map.of(), Set.of()));
+                number -> LocalCluster.MODEL.in(new Deployment("r", number, Lineage.NONE, Map.of(), Set.of()));
         var message = new Routed.Command(3, new ShardCommand.Nudge());
         MODELS.resume(deployment.apply(2));
         var bytes = serializer.toBinary(message);
-        MODELS.resume(Town.MODEL);
+        MODELS.resume(LocalCluster.MODEL);
 
         assertThat(serializer.fromBinary(bytes, serializer.manifest(message))).isInstanceOf(Routed.Ping.class);
         MODELS.resume(deployment.apply(1));

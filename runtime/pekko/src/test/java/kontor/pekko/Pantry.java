@@ -78,7 +78,7 @@ public final class Pantry implements Business {
     });
 
     static Message message(String verb, String jar, int amount) {
-        return Range.message(
+        return FaultyNode.message(
                 "Jar." + verb,
                 UUID.randomUUID().toString(),
                 Json.object().put("jar", jar).put("amount", amount));

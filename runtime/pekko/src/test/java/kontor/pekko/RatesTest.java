@@ -16,37 +16,37 @@ class RatesTest {
 
     private static List<Message> uses(String key, int perHour, int count) {
         return IntStream.range(0, count)
-                .mapToObj(i -> Range.message("metered", key + perHour + "-" + i, "from " + i, key, perHour))
+                .mapToObj(i -> FaultyNode.message("metered", key + perHour + "-" + i, "from " + i, key, perHour))
                 .toList();
     }
 
     @Test
     void runsOnManyShardsShareTheUsesOfAKey() {
-        try (var range = Range.open(folder)) {
-            range.insist(uses("a", 7, 60));
-            range.insist(uses("b", 7, 5));
-            range.awaitRunsEnded();
-            assertThat(range.sum(List.of("a"), Cup::asked)).isEqualTo(7);
-            assertThat(range.sum(List.of("b"), Cup::asked)).isEqualTo(5);
-            range.insist(uses("a", 9, 20));
-            range.awaitRunsEnded();
-            assertThat(range.sum(List.of("a"), Cup::asked)).isEqualTo(7 + 9);
+        try (var node = FaultyNode.open(folder)) {
+            node.submitUntilAccepted(uses("a", 7, 60));
+            node.submitUntilAccepted(uses("b", 7, 5));
+            node.awaitRunsEnded();
+            assertThat(node.sum(List.of("a"), Cup::asked)).isEqualTo(7);
+            assertThat(node.sum(List.of("b"), Cup::asked)).isEqualTo(5);
+            node.submitUntilAccepted(uses("a", 9, 20));
+            node.awaitRunsEnded();
+            assertThat(node.sum(List.of("a"), Cup::asked)).isEqualTo(7 + 9);
         }
     }
 
     @Test
     void aRestartForgivesWhatWasUsed() {
-        try (var range = Range.open(folder)) {
-            range.insist(uses("a", 3, 10));
-            range.awaitRunsEnded();
-            assertThat(range.sum(List.of("a"), Cup::asked)).isEqualTo(3);
+        try (var node = FaultyNode.open(folder)) {
+            node.submitUntilAccepted(uses("a", 3, 10));
+            node.awaitRunsEnded();
+            assertThat(node.sum(List.of("a"), Cup::asked)).isEqualTo(3);
         }
-        try (var range = Range.open(folder)) {
-            range.insist(IntStream.range(0, 10)
-                    .mapToObj(i -> Range.message("metered", "again-" + i, "from " + i, "a", 3))
+        try (var node = FaultyNode.open(folder)) {
+            node.submitUntilAccepted(IntStream.range(0, 10)
+                    .mapToObj(i -> FaultyNode.message("metered", "again-" + i, "from " + i, "a", 3))
                     .toList());
-            range.awaitRunsEnded();
-            assertThat(range.sum(List.of("a"), Cup::asked)).isEqualTo(6);
+            node.awaitRunsEnded();
+            assertThat(node.sum(List.of("a"), Cup::asked)).isEqualTo(6);
         }
     }
 }

@@ -30,19 +30,19 @@ class SecuredTest {
         var keys = new KeyStores(folder);
         var known = keys.key("known");
         var trust = keys.trusting("known");
-        try (var town = new Town()) {
+        try (var cluster = new LocalCluster()) {
             int port = FreePorts.one();
-            var first = start(town, port, port, known, trust, LONG);
-            var second = start(town, FreePorts.one(), port, known, trust, LONG);
-            Town.awaitReady(first);
-            Town.awaitReady(second);
-            Town.insist(second.gateway(), Range.message("filled", "one", "a", "b", 0));
-            Range.await("the run of it ended", () -> town.sum(List.of("a", "b"), Cup::echoes) == 1);
+            var first = start(cluster, port, port, known, trust, LONG);
+            var second = start(cluster, FreePorts.one(), port, known, trust, LONG);
+            LocalCluster.awaitReady(first);
+            LocalCluster.awaitReady(second);
+            LocalCluster.submitUntilAccepted(second.gateway(), FaultyNode.message("filled", "one", "a", "b", 0));
+            FaultyNode.await("the run of it ended", () -> cluster.sum(List.of("a", "b"), Cup::echoes) == 1);
 
             refused(
                     "a key that nobody trusts",
-                    () -> start(town, FreePorts.one(), port, keys.key("stranger"), trust, SHORT));
-            refused("no TLS", () -> start(town, FreePorts.one(), port, null, trust, SHORT));
+                    () -> start(cluster, FreePorts.one(), port, keys.key("stranger"), trust, SHORT));
+            refused("no TLS", () -> start(cluster, FreePorts.one(), port, null, trust, SHORT));
             assertThat(first.gateway().members()).hasSize(2);
         }
     }
@@ -54,8 +54,9 @@ class SecuredTest {
                         KontorException.class, e -> assertThat(e.code()).isEqualTo("KON-1205"));
     }
 
-    private static PekkoNode start(Town town, int port, int first, @Nullable Path key, Path trust, Duration patience) {
+    private static PekkoNode start(
+            LocalCluster cluster, int port, int first, @Nullable Path key, Path trust, Duration patience) {
         var tls = key == null ? null : new Tls(key, KeyStores.PASSWORD, trust, KeyStores.PASSWORD);
-        return town.start(port, first, Town.SHARDS, patience, tls);
+        return cluster.start(port, first, LocalCluster.SHARDS, patience, tls);
     }
 }

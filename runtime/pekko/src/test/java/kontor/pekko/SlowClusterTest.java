@@ -16,26 +16,27 @@ import org.junit.jupiter.api.Test;
 /** Two nodes, a store that takes its time, and bursts. */
 @Tag("slow")
 class SlowClusterTest {
-    private static final List<String> CUPS = Range.cups(40);
+    private static final List<String> CUPS = FaultyNode.cups(40);
 
-    private final Town town = new Town();
+    private final LocalCluster cluster = new LocalCluster();
     private final int port = FreePorts.one();
-    private final PekkoNode staying = town.start(port, port);
+    private final PekkoNode staying = cluster.start(port, port);
 
     @AfterEach
     void close() {
-        town.close();
+        cluster.close();
     }
 
     private PekkoNode join() {
-        var node = town.start(FreePorts.one(), port);
-        Town.awaitReady(node);
-        Range.await("half of the shards", () -> node.gateway().figures().get("shards_up") == Town.SHARDS / 2);
+        var node = cluster.start(FreePorts.one(), port);
+        LocalCluster.awaitReady(node);
+        FaultyNode.await(
+                "half of the shards", () -> node.gateway().figures().get("shards_up") == LocalCluster.SHARDS / 2);
         return node;
     }
 
     private List<CompletableFuture<List<Admitted>>> submitWhileTheStoreTakes(long seconds) {
-        town.store().holdUntil(new CompletableFuture<Void>().completeOnTimeout(null, seconds, TimeUnit.SECONDS));
+        cluster.store().holdUntil(new CompletableFuture<Void>().completeOnTimeout(null, seconds, TimeUnit.SECONDS));
         return CUPS.stream()
                 .map(cup -> staying.gateway()
                         .submit(List.of(Pantry.message("counted", cup, 1)), Duration.ZERO)
@@ -45,7 +46,7 @@ class SlowClusterTest {
 
     @Test
     void aMessageThatTheNodeHandsOverTwiceIsNoDuplicateToItsSender() {
-        Town.awaitReady(staying);
+        LocalCluster.awaitReady(staying);
 
         assertThat(submitWhileTheStoreTakes(4))
                 .noneMatch(answer -> answer.join().getFirst().duplicate());
@@ -55,11 +56,11 @@ class SlowClusterTest {
     void aShardThatMovesFinishesItsLastRecord() {
         var leaving = join();
         var answers = submitWhileTheStoreTakes(4);
-        Range.await("a run", () -> leaving.gateway().figures().get("run_starts_total") > 0);
+        FaultyNode.await("a run", () -> leaving.gateway().figures().get("run_starts_total") > 0);
         leaving.close();
 
         assertThat(answers).noneMatch(answer -> answer.join().getFirst().duplicate());
-        assertThat(town.store().fenced()).isZero();
+        assertThat(cluster.store().fenced()).isZero();
     }
 
     @Test

@@ -35,7 +35,7 @@ final class SlowConnector implements Connector {
     @Override
     public JsonNode call(String operation, JsonNode request, String key) {
         together.add(open.incrementAndGet());
-        Range.pass(Duration.ofMillis(hurried ? 5 : request.asLong()));
+        FaultyNode.pass(Duration.ofMillis(hurried ? 5 : request.asLong()));
         open.decrementAndGet();
         return Json.of(null);
     }

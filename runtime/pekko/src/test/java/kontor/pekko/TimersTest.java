@@ -15,57 +15,57 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class TimersTest {
-    private static final List<String> CUPS = Range.cups(50);
+    private static final List<String> CUPS = FaultyNode.cups(50);
 
     @TempDir
     Path folder;
 
     private static List<Message> messages(String verb, int from, int to, int least, int most) {
         return IntStream.range(from, to)
-                .mapToObj(i -> Range.message(
+                .mapToObj(i -> FaultyNode.message(
                         verb, verb + "-" + i, CUPS.get(i % CUPS.size()), "nobody", least + i * 7 % (most - least)))
                 .toList();
     }
 
     @Test
     void aThousandSleepersWakeOnceAlthoughTheirTimersLieBeyondTheHorizon() {
-        try (var range = Range.open(folder, Duration.ofSeconds(1), Duration.ofMinutes(2), Duration.ofSeconds(30))) {
+        try (var node = FaultyNode.open(folder, Duration.ofSeconds(1), Duration.ofMinutes(2), Duration.ofSeconds(30))) {
             // A timer that is set during a refill must not be missed.
-            range.store().dawdle(Duration.ofMillis(300), "due");
-            range.submit(messages("napped", 0, 500, 100, 3_000));
-            range.submit(messages("posted", 0, 500, 100, 3_000));
-            Range.await("some naps", () -> range.sum(CUPS, Cup::naps) > 20);
-            range.submit(messages("napped", 500, 1_000, 100, 3_000));
-            Range.await("every letter", () -> range.sum(CUPS, Cup::letters) >= 500);
-            Range.await("every nap", () -> range.sum(CUPS, Cup::naps) >= 1_000);
-            range.awaitRunsEnded();
-            assertThat(range.sum(CUPS, Cup::naps)).isEqualTo(1_000);
-            assertThat(range.sum(CUPS, Cup::letters)).isEqualTo(500);
+            node.store().delay(Duration.ofMillis(300), "due");
+            node.submit(messages("napped", 0, 500, 100, 3_000));
+            node.submit(messages("posted", 0, 500, 100, 3_000));
+            FaultyNode.await("some naps", () -> node.sum(CUPS, Cup::naps) > 20);
+            node.submit(messages("napped", 500, 1_000, 100, 3_000));
+            FaultyNode.await("every letter", () -> node.sum(CUPS, Cup::letters) >= 500);
+            FaultyNode.await("every nap", () -> node.sum(CUPS, Cup::naps) >= 1_000);
+            node.awaitRunsEnded();
+            assertThat(node.sum(CUPS, Cup::naps)).isEqualTo(1_000);
+            assertThat(node.sum(CUPS, Cup::letters)).isEqualTo(500);
         }
     }
 
     @Test
     void whatIsDueSoonAfterARestartIsNotForgotten() {
-        try (var range = Range.open(folder, Duration.ofSeconds(1), Duration.ofMinutes(2), Duration.ofSeconds(30))) {
-            range.insist(messages("napped", 0, 300, 2_000, 7_000));
-            range.store().dawdle(Duration.ofMillis(300), "shard");
-            range.restart();
-            Range.await("every nap", () -> range.sum(CUPS, Cup::naps) >= 300);
-            range.awaitRunsEnded();
-            assertThat(range.sum(CUPS, Cup::naps)).isEqualTo(300);
+        try (var node = FaultyNode.open(folder, Duration.ofSeconds(1), Duration.ofMinutes(2), Duration.ofSeconds(30))) {
+            node.submitUntilAccepted(messages("napped", 0, 300, 2_000, 7_000));
+            node.store().delay(Duration.ofMillis(300), "shard");
+            node.restart();
+            FaultyNode.await("every nap", () -> node.sum(CUPS, Cup::naps) >= 300);
+            node.awaitRunsEnded();
+            assertThat(node.sum(CUPS, Cup::naps)).isEqualTo(300);
         }
     }
 
     @Test
     void theThreadsOfTenThousandSleepsAreCollected() {
         Kitchen.THREADS.clear();
-        try (var range = Range.open(folder)) {
+        try (var node = FaultyNode.open(folder)) {
             for (int i = 0; i < 10; i++) {
-                range.submit(messages("blinked", i * 1_000, (i + 1) * 1_000, 20, 200));
+                node.submit(messages("blinked", i * 1_000, (i + 1) * 1_000, 20, 200));
             }
-            Range.await("every try", () -> Kitchen.THREADS.size() >= 20_000);
-            range.awaitRunsEnded();
-            Range.await("threads to be collected", () -> {
+            FaultyNode.await("every try", () -> Kitchen.THREADS.size() >= 20_000);
+            node.awaitRunsEnded();
+            FaultyNode.await("threads to be collected", () -> {
                 System.gc();
                 return Kitchen.THREADS.stream()
                                 .map(WeakReference::get)
@@ -79,31 +79,31 @@ class TimersTest {
     @Test
     void anEntityThatWasIdleLeavesMemoryAndComesBack() {
         var cups = List.of("cup-0");
-        try (var range = Range.open(folder, Duration.ofHours(1), Duration.ofMillis(150), Duration.ofSeconds(30))) {
+        try (var node = FaultyNode.open(folder, Duration.ofHours(1), Duration.ofMillis(150), Duration.ofSeconds(30))) {
             for (int round = 1; round <= 5; round++) {
                 var fills = round;
-                var loads = range.store().calls("entity");
-                range.submit(List.of(Range.message("lettered", "letter-" + round, "cup-0", "nobody", 0)));
-                Range.await("the letter", () -> range.sum(cups, Cup::letters) == fills);
-                assertThat(range.store().calls("entity"))
+                var loads = node.store().calls("entity");
+                node.submit(List.of(FaultyNode.message("lettered", "letter-" + round, "cup-0", "nobody", 0)));
+                FaultyNode.await("the letter", () -> node.sum(cups, Cup::letters) == fills);
+                assertThat(node.store().calls("entity"))
                         .as("loads in round %d", round)
                         .isGreaterThan(loads);
-                Range.pass(Duration.ofMillis(400));
+                FaultyNode.pass(Duration.ofMillis(400));
             }
         }
     }
 
     @Test
     void messagesThatMeetAnEntityOnItsWayOutOfMemoryAreNotLost() {
-        try (var range = Range.open(folder, Duration.ofHours(1), Duration.ofMillis(40), Duration.ofSeconds(2))) {
+        try (var node = FaultyNode.open(folder, Duration.ofHours(1), Duration.ofMillis(40), Duration.ofSeconds(2))) {
             for (int round = 0; round < 20; round++) {
-                range.submit(messages("lettered", round * 50, round * 50 + 50, 1, 2));
-                Range.pass(Duration.ofMillis(30 + round));
+                node.submit(messages("lettered", round * 50, round * 50 + 50, 1, 2));
+                FaultyNode.pass(Duration.ofMillis(30 + round));
             }
-            Range.await("every letter", () -> range.sum(CUPS, Cup::letters) >= 1_000);
-            range.awaitRunsEnded();
-            assertThat(range.sum(CUPS, Cup::letters)).isEqualTo(1_000);
-            assertThat(range.mostAttempts()).isEqualTo(1);
+            FaultyNode.await("every letter", () -> node.sum(CUPS, Cup::letters) >= 1_000);
+            node.awaitRunsEnded();
+            assertThat(node.sum(CUPS, Cup::letters)).isEqualTo(1_000);
+            assertThat(node.mostAttempts()).isEqualTo(1);
         }
     }
 }

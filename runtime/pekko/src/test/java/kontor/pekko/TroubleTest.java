@@ -30,113 +30,113 @@ class TroubleTest {
 
     @Test
     void aShardWhoseWriteHangsHoldsUpNoOther() {
-        try (var range = Range.open(folder)) {
+        try (var node = FaultyNode.open(folder)) {
             var held = new AtomicInteger();
-            range.store()
+            node.store()
                     .hold(write -> write instanceof ShardRecord record
-                            && record.shard() == range.shard("cup-1")
+                            && record.shard() == node.shard("cup-1")
                             && held.incrementAndGet() > 0);
-            var slow = range.answer(Pantry.message("counted", "cup-1", 1), HOUR);
-            Range.await("the write", () -> held.get() > 0);
-            var other = Range.cups(20).stream()
-                    .filter(cup -> range.shard(cup) != range.shard("cup-1"))
+            var slow = node.answer(Pantry.message("counted", "cup-1", 1), HOUR);
+            FaultyNode.await("the write", () -> held.get() > 0);
+            var other = FaultyNode.cups(20).stream()
+                    .filter(cup -> node.shard(cup) != node.shard("cup-1"))
                     .findFirst()
                     .orElseThrow();
-            assertThat(range.ran(Pantry.message("counted", other, 1)).state()).isEqualTo(RunState.COMPLETED);
+            assertThat(node.ran(Pantry.message("counted", other, 1)).state()).isEqualTo(RunState.COMPLETED);
             assertThat(slow).isNotDone();
-            range.store().heal();
+            node.store().heal();
             assertThat(slow.join().done()).isTrue();
         }
     }
 
     @Test
     void anEntityWhoseLookUpFailsSaysSoAtOnce() {
-        try (var range = Range.open(folder, HOUR, HOUR, HOUR)) {
+        try (var node = FaultyNode.open(folder, HOUR, HOUR, HOUR)) {
             // The entity's write becomes durable, and the step's record does not: the next attempt must look it up.
             var asked = new AtomicInteger();
-            range.store()
+            node.store()
                     .refuse(write -> write instanceof ShardRecord record
                             && record.events().stream().anyMatch(ShardEvent.Stepped.class::isInstance)
                             && asked.incrementAndGet() == 1);
-            range.store().fail("applied");
-            range.submit(List.of(Pantry.message("inspected", "jar", 1)));
-            Range.await("a second look-up", () -> range.store().calls("applied") > 1);
-            range.store().heal();
+            node.store().fail("applied");
+            node.submit(List.of(Pantry.message("inspected", "jar", 1)));
+            FaultyNode.await("a second look-up", () -> node.store().calls("applied") > 1);
+            node.store().heal();
 
-            range.awaitRunsEnded();
-            assertThat(range.jar("jar").version()).isEqualTo(1);
+            node.awaitRunsEnded();
+            assertThat(node.jar("jar").version()).isEqualTo(1);
         }
     }
 
     @Test
     void runsGoOnAheadOfTheStoreAndNothingLeavesTheirShard() {
-        try (var range = Range.open(folder)) {
-            range.store().hold(_ -> true);
-            double before = range.figure("run_starts_total");
+        try (var node = FaultyNode.open(folder)) {
+            node.store().hold(_ -> true);
+            double before = node.figure("run_starts_total");
             var answers = IntStream.range(0, 20)
-                    .mapToObj(_ -> range.answer(Pantry.message("counted", "jar", 1), HOUR))
+                    .mapToObj(_ -> node.answer(Pantry.message("counted", "jar", 1), HOUR))
                     .toList();
-            range.submit(List.of(Pantry.message("hurried", "jar", 0)));
-            Range.await(
+            node.submit(List.of(Pantry.message("hurried", "jar", 0)));
+            FaultyNode.await(
                     "all runs",
-                    () -> range.figure("run_starts_total") >= before + 21 && range.figure("runs_at_work") == 0);
+                    () -> node.figure("run_starts_total") >= before + 21 && node.figure("runs_at_work") == 0);
 
             assertThat(answers).noneMatch(CompletableFuture::isDone);
-            assertThat(range.slow.together).as("calls of a connector").isEmpty();
-            range.store().heal();
+            assertThat(node.slow.together).as("calls of a connector").isEmpty();
+            node.store().heal();
             assertThat(answers).allMatch(answer -> answer.join().done());
-            assertThat(range.jar("jar").version()).isEqualTo(20);
+            assertThat(node.jar("jar").version()).isEqualTo(20);
         }
     }
 
     @Test
     void aMessageThatIsSentAgainWaitsWithoutReadingTheStore() {
-        try (var range = Range.open(folder)) {
-            var message = Range.message("napped", "nap", "cup-1", "cup-2", 1_000);
-            range.answer(message, Duration.ZERO).join();
-            assertThat(range.ran(message).state()).isEqualTo(RunState.COMPLETED);
-            assertThat(range.store().calls("message")).isLessThan(7);
+        try (var node = FaultyNode.open(folder)) {
+            var message = FaultyNode.message("napped", "nap", "cup-1", "cup-2", 1_000);
+            node.answer(message, Duration.ZERO).join();
+            assertThat(node.ran(message).state()).isEqualTo(RunState.COMPLETED);
+            assertThat(node.store().calls("message")).isLessThan(7);
         }
     }
 
     @Test
     void theCallOfAnAttemptThatTimedOutEndsBeforeTheNextBegins() {
-        try (var range = Range.open(folder)) {
-            assertThat(range.ran(Pantry.message("hurried", "jar", 1_000)).error())
+        try (var node = FaultyNode.open(folder)) {
+            assertThat(node.ran(Pantry.message("hurried", "jar", 1_000)).error())
                     .asString()
                     .contains("KON-5201");
-            assertThat(range.slow.together).containsOnly(1);
+            assertThat(node.slow.together).containsOnly(1);
         }
     }
 
     @Test
     void aRunGivesUpItsThreadWhileACommandTakesLong() {
-        try (var range = Range.open(folder, HOUR, HOUR, Duration.ofMillis(200))) {
-            var asking = range.answer(Pantry.message("awaited", "jar", 3_600_000), HOUR);
-            Range.await(
+        try (var node = FaultyNode.open(folder, HOUR, HOUR, Duration.ofMillis(200))) {
+            var asking = node.answer(Pantry.message("awaited", "jar", 3_600_000), HOUR);
+            FaultyNode.await(
                     "both runs out of memory",
-                    () -> range.runs(RunState.WAITING) == 1 && range.runs(RunState.SLEEPING) == 1);
-            var asked = range.store()
+                    () -> node.runs(RunState.WAITING) == 1 && node.runs(RunState.SLEEPING) == 1);
+            var asked = node.store()
                     .port()
                     .runs(RunState.SLEEPING, null, 1, null)
                     .toCompletableFuture()
                     .join()
                     .items()
                     .getFirst();
-            range.gateway().operate(asked.id(), Operation.WAKE);
-            Range.await("the answer", asking::isDone);
+            node.gateway().operate(asked.id(), Operation.WAKE);
+            FaultyNode.await("the answer", asking::isDone);
             assertThat(asking.join().runs().getFirst().state()).isEqualTo(RunState.COMPLETED);
         }
     }
 
     @Test
     void aRunHearsAMessageOfItsBatchThatAnotherShardTookSooner() {
-        try (var range = Range.open(folder)) {
-            var cup = Range.cups(20).stream()
-                    .filter(one -> range.shard(one) != range.shard("elsewhere"))
+        try (var node = FaultyNode.open(folder)) {
+            var cup = FaultyNode.cups(20).stream()
+                    .filter(one -> node.shard(one) != node.shard("elsewhere"))
                     .findFirst()
                     .orElseThrow();
-            var bell = Range.message("rung", "bell", cup, "hall", 0);
+            var bell = FaultyNode.message("rung", "bell", cup, "hall", 0);
             var elsewhere = new Message(
                     bell.id(),
                     bell.source(),
@@ -150,27 +150,27 @@ class TroubleTest {
                     0,
                     null);
             // The listener's shard restarts, and takes its time.
-            int recoveries = range.store().calls("shard");
-            range.store().dawdle(Duration.ofMillis(500), "shard");
-            range.store().refuse(_ -> true);
-            range.submit(List.of(Pantry.message("counted", cup, 1)));
-            Range.await("the restart", () -> range.store().calls("shard") > recoveries);
-            range.store().refuse(_ -> false);
-            range.submit(List.of(Range.message("listened", "listener", cup, cup, 0), elsewhere));
-            Range.await("the bell", () -> range.sum(List.of("hall"), Cup::bells) == 1);
+            int recoveries = node.store().calls("shard");
+            node.store().delay(Duration.ofMillis(500), "shard");
+            node.store().refuse(_ -> true);
+            node.submit(List.of(Pantry.message("counted", cup, 1)));
+            FaultyNode.await("the restart", () -> node.store().calls("shard") > recoveries);
+            node.store().refuse(_ -> false);
+            node.submit(List.of(FaultyNode.message("listened", "listener", cup, cup, 0), elsewhere));
+            FaultyNode.await("the bell", () -> node.sum(List.of("hall"), Cup::bells) == 1);
         }
     }
 
     @Test
     void theTimeoutOfARunThatHasEndedKeepsNothingInMemory() {
-        try (var range = Range.open(folder)) {
+        try (var node = FaultyNode.open(folder)) {
             var payloads = new ArrayList<WeakReference<Object>>();
             for (int i = 0; i < 50; i++) {
                 var message = Pantry.message("counted", "jar", 1);
                 payloads.add(new WeakReference<>(message.data()));
-                range.ran(message);
+                node.ran(message);
             }
-            Range.await("payloads to be collected", () -> {
+            FaultyNode.await("payloads to be collected", () -> {
                 System.gc();
                 return payloads.stream()
                                 .filter(payload -> payload.get() != null)

@@ -20,20 +20,20 @@ class UndoTest {
 
     @Test
     void whatFailedRunsDidIsUndoneOnceAlthoughTheNodeStopsInTheMiddle() {
-        var cups = Range.cups(20);
+        var cups = FaultyNode.cups(20);
         var spilled = IntStream.range(0, RUNS)
-                .mapToObj(
-                        i -> Range.message("spilled", "spilled-" + i, cups.get(i % 20), cups.get(i * 7 % 20), i % 300))
+                .mapToObj(i ->
+                        FaultyNode.message("spilled", "spilled-" + i, cups.get(i % 20), cups.get(i * 7 % 20), i % 300))
                 .toList();
-        try (var range = Range.open(folder, Duration.ofSeconds(1), Duration.ofMinutes(2), Duration.ofSeconds(30))) {
-            range.insist(spilled);
-            Range.await("some undoing", () -> range.sum(cups, Cup::echoes) > RUNS / 4);
-            range.restart();
-            range.awaitRunsEnded();
+        try (var node = FaultyNode.open(folder, Duration.ofSeconds(1), Duration.ofMinutes(2), Duration.ofSeconds(30))) {
+            node.submitUntilAccepted(spilled);
+            FaultyNode.await("some undoing", () -> node.sum(cups, Cup::echoes) > RUNS / 4);
+            node.restart();
+            node.awaitRunsEnded();
 
-            assertThat(range.runs(RunState.REFUSED)).isEqualTo(RUNS);
-            assertThat(range.sum(cups, Cup::fills)).isZero();
-            assertThat(range.sum(cups, Cup::echoes)).isEqualTo(2 * RUNS);
+            assertThat(node.runs(RunState.REFUSED)).isEqualTo(RUNS);
+            assertThat(node.sum(cups, Cup::fills)).isZero();
+            assertThat(node.sum(cups, Cup::echoes)).isEqualTo(2 * RUNS);
         }
     }
 }

@@ -37,41 +37,41 @@ class UniqueTest {
             String verb, String message, String member, @Nullable String email, @Nullable Integer card) {
         ObjectNode data =
                 Json.object().put("member", member).put("email", email).put("card", card);
-        return Range.message("Member." + verb, message, data);
+        return FaultyNode.message("Member." + verb, message, data);
     }
 
-    private static void happens(Range range, Message... messages) {
-        range.insist(List.of(messages));
-        range.awaitRunsEnded();
+    private static void happens(FaultyNode node, Message... messages) {
+        node.submitUntilAccepted(List.of(messages));
+        node.awaitRunsEnded();
     }
 
-    private static long answers(Range range, String code) {
-        return range.sum(List.of(code), Cup::fills);
+    private static long answers(FaultyNode node, String code) {
+        return node.sum(List.of(code), Cup::fills);
     }
 
-    private static void nobodyHas(Range range, String field, String value) {
-        Range.await(
+    private static void nobodyHas(FaultyNode node, String field, String value) {
+        FaultyNode.await(
                 "value " + value + " set free",
-                () -> range.claim(new Claim("Member", field, value, "probe", 1)).isEmpty());
-        range.release(new Claim("Member", field, value, "probe", 1));
+                () -> node.claim(new Claim("Member", field, value, "probe", 1)).isEmpty());
+        node.release(new Claim("Member", field, value, "probe", 1));
     }
 
     @Test
     void ofManyWhoWantAnAddressOneGetsIt() {
-        try (var range = Range.open(folder)) {
+        try (var node = FaultyNode.open(folder)) {
             var wishes = IntStream.range(0, 40)
                     .mapToObj(i -> wish(i % 2 == 0 ? "joined" : "enrolled", "w" + i, "m" + i, "ada@example.com", i))
                     .toList();
-            range.insist(wishes);
-            range.awaitRunsEnded();
-            assertThat(answers(range, "done")).isEqualTo(1);
-            assertThat(answers(range, "KON-2411")).isEqualTo(39);
-            assertThat(range.members()).hasSize(1);
+            node.submitUntilAccepted(wishes);
+            node.awaitRunsEnded();
+            assertThat(answers(node, "done")).isEqualTo(1);
+            assertThat(answers(node, "KON-2411")).isEqualTo(39);
+            assertThat(node.members()).hasSize(1);
             // Members that got a card but no address have released the card.
-            var taken = range.members().getFirst().card();
+            var taken = node.members().getFirst().card();
             for (int i = 0; i < 40; i++) {
                 if (taken == null || i != taken) {
-                    nobodyHas(range, "card", Integer.toString(i));
+                    nobodyHas(node, "card", Integer.toString(i));
                 }
             }
         }
@@ -79,11 +79,11 @@ class UniqueTest {
 
     @Test
     void whoIsRefusedIsToldWhoHasTheValue() {
-        try (var range = Range.open(folder)) {
-            happens(range, wish("joined", "1", "a", "ada@example.com"));
-            assertThat(range.created("c", "charles@example.com").path("status").asInt())
+        try (var node = FaultyNode.open(folder)) {
+            happens(node, wish("joined", "1", "a", "ada@example.com"));
+            assertThat(node.created("c", "charles@example.com").path("status").asInt())
                     .isEqualTo(201);
-            var refused = range.created("b", "ada@example.com");
+            var refused = node.created("b", "ada@example.com");
             assertThat(refused.path("status").asInt()).isEqualTo(409);
             assertThat(refused.path("code").asText()).isEqualTo("KON-2411");
             assertThat(refused.path("detail").asText())
@@ -94,79 +94,79 @@ class UniqueTest {
 
     @Test
     void aValueThatWasGivenUpCanBeHad() {
-        try (var range = Range.open(folder)) {
-            happens(range, wish("joined", "1", "a", "ada@example.com", 1));
-            happens(range, wish("moved", "2", "a", "lovelace@example.com", 1));
-            nobodyHas(range, "email", "ada@example.com");
-            happens(range, wish("joined", "3", "b", "ada@example.com", 2));
-            assertThat(answers(range, "KON-2411")).isZero();
-            happens(range, wish("left", "4", "b", null));
-            nobodyHas(range, "email", "ada@example.com");
-            nobodyHas(range, "card", "2");
-            happens(range, wish("joined", "5", "b", "ada@example.com", 2));
-            happens(range, wish("joined", "6", "c", "ada@example.com", 3));
-            assertThat(answers(range, "KON-2411")).isEqualTo(1);
-            happens(range, wish("moved", "7", "a", null, 1));
-            nobodyHas(range, "email", "lovelace@example.com");
-            assertThat(range.members()).extracting(Member::id).containsExactlyInAnyOrder("a", "b");
+        try (var node = FaultyNode.open(folder)) {
+            happens(node, wish("joined", "1", "a", "ada@example.com", 1));
+            happens(node, wish("moved", "2", "a", "lovelace@example.com", 1));
+            nobodyHas(node, "email", "ada@example.com");
+            happens(node, wish("joined", "3", "b", "ada@example.com", 2));
+            assertThat(answers(node, "KON-2411")).isZero();
+            happens(node, wish("left", "4", "b", null));
+            nobodyHas(node, "email", "ada@example.com");
+            nobodyHas(node, "card", "2");
+            happens(node, wish("joined", "5", "b", "ada@example.com", 2));
+            happens(node, wish("joined", "6", "c", "ada@example.com", 3));
+            assertThat(answers(node, "KON-2411")).isEqualTo(1);
+            happens(node, wish("moved", "7", "a", null, 1));
+            nobodyHas(node, "email", "lovelace@example.com");
+            assertThat(node.members()).extracting(Member::id).containsExactlyInAnyOrder("a", "b");
         }
     }
 
     @Test
     void aWriteThatKeepsItsValuesClaimsNothing() {
-        try (var range = Range.open(folder)) {
-            happens(range, wish("joined", "1", "a", "ada@example.com", 1));
-            var before = range.store().calls("claim");
-            happens(range, wish("visited", "2", "a", null), wish("visited", "3", "a", null));
-            happens(range, wish("moved", "4", "a", "ada@example.com", 1));
-            assertThat(range.store().calls("claim")).isEqualTo(before);
+        try (var node = FaultyNode.open(folder)) {
+            happens(node, wish("joined", "1", "a", "ada@example.com", 1));
+            var before = node.store().calls("claim");
+            happens(node, wish("visited", "2", "a", null), wish("visited", "3", "a", null));
+            happens(node, wish("moved", "4", "a", "ada@example.com", 1));
+            assertThat(node.store().calls("claim")).isEqualTo(before);
         }
     }
 
     @Test
     void aClaimThatACrashLeftOverStopsNobody() {
-        try (var range = Range.open(folder)) {
-            happens(range, wish("joined", "1", "a", "ada@example.com"));
+        try (var node = FaultyNode.open(folder)) {
+            happens(node, wish("joined", "1", "a", "ada@example.com"));
             // As if the node had died between the claim and the write: once for an entity that never existed, once for
             // an
             // existing one.
-            range.claim(new Claim("Member", "email", "ghost@example.com", "ghost", 1));
-            range.claim(new Claim("Member", "email", "more@example.com", "a", 2));
-            range.restart();
-            happens(range, wish("joined", "2", "b", "ghost@example.com"), wish("joined", "3", "c", "more@example.com"));
-            assertThat(answers(range, "done")).isEqualTo(3);
-            assertThat(range.members()).hasSize(3);
+            node.claim(new Claim("Member", "email", "ghost@example.com", "ghost", 1));
+            node.claim(new Claim("Member", "email", "more@example.com", "a", 2));
+            node.restart();
+            happens(node, wish("joined", "2", "b", "ghost@example.com"), wish("joined", "3", "c", "more@example.com"));
+            assertThat(answers(node, "done")).isEqualTo(3);
+            assertThat(node.members()).hasSize(3);
         }
     }
 
     @Test
     void twoWhoWantEachOthersAddressAreBothRefused() {
-        try (var range = Range.open(folder)) {
-            happens(range, wish("joined", "1", "a", "a@example.com"), wish("joined", "2", "b", "b@example.com"));
-            range.store().dawdle(Duration.ofMillis(100), "claim");
-            happens(range, wish("moved", "3", "a", "b@example.com"), wish("moved", "4", "b", "a@example.com"));
-            assertThat(answers(range, "KON-2411")).isEqualTo(2);
+        try (var node = FaultyNode.open(folder)) {
+            happens(node, wish("joined", "1", "a", "a@example.com"), wish("joined", "2", "b", "b@example.com"));
+            node.store().delay(Duration.ofMillis(100), "claim");
+            happens(node, wish("moved", "3", "a", "b@example.com"), wish("moved", "4", "b", "a@example.com"));
+            assertThat(answers(node, "KON-2411")).isEqualTo(2);
         }
     }
 
     @Test
     void whatComesWhileAValueIsClaimedHappensAfterIt() {
-        try (var range = Range.open(folder)) {
-            happens(range, wish("joined", "1", "a", "a@example.com"));
-            range.store().dawdle(Duration.ofMillis(300), "claim");
+        try (var node = FaultyNode.open(folder)) {
+            happens(node, wish("joined", "1", "a", "a@example.com"));
+            node.store().delay(Duration.ofMillis(300), "claim");
             var wishes = new ArrayList<Message>();
             for (int i = 0; i < 20; i++) {
                 wishes.add(wish(i % 5 == 0 ? "moved" : "visited", "w" + i, "a", "a" + i + "@example.com"));
             }
-            range.insist(wishes);
-            range.awaitRunsEnded();
-            var member = range.members().getFirst();
+            node.submitUntilAccepted(wishes);
+            node.awaitRunsEnded();
+            var member = node.members().getFirst();
             assertThat(member.visits()).isEqualTo(16);
-            assertThat(range.mostAttempts()).isEqualTo(1);
+            assertThat(node.mostAttempts()).isEqualTo(1);
             for (int i : new int[] {0, 5, 10, 15}) {
                 var email = "a" + i + "@example.com";
                 if (!email.equals(member.email())) {
-                    nobodyHas(range, "email", email);
+                    nobodyHas(node, "email", email);
                 }
             }
         }
@@ -176,13 +176,13 @@ class UniqueTest {
     void whateverFailsNoTwoHaveTheSameValue() {
         long seed = Long.getLong("kontor.seed", System.nanoTime());
         var chance = new Random(seed);
-        try (var range = Range.open(folder, Duration.ofHours(1), Duration.ofMillis(200), Duration.ofSeconds(1))) {
+        try (var node = FaultyNode.open(folder, Duration.ofHours(1), Duration.ofMillis(200), Duration.ofSeconds(1))) {
             var writes = new AtomicInteger();
-            range.store()
+            node.store()
                     .refuse(write -> write instanceof Stored stored
                             && stored.noun().equals("Member")
                             && writes.incrementAndGet() % 7 == 0);
-            range.store().dawdle(Duration.ofMillis(30), "claim", "release");
+            node.store().delay(Duration.ofMillis(30), "claim", "release");
             var verbs = List.of("joined", "moved", "left", "enrolled");
             var wishes = new ArrayList<Message>();
             for (int i = 0; i < 200; i++) {
@@ -191,13 +191,13 @@ class UniqueTest {
                 var card = chance.nextInt(4) == 0 ? chance.nextInt(8) : null;
                 wishes.add(wish(verb, "w" + i, "m" + chance.nextInt(12), email, card));
             }
-            range.insist(wishes);
-            range.awaitRunsEnded();
-            range.store().heal();
-            assertThat(range.runs(RunState.FAILED)).isZero();
+            node.submitUntilAccepted(wishes);
+            node.awaitRunsEnded();
+            node.store().heal();
+            assertThat(node.runs(RunState.FAILED)).isZero();
             var emails = new HashMap<String, String>();
             var cards = new HashMap<Long, String>();
-            for (var member : range.members()) {
+            for (var member : node.members()) {
                 if (member.email() != null) {
                     assertThat(emails.put(member.email(), member.id()))
                             .as("seed " + seed + ": " + member)
@@ -209,8 +209,8 @@ class UniqueTest {
                             .isNull();
                 }
             }
-            assertThat(range.verify()).as("seed " + seed).isEmpty();
-            assertThat(answers(range, "KON-2411")).isPositive();
+            assertThat(node.verify()).as("seed " + seed).isEmpty();
+            assertThat(answers(node, "KON-2411")).isPositive();
         }
     }
 }

@@ -37,7 +37,7 @@ final class CrashAt implements Chance {
      * Returns the distinct points. The point before a write or call equals the point after the previous one, because the store
      * has the same content and all else is lost, unless time has passed in between.
      */
-    List<Integer> worthTrying() {
+    List<Integer> distinctPoints() {
         var found = new ArrayList<Integer>();
         for (int i = 0; i < points.size(); i++) {
             var after = switch (points.get(i).kind()) {

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class ExportedRuns {
     private final Model model;
     private final List<OpenRun> runs = new ArrayList<>();
-    private final List<Act.Given> rows = new ArrayList<>();
+    private final List<StoryEvent.Given> rows = new ArrayList<>();
     private @Nullable Instant time;
 
     ExportedRuns(Model model) {
@@ -105,7 +105,7 @@ final class ExportedRuns {
     private void row(JsonNode line) {
         var noun = model.noun(line.get("noun").asText());
         if (noun != null) {
-            rows.add(new Act.Given(
+            rows.add(new StoryEvent.Given(
                     noun.noun(),
                     Objects.requireNonNull(Json.as(
                             Translation.value(noun.shape(), line.get("state")),
@@ -113,7 +113,7 @@ final class ExportedRuns {
         }
     }
 
-    List<Act.Given> rows() {
+    List<StoryEvent.Given> rows() {
         return rows;
     }
 
@@ -141,7 +141,7 @@ final class ExportedRuns {
                             events.add(new ShardEvent.EachMoved(open.run().id(), each.index(), lastPages(open, each))));
         }
         if (!events.isEmpty()) {
-            Performance.join(store.write(new ShardRecord(0, 1, 1, events)));
+            Playthrough.join(store.write(new ShardRecord(0, 1, 1, events)));
         }
     }
 

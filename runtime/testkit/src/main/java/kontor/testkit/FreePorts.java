@@ -15,14 +15,14 @@ public final class FreePorts {
     private static final int FIRST = 15_000;
     // Linux begins at 32,768, others at 49,152.
     private static final int END = 32_000;
-    private static final int TRIES = 1_000;
+    private static final int MAX_ATTEMPTS = 1_000;
     private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
 
     private FreePorts() {}
 
     /** Returns a free port that this process has not been given before. */
     public static int one() {
-        for (int i = 0; i < TRIES; i++) {
+        for (int i = 0; i < MAX_ATTEMPTS; i++) {
             int port = ThreadLocalRandom.current().nextInt(FIRST, END);
             try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 if (GIVEN.add(port)) {

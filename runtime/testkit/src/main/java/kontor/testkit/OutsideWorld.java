@@ -23,7 +23,7 @@ public final class OutsideWorld implements Outside {
     private final Map<String, Connector> connectors;
     private final Map<String, Integer> counts = new HashMap<>();
     private final List<Call> calls = new ArrayList<>();
-    private final Meter meter = new Meter();
+    private final RateCounter rates = new RateCounter();
     private Supplier<Instant> time = () -> Rehearsal.START;
 
     /** The outside world's answer to an operation. */
@@ -60,7 +60,7 @@ public final class OutsideWorld implements Outside {
     }
 
     /** Returns the embedding for a given entity. The call is not recorded. */
-    float[] meaning(String text) {
+    float[] embedding(String text) {
         try {
             var answer = answered(new Call("ai", "embed", Json.object().put("text", text), "given"));
             var numbers = answer.path("embedding");
@@ -84,6 +84,6 @@ public final class OutsideWorld implements Outside {
         if (connector != null) {
             return connector.call(call.operation(), call.request(), call.key());
         }
-        return name.equals("rates.take") ? meter.take(call, time.get()) : UsualAnswers.to(call);
+        return name.equals("rates.take") ? rates.take(call, time.get()) : DefaultAnswers.to(call);
     }
 }

@@ -41,13 +41,13 @@ public final class Rehearsal {
     public static final Instant START = Instant.parse("2026-11-02T09:00:00Z");
 
     private final Model model;
-    private final List<Act> acts = new ArrayList<>();
+    private final List<StoryEvent> events = new ArrayList<>();
     private final Map<String, OutsideWorld.Answer> answers = new LinkedHashMap<>();
     private final Map<String, Connector> connectors = new LinkedHashMap<>();
     private final ExportedRuns exported;
     private @Nullable Instant start;
     private boolean crashing;
-    private @Nullable Performance told;
+    private @Nullable Playthrough played;
 
     private Rehearsal(Model model) {
         this.model = model;
@@ -57,7 +57,7 @@ public final class Rehearsal {
     /** A rehearsal of one business or several together. */
     @SafeVarargs
     public static Rehearsal rehearse(Class<? extends Business>... businesses) {
-        return new Rehearsal(Companies.model(List.of(businesses)));
+        return new Rehearsal(RehearsalModel.model(List.of(businesses)));
     }
 
     // --- the story
@@ -65,7 +65,7 @@ public final class Rehearsal {
     /** Sets the time at which the story begins. */
     public Rehearsal at(Instant time) {
         start = time;
-        told = null;
+        played = null;
         return this;
     }
 
@@ -77,24 +77,24 @@ public final class Rehearsal {
      */
     public Rehearsal resuming(Path file, String... staying) {
         exported.read(file, List.of(staying));
-        told = null;
+        played = null;
         return this;
     }
 
-    private Rehearsal act(Act act) {
-        acts.add(act);
-        told = null;
+    private Rehearsal add(StoryEvent event) {
+        events.add(event);
+        played = null;
         return this;
     }
 
     /** Adds an entity that already exists, without triggering any rule. */
     public <E> Rehearsal given(Noun<E> noun, E entity) {
-        return act(new Act.Given(noun, entity));
+        return add(new StoryEvent.Given(noun, entity));
     }
 
     /** A message comes from outside. */
     public <P> Rehearsal when(Verb<P> verb, P payload) {
-        return act(new Act.When(verb, payload));
+        return add(new StoryEvent.When(verb, payload));
     }
 
     /**
@@ -105,22 +105,22 @@ public final class Rehearsal {
      * }</pre>
      */
     public <P> Rehearsal whenSeeing(Verb<P> verb, Function<Rehearsed, P> payload) {
-        return act(new Act.WhenSeeing(verb, payload));
+        return add(new StoryEvent.WhenSeeing(verb, payload));
     }
 
     /** Messages come from outside at once: all are submitted before the first is processed. */
     public <P> Rehearsal whenAll(Verb<P> verb, List<P> payloads) {
-        return act(new Act.WhenAll(verb, List.copyOf(payloads)));
+        return add(new StoryEvent.WhenAll(verb, List.copyOf(payloads)));
     }
 
     /** Time passes. */
     public Rehearsal after(Duration duration) {
-        return act(new Act.After(duration));
+        return add(new StoryEvent.After(duration));
     }
 
     /** Time passes until an instant. */
     public Rehearsal until(Instant time) {
-        return act(new Act.Until(time));
+        return add(new StoryEvent.Until(time));
     }
 
     /**
@@ -129,7 +129,7 @@ public final class Rehearsal {
      */
     public Rehearsal afterCrashAtEveryStep() {
         crashing = true;
-        told = null;
+        played = null;
         return this;
     }
 
@@ -143,53 +143,54 @@ public final class Rehearsal {
     /** Sets an answer that depends on the number of the call, from 1. It may throw, as a connector does. */
     public Rehearsal answeringEach(String connector, String operation, OutsideWorld.Answer answer) {
         answers.put(connector + "." + operation, answer);
-        told = null;
+        played = null;
         return this;
     }
 
     /** Uses a real connector, for example one that renders templates. */
     public Rehearsal with(Connector connector) {
         connectors.put(connector.name(), connector);
-        told = null;
+        played = null;
         return this;
     }
 
     // --- the outcome
 
     private Rehearsed end() {
-        if (told == null) {
-            told = tell(CrashAt.never());
+        if (played == null) {
+            played = playAll(CrashAt.never());
         }
-        return new Rehearsed(told);
+        return new Rehearsed(played);
     }
 
-    private Performance tell(CrashAt chance) {
-        var performance = perform(chance);
+    private Playthrough playAll(CrashAt chance) {
+        var playthrough = perform(chance);
         if (crashing) {
-            var without = Outcomes.of(performance);
-            for (int point : chance.worthTrying()) {
+            var without = StoryOutcome.of(playthrough);
+            for (int point : chance.distinctPoints()) {
                 crash(point, without);
             }
         }
-        return performance;
+        return playthrough;
     }
 
-    private Performance perform(CrashAt chance) {
+    private Playthrough perform(CrashAt chance) {
         var from = start != null ? start : Objects.requireNonNullElse(exported.time(), START);
-        var performance = new Performance(model, new OutsideWorld(answers, connectors), chance, from);
-        exported.writeTo(performance.store());
-        performance.play(Stream.concat(exported.rows().stream(), acts.stream()).toList());
-        return performance;
+        var playthrough = new Playthrough(model, new OutsideWorld(answers, connectors), chance, from);
+        exported.writeTo(playthrough.store());
+        playthrough.play(
+                Stream.concat(exported.rows().stream(), events.stream()).toList());
+        return playthrough;
     }
 
     private void crash(int point, List<String> without) {
         var chance = CrashAt.point(point);
-        var performance = perform(chance);
-        var difference = Outcomes.difference(without, Outcomes.of(performance));
+        var playthrough = perform(chance);
+        var difference = StoryOutcome.difference(without, StoryOutcome.of(playthrough));
         if (!difference.isEmpty()) {
             throw new AssertionError("the story ends differently when the node dies " + chance.point() + " (at "
                     + chance.point().at() + "); - without the crash, + with it:\n" + String.join("\n", difference)
-                    + "\n\nWhat happened:\n" + performance.transcript());
+                    + "\n\nWhat happened:\n" + playthrough.transcript());
         }
     }
 

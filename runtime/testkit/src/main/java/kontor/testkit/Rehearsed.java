@@ -1,6 +1,6 @@
 package kontor.testkit;
 
-import static kontor.testkit.Performance.join;
+import static kontor.testkit.Playthrough.join;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,15 +29,15 @@ import kontor.testkit.virtual.Witness.Call;
 /** The state of the world after a story, for assertions. */
 public final class Rehearsed {
     private static final int ALL = 1_000_000;
-    private final Performance performance;
+    private final Playthrough playthrough;
 
-    Rehearsed(Performance performance) {
-        this.performance = performance;
+    Rehearsed(Playthrough playthrough) {
+        this.playthrough = playthrough;
     }
 
     /** The virtual time at the end. */
     public Instant now() {
-        return performance.now();
+        return playthrough.now();
     }
 
     // --- entities
@@ -51,7 +51,7 @@ public final class Rehearsed {
 
     /** An entity, if there is one. */
     public <E> Optional<E> find(Noun<E> noun, String id) {
-        return join(performance.store().entity(noun.name(), id))
+        return join(playthrough.store().entity(noun.name(), id))
                 .filter(EntityState::exists)
                 .map(state -> value(state, noun.type()));
     }
@@ -68,26 +68,26 @@ public final class Rehearsed {
     /** All entities that match, by id. */
     public <E> List<E> list(Noun<E> noun, Where<E> where) {
         var filter = Filters.of(model(noun.name()), where);
-        return join(performance.store().rows(noun.name(), filter, List.of(), ALL, null)).items().stream()
+        return join(playthrough.store().rows(noun.name(), filter, List.of(), ALL, null)).items().stream()
                 .map(row -> value(row.entity(), noun.type()))
                 .toList();
     }
 
     private NounModel model(String noun) {
         return Objects.requireNonNull(
-                performance.model().noun(noun), () -> noun + " is not a noun of a loaded vocabulary");
+                playthrough.model().noun(noun), () -> noun + " is not a noun of a loaded vocabulary");
     }
 
     /** Returns an entity's events, oldest first. */
     public List<EntityEvent> history(Noun<?> noun, String id) {
-        return join(performance.store().history(noun.name(), id, 0, ALL));
+        return join(playthrough.store().history(noun.name(), id, 0, ALL));
     }
 
     /** Ids of a noun's entities, deleted ones included. */
     List<String> ids(String noun) {
-        var there = join(performance.store().ids(noun, Filter.EVERY, null, ALL));
+        var there = join(playthrough.store().ids(noun, Filter.EVERY, null, ALL));
         var all = new ArrayList<>(there);
-        performance.deleted(noun).stream().filter(id -> !there.contains(id)).forEach(all::add);
+        playthrough.deleted(noun).stream().filter(id -> !there.contains(id)).forEach(all::add);
         return all;
     }
 
@@ -98,7 +98,7 @@ public final class Rehearsed {
             var state = EntityState.NONE;
             for (var event : history(noun, id)) {
                 state = Entities.evolve(model(noun.name()), state, event);
-                if (event.kind() == kind && !event.key().run().equals(Performance.GIVEN)) {
+                if (event.kind() == kind && !event.key().run().equals(Playthrough.GIVEN)) {
                     found.add(value(state, noun.type()));
                 }
             }
@@ -110,7 +110,7 @@ public final class Rehearsed {
 
     /** All messages, oldest first. */
     public List<Message> messages() {
-        return join(performance.store().messagesAfter(0, ALL)).stream()
+        return join(playthrough.store().messagesAfter(0, ALL)).stream()
                 .map(logged -> logged.message())
                 .toList();
     }
@@ -136,7 +136,7 @@ public final class Rehearsed {
     public <P, R> List<R> answers(Command<P, R> command) {
         return runs().stream()
                 .filter(run -> run.type().equals(command.name()) && run.state() == RunState.COMPLETED)
-                .filter(run -> Objects.requireNonNull(performance.model().rule(run.rule()))
+                .filter(run -> Objects.requireNonNull(playthrough.model().rule(run.rule()))
                         .answers())
                 .map(run -> Objects.requireNonNull(Json.as(Json.of(run.result()), command.reply())))
                 .toList();
@@ -146,7 +146,7 @@ public final class Rehearsed {
 
     /** All runs, in the order in which they began. */
     public List<RunRecord> runs() {
-        return join(performance.store().runs(null, null, ALL, null)).items().reversed();
+        return join(playthrough.store().runs(null, null, ALL, null)).items().reversed();
     }
 
     /** The runs of a rule, by the end of its name: {@code churn} is {@code AcmeAnalytics.Lifecycle.churn}. */
@@ -163,11 +163,11 @@ public final class Rehearsed {
 
     /** Calls of the outside world, in order; a crash may repeat one, with the same key. */
     public List<Call> calls() {
-        return performance.outside().calls();
+        return playthrough.outside().calls();
     }
 
     /** Everything that happened, in order. */
     public Transcript transcript() {
-        return performance.transcript();
+        return playthrough.transcript();
     }
 }

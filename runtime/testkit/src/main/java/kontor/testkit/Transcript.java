@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * a golden file.
  */
 public final class Transcript implements Witness {
-    private static final int LONGEST = 240;
+    private static final int MAX_LINE = 240;
     private final List<String> lines = new ArrayList<>();
     private final Map<String, String> names = new HashMap<>();
     private final Map<String, Set<String>> deleted = new HashMap<>();
@@ -62,7 +62,7 @@ public final class Transcript implements Witness {
             last = at;
         }
         var one = "  " + text;
-        lines.add(one.length() <= LONGEST ? one : one.substring(0, LONGEST - 1) + "…");
+        lines.add(one.length() <= MAX_LINE ? one : one.substring(0, MAX_LINE - 1) + "…");
     }
 
     @Override

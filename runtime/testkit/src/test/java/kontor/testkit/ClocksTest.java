@@ -1,7 +1,7 @@
 package kontor.testkit;
 
 import static kontor.sdk.Do.*;
-import static kontor.testkit.Performance.join;
+import static kontor.testkit.Playthrough.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -75,7 +75,7 @@ class ClocksTest {
     private int messages;
 
     private void start(Class<? extends Business> business) {
-        model = Companies.model(List.of(business));
+        model = RehearsalModel.model(List.of(business));
         store = new MemoryStore(model, VirtualNode.Shape.STANDARD.shards());
         Outside downAtFirst = call -> {
             if (node.now().equals(START)) {

@@ -3,7 +3,7 @@ package kontor.testkit;
 import static kontor.sdk.Do.*;
 import static kontor.testkit.FlowRehearsalTest.note;
 import static kontor.testkit.FlowRehearsalTest.work;
-import static kontor.testkit.Performance.join;
+import static kontor.testkit.Playthrough.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -43,14 +43,14 @@ import org.junit.jupiter.api.Test;
 class FlowPermitsTest {
     private static final int SHARDS = VirtualNode.Shape.STANDARD.shards();
 
-    private final Store store = new MemoryStore(Companies.model(List.of()), SHARDS);
+    private final Store store = new MemoryStore(RehearsalModel.model(List.of()), SHARDS);
     private Model model;
     private VirtualNode node;
     private int sent;
 
     /** The node dies, and comes back with this release. */
     private void start(Class<? extends Business> business) {
-        model = Companies.model(List.of(business, Partner.class))
+        model = RehearsalModel.model(List.of(business, Partner.class))
                 .in(new Deployment(business.getName(), 1, Lineage.NONE, Map.of(), Set.of()));
         var now = node == null ? Rehearsal.START : node.now();
         node = new VirtualNode(

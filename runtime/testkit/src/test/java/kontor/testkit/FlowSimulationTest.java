@@ -1,7 +1,7 @@
 package kontor.testkit;
 
 import static kontor.sdk.Do.*;
-import static kontor.testkit.Performance.join;
+import static kontor.testkit.Playthrough.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Test;
 class FlowSimulationTest {
     private static final int SEEDS = 25;
     private static final Duration PERIOD = Duration.ofMinutes(10);
-    private static final Model MODEL = Companies.model(List.of(Gated.class));
+    private static final Model MODEL = RehearsalModel.model(List.of(Gated.class));
     private static final List<Event<Hit>> VERBS = List.of(
             $.Tally.hit, $.Tally.hit, $.Tally.dozed, $.Tally.attempted, $.Tally.toggled, $.Tally.sweep, $.Tally.sweep);
 

@@ -4,7 +4,7 @@ import static kontor.sdk.Do.days;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.on;
 import static kontor.sdk.Do.sleep;
-import static kontor.testkit.Performance.join;
+import static kontor.testkit.Playthrough.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -32,8 +32,9 @@ import org.junit.jupiter.api.Test;
 
 /** A node dies at every moment of a run, and comes back with code that has one more step before the others. */
 class ResumptionTest {
-    private static final Model OLD = Companies.model(List.of(Old.Counter.class)).in(deployment("old", Map.of()));
-    private static final Model NEW = Companies.model(List.of(New.Counter.class));
+    private static final Model OLD =
+            RehearsalModel.model(List.of(Old.Counter.class)).in(deployment("old", Map.of()));
+    private static final Model NEW = RehearsalModel.model(List.of(New.Counter.class));
 
     interface Old {
         final class Counter implements Business {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class SimulatorTest {
     static final int SEEDS = 200;
-    private static final Model MODEL = Companies.model(List.of(Playground.class, Lockers.class));
+    private static final Model MODEL = RehearsalModel.model(List.of(Playground.class, Lockers.class));
 
     @Test
     void nothingIsLostOrDoubledWhateverHappens() {

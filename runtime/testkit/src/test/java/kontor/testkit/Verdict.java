@@ -1,6 +1,6 @@
 package kontor.testkit;
 
-import static kontor.testkit.Performance.join;
+import static kontor.testkit.Playthrough.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;

@@ -124,7 +124,7 @@ class WaitRehearsalTest {
 
     @Test
     void updatesThatNobodyWaitsForAreNotStored() {
-        assertThat(Companies.model(List.of(Cashier.class)).isAwaited("Bell.updated"))
+        assertThat(RehearsalModel.model(List.of(Cashier.class)).isAwaited("Bell.updated"))
                 .isFalse();
     }
 

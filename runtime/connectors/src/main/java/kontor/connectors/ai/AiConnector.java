@@ -27,15 +27,15 @@ public final class AiConnector implements Connector {
 
     private final AiSettings settings;
     private final Embedder embedder;
-    private final Models models;
+    private final ModelResolver models;
     private final Map<String, Chat> chats = new ConcurrentHashMap<>();
-    private final AtomicBoolean told = new AtomicBoolean();
+    private final AtomicBoolean warned = new AtomicBoolean();
 
     /** Creates the connector. Fails with KON-4401 if the provider of the default model is ambiguous. */
     public AiConnector(AiSettings settings, Embedder embedder) {
         this.settings = settings;
         this.embedder = embedder;
-        this.models = new Models(settings);
+        this.models = new ModelResolver(settings);
     }
 
     @Override
@@ -56,14 +56,14 @@ public final class AiConnector implements Connector {
     @Override
     public JsonNode call(String operation, JsonNode request, String idempotencyKey) throws Exception {
         return switch (operation) {
-            case "generate" -> generate(Question.of(request));
+            case "generate" -> generate(ModelRequest.of(request));
             case "embed" -> embed(request.path("text").asText());
             default -> throw Connector.unknownOperation(NAME, operation, "generate, embed");
         };
     }
 
-    private JsonNode generate(Question question) throws Exception {
-        if (models.none()) {
+    private JsonNode generate(ModelRequest question) throws Exception {
+        if (models.isEmpty()) {
             return offline(question);
         }
         var served = models.find(question.model());
@@ -71,7 +71,7 @@ public final class AiConnector implements Connector {
                 .ask(question, served);
     }
 
-    private JsonNode offline(Question question) {
+    private JsonNode offline(ModelRequest question) {
         if (settings.offline() == Offline.REFUSED) {
             throw new KontorException(
                     "KON-4404",
@@ -79,7 +79,7 @@ public final class AiConnector implements Connector {
                             + " KONTOR_ANTHROPIC_KEY or KONTOR_OLLAMA_URL, and KONTOR_AI_MODEL, or ai.providers in"
                             + " conf/kontor.conf");
         }
-        if (told.compareAndSet(false, true)) {
+        if (warned.compareAndSet(false, true)) {
             LOG.warn(
                     "no language model is configured: answers of ai.generate are MADE UP. Set KONTOR_OPENAI_KEY,"
                             + " KONTOR_ANTHROPIC_KEY or KONTOR_OLLAMA_URL, and KONTOR_AI_MODEL; conf/kontor.conf explains more");

@@ -77,21 +77,21 @@ final class Chat {
     }
 
     /** Calls the model, and returns {@code {"value", "model", "inputTokens", "outputTokens", "cost"}}. */
-    ObjectNode ask(Question question, Served served) throws Exception {
-        var failures = new Failures(served, provider);
-        var bound = bound(question);
-        var spoken = bound.isPresent() ? null : question.schema();
+    ObjectNode ask(ModelRequest question, Served served) throws Exception {
+        var errors = new ModelErrors(served, provider);
+        var strict = bound(question);
+        var promptSchema = strict.isPresent() ? null : question.schema();
         var spent = new TokenUsage(0, 0);
         while (true) {
             var request = ChatRequest.builder()
-                    .messages(Talk.messages(question, spoken))
-                    .parameters(parameters(question, served, bound.orElse(null)))
+                    .messages(ChatMessages.messages(question, promptSchema))
+                    .parameters(parameters(question, served, strict.orElse(null)))
                     .build();
-            var response = response(request, served, failures);
+            var response = response(request, served, errors);
             if (response.isPresent()) {
                 spent = TokenUsage.sum(spent, response.get().tokenUsage());
                 if (!limits.widen(question, served, response.get())) {
-                    return answer(question, served, response.get(), spent, failures);
+                    return answer(question, served, response.get(), spent, errors);
                 }
             }
         }
@@ -100,41 +100,41 @@ final class Chat {
     // Runs on its own thread: the client's timeout covers only the first line of the response, and some servers stall
     // after it.
     // Returns empty if the request must be repeated with the other name of the token limit.
-    private Optional<ChatResponse> response(ChatRequest request, Served served, Failures failures) throws Exception {
+    private Optional<ChatResponse> response(ChatRequest request, Served served, ModelErrors errors) throws Exception {
         var call = new FutureTask<>(Tracing.here(() -> model.chat(request)));
         Thread.ofVirtual().name("ai").start(call);
         try {
             return Optional.of(call.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
         } catch (TimeoutException e) {
-            throw failures.passing("has not answered within " + timeout.toMillis() + " ms (ai.timeout)");
+            throw errors.retryable("has not answered within " + timeout.toMillis() + " ms (ai.timeout)");
         } catch (ExecutionException e) {
             if (limits.rename(served, e.getCause())) {
                 return Optional.empty();
             }
-            throw failures.of(e.getCause());
+            throw errors.of(e.getCause());
         } finally {
             call.cancel(true);
         }
     }
 
-    private Optional<ObjectNode> bound(Question question) {
+    private Optional<ObjectNode> bound(ModelRequest question) {
         return question.schema() == null || provider.structured() == Structured.PROMPT
                 ? Optional.empty()
-                : BoundSchema.of(question.schema());
+                : StrictSchema.of(question.schema());
     }
 
-    ChatRequestParameters parameters(Question question, Served served, @Nullable ObjectNode bound) {
-        var format = bound == null ? null : format(bound);
+    ChatRequestParameters parameters(ModelRequest question, Served served, @Nullable ObjectNode strict) {
+        var format = strict == null ? null : format(strict);
         if (limits.hasNewName(served)) {
             return OpenAiChatRequestParameters.builder()
                     .modelName(served.name())
-                    .maxCompletionTokens(limits.most(question, served))
+                    .maxCompletionTokens(limits.limit(question, served))
                     .responseFormat(format)
                     .build();
         }
         return ChatRequestParameters.builder()
                 .modelName(served.name())
-                .maxOutputTokens(limits.most(question, served))
+                .maxOutputTokens(limits.limit(question, served))
                 .responseFormat(format)
                 .build();
     }
@@ -150,26 +150,26 @@ final class Chat {
     }
 
     private ObjectNode answer(
-            Question question, Served served, ChatResponse response, TokenUsage spent, Failures failures)
+            ModelRequest question, Served served, ChatResponse response, TokenUsage spent, ModelErrors errors)
             throws Exception {
         var reason = response.finishReason();
         if (reason == FinishReason.LENGTH) {
-            throw failures.cut(question.maxTokens(), TokenLimits.thought(response));
+            throw errors.truncated(question.maxTokens(), TokenLimits.reasoningTokens(response));
         }
         // Anthropic's finish reasons that have no constant here are refusals.
         if (reason == FinishReason.CONTENT_FILTER
                 || reason == FinishReason.OTHER && provider.kind() == Kind.ANTHROPIC) {
-            throw failures.refusal(null);
+            throw errors.refusal(null);
         }
         var text = response.aiMessage().text();
         if (text == null || text.isBlank()) {
-            throw failures.passing("answers nothing");
+            throw errors.retryable("answers nothing");
         }
         var known = response.tokenUsage() != null;
         var input = known ? spent.inputTokenCount() : null;
         var output = known ? spent.outputTokenCount() : null;
         var model = response.modelName();
-        JsonNode value = question.schema() == null ? Json.of(text) : Talk.json(text);
+        JsonNode value = question.schema() == null ? Json.of(text) : ChatMessages.json(text);
         return Json.object()
                 .<ObjectNode>set("value", value)
                 .put("model", model == null ? served.name() : model)

@@ -23,7 +23,7 @@ public final class MiniLm implements Embedder {
     public static final int LONGEST = 8192;
 
     static final int DIMENSIONS = 384;
-    private static final int MOST_THREADS = 4;
+    private static final int MAX_THREADS = 4;
     private static final long IDLE_SECONDS = 30;
 
     // Native code would pin a virtual thread's carrier, so it runs on a small pool, which has no threads while idle.
@@ -32,7 +32,7 @@ public final class MiniLm implements Embedder {
 
     /** Creates the embedder without loading the model. */
     public MiniLm() {
-        var most = Math.clamp(Runtime.getRuntime().availableProcessors(), 1, MOST_THREADS);
+        var most = Math.clamp(Runtime.getRuntime().availableProcessors(), 1, MAX_THREADS);
         ThreadFactory factory =
                 Thread.ofPlatform().daemon().name("embeddings-", 0).factory();
         this.threads = new ThreadPoolExecutor(

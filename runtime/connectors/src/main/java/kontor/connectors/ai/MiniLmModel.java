@@ -28,7 +28,7 @@ final class MiniLmModel extends AbstractInProcessEmbeddingModel {
     /** The characters in a piece: about the 128 tokens that the model was trained on, and in no script more than it can read. */
     static final int PIECE = 500;
 
-    private static final int MOST_TOKENS = 512;
+    private static final int MAX_TOKENS = 512;
     private static final Class<?> MODEL = AllMiniLmL6V2QuantizedEmbeddingModel.class;
     private static final String WEIGHTS = "all-minilm-l6-v2-q.onnx";
     private static final String TOKENIZER = "/all-minilm-l6-v2-q-tokenizer.json";
@@ -45,7 +45,8 @@ final class MiniLmModel extends AbstractInProcessEmbeddingModel {
         var began = System.nanoTime();
         try {
             var folder = NativeLibraries.prepare();
-            var weights = Unpacked.in(folder, MODEL, "/" + WEIGHTS).resolve(WEIGHTS);
+            var weights =
+                    ExtractedResources.extract(folder, MODEL, "/" + WEIGHTS).resolve(WEIGHTS);
             var environment = OrtEnvironment.getEnvironment();
             environment.setTelemetry(false);
             try (var tokenizer = Objects.requireNonNull(MODEL.getResourceAsStream(TOKENIZER));
@@ -85,7 +86,7 @@ final class MiniLmModel extends AbstractInProcessEmbeddingModel {
     // The tokenizer's file truncates and pads to 128 tokens; the model itself reads 512.
     private static InputStream wholeTexts(InputStream tokenizer) throws IOException {
         var json = (ObjectNode) Json.parse(tokenizer.readAllBytes());
-        json.putNull("padding").withObject("truncation").put("max_length", MOST_TOKENS);
+        json.putNull("padding").withObject("truncation").put("max_length", MAX_TOKENS);
         return new ByteArrayInputStream(Json.bytes(json));
     }
 

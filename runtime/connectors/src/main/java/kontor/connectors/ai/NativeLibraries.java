@@ -86,7 +86,8 @@ final class NativeLibraries {
 
     /** Returns the folder with the ONNX runtime's libraries. */
     static Path unpacked(Path folder) throws IOException {
-        return Unpacked.in(folder, OrtEnvironment.class, resource("onnxruntime"), resource("onnxruntime4j_jni"));
+        return ExtractedResources.extract(
+                folder, OrtEnvironment.class, resource("onnxruntime"), resource("onnxruntime4j_jni"));
     }
 
     private static String resource(String library) {

@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
  * an allowance is added for them: the configured one, or more if the model's answers have shown that it needs more.
  */
 final class TokenLimits {
-    private static final int FIRST_ROOM = 8_192;
-    private static final int MOST_ROOM = 32_768;
+    private static final int FIRST_ALLOWANCE = 8_192;
+    private static final int MAX_ALLOWANCE = 32_768;
     private static final String NEW_NAME = "max_completion_tokens";
 
     private final Provider provider;
-    private final Map<String, Integer> rooms = new ConcurrentHashMap<>();
+    private final Map<String, Integer> allowances = new ConcurrentHashMap<>();
     private final Map<String, Boolean> newNames = new ConcurrentHashMap<>();
 
     TokenLimits(Provider provider) {
@@ -30,13 +30,13 @@ final class TokenLimits {
     }
 
     /** Returns the output limit, including reasoning tokens. */
-    int most(Question question, Served served) {
-        return question.maxTokens() + room(served);
+    int limit(ModelRequest question, Served served) {
+        return question.maxTokens() + allowance(served);
     }
 
-    private int room(Served served) {
+    private int allowance(Served served) {
         var configured = served.reasoningTokens() > 0 ? served.reasoningTokens() : provider.reasoningTokens();
-        return Math.max(configured, rooms.getOrDefault(served.name(), 0));
+        return Math.max(configured, allowances.getOrDefault(served.name(), 0));
     }
 
     /**
@@ -65,19 +65,21 @@ final class TokenLimits {
     }
 
     /** Raises the allowance if the model was cut off while reasoning. Returns whether to repeat the request. */
-    boolean widen(Question question, Served served, ChatResponse response) {
-        var room = room(served);
-        if (response.finishReason() != FinishReason.LENGTH || room >= MOST_ROOM || !isCutThinking(question, response)) {
+    boolean widen(ModelRequest question, Served served, ChatResponse response) {
+        var allowance = allowance(served);
+        if (response.finishReason() != FinishReason.LENGTH
+                || allowance >= MAX_ALLOWANCE
+                || !isCutThinking(question, response)) {
             return false;
         }
-        rooms.merge(served.name(), room < FIRST_ROOM ? FIRST_ROOM : MOST_ROOM, Math::max);
+        allowances.merge(served.name(), allowance < FIRST_ALLOWANCE ? FIRST_ALLOWANCE : MAX_ALLOWANCE, Math::max);
         return true;
     }
 
     // The answer itself had not reached its limit yet.
-    private static boolean isCutThinking(Question question, ChatResponse response) {
+    private static boolean isCutThinking(ModelRequest question, ChatResponse response) {
         var text = response.aiMessage().text();
-        var thought = thought(response);
+        var thought = reasoningTokens(response);
         var written =
                 response.tokenUsage() == null ? null : response.tokenUsage().outputTokenCount();
         return text == null
@@ -86,7 +88,7 @@ final class TokenLimits {
     }
 
     /** Returns the number of reasoning tokens, as far as the provider reports them. */
-    static int thought(ChatResponse response) {
+    static int reasoningTokens(ChatResponse response) {
         return response.tokenUsage() instanceof OpenAiTokenUsage usage
                         && usage.outputTokensDetails() != null
                         && usage.outputTokensDetails().reasoningTokens() != null

@@ -32,17 +32,17 @@ public final class FetchConnector implements Connector {
     /** The name by which rules call it. */
     public static final String NAME = "fetch";
 
-    private static final int MOST_REDIRECTS = 5;
+    private static final int MAX_REDIRECTS = 5;
     // Timeout, too early, too many requests: the same request may succeed later.
-    private static final Set<Integer> PASSING = Set.of(408, 425, 429);
+    private static final Set<Integer> TRANSIENT = Set.of(408, 425, 429);
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
     private final Duration timeout;
     private final Map<String, FetchSettings.Credential> credentials = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    private final Secrets secrets;
+    private final SecretMasker secrets;
     private final Rewrites rewrites;
-    private final Guard guard;
-    private final Answers answers;
+    private final AddressGuard guard;
+    private final ResponseReader responses;
     private final Supplier<Clients> clients;
 
     /** Creates the connector. Fails with KON-1001 if the settings are invalid. */
@@ -50,19 +50,19 @@ public final class FetchConnector implements Connector {
         this(settings, InetAddress::getAllByName);
     }
 
-    FetchConnector(FetchSettings settings, Guard.Resolver resolver) {
+    FetchConnector(FetchSettings settings, AddressGuard.Resolver resolver) {
         timeout = settings.timeout();
         credentials.putAll(settings.credentials());
-        secrets = new Secrets(settings.credentials().values());
+        secrets = new SecretMasker(settings.credentials().values());
         rewrites = new Rewrites(settings.rewrite());
-        guard = new Guard(settings.allow(), rewrites.targets(), resolver);
-        answers = new Answers(settings.maxAnswer());
+        guard = new AddressGuard(settings.allow(), rewrites.targets(), resolver);
+        responses = new ResponseReader(settings.maxAnswer());
         clients = OnFirstUse.of(() -> Clients.guardedBy(guard));
     }
 
     /** A client that resolves names through the guard, and an unguarded one for addresses that the configuration chose. */
     private record Clients(OkHttpClient guarded, OkHttpClient unguarded) {
-        static Clients guardedBy(Guard guard) {
+        static Clients guardedBy(AddressGuard guard) {
             var guarded = new OkHttpClient.Builder()
                     .dns(guard)
                     .proxy(Proxy.NO_PROXY)
@@ -91,28 +91,28 @@ public final class FetchConnector implements Connector {
         if (!operation.equals("fetch")) {
             throw Connector.unknownOperation(NAME, operation, "fetch");
         }
-        var wanted = Wanted.of(request, timeout);
+        var validated = ValidatedRequest.of(request, timeout);
         try {
-            return follow(wanted, idempotencyKey);
-        } catch (Guard.NotPublic e) {
-            throw new KontorException("KON-4121", secrets.hidden(e.getMessage()));
+            return follow(validated, idempotencyKey);
+        } catch (AddressGuard.NotPublic e) {
+            throw new KontorException("KON-4121", secrets.mask(e.getMessage()));
         } catch (KontorException e) {
-            throw new KontorException(e.code(), secrets.hidden(e.getMessage()));
+            throw new KontorException(e.code(), secrets.mask(e.getMessage()));
         } catch (IOException e) {
             // Without the cause, whose message cannot be cleared of secrets.
-            throw new IOException(what(wanted.method(), wanted.url()) + ": " + secrets.hidden(e.getMessage()));
+            throw new IOException(describe(validated.method(), validated.url()) + ": " + secrets.mask(e.getMessage()));
         }
     }
 
-    private JsonNode follow(Wanted wanted, String key) throws IOException {
-        var url = wanted.url();
-        var request = request(wanted, key);
-        var until = System.nanoTime() + wanted.timeout().toNanos();
-        for (int hops = 0; hops <= MOST_REDIRECTS; hops++) {
+    private JsonNode follow(ValidatedRequest validated, String key) throws IOException {
+        var url = validated.url();
+        var request = request(validated, key);
+        var until = System.nanoTime() + validated.timeout().toNanos();
+        for (int hops = 0; hops <= MAX_REDIRECTS; hops++) {
             try (var response = send(request, until)) {
                 var next = redirect(response, url);
                 if (next == null) {
-                    return answer(response, what(request.method(), url));
+                    return answer(response, describe(request.method(), url));
                 }
                 request = redirected(request, response.code(), url, next);
                 url = next;
@@ -120,25 +120,25 @@ public final class FetchConnector implements Connector {
         }
         throw new KontorException(
                 "KON-4124",
-                what(wanted.method(), wanted.url()) + " was redirected more than " + MOST_REDIRECTS
-                        + " times, at last to " + Secrets.place(url));
+                describe(validated.method(), validated.url()) + " was redirected more than " + MAX_REDIRECTS
+                        + " times, at last to " + SecretMasker.withoutQuery(url));
     }
 
-    private static Request request(Wanted wanted, String key) {
+    private static Request request(ValidatedRequest validated, String key) {
         var request = new Request.Builder()
-                .url(wanted.url())
-                .headers(wanted.headers())
-                .method(wanted.method(), wanted.body());
-        if (wanted.headers().get("Accept") == null) {
+                .url(validated.url())
+                .headers(validated.headers())
+                .method(validated.method(), validated.body());
+        if (validated.headers().get("Accept") == null) {
             request.header("Accept", "application/json, */*;q=0.8");
         }
-        if (wanted.headers().get("User-Agent") == null) {
+        if (validated.headers().get("User-Agent") == null) {
             request.header("User-Agent", "Kontor");
         }
-        if (wanted.changes() && wanted.headers().get("Idempotency-Key") == null) {
+        if (validated.isMutating() && validated.headers().get("Idempotency-Key") == null) {
             request.header("Idempotency-Key", key);
         }
-        if (wanted.headers().get(Tracing.HEADER) == null) {
+        if (validated.headers().get(Tracing.HEADER) == null) {
             Tracing.headers().forEach(request::header);
         }
         return request.build();
@@ -159,14 +159,14 @@ public final class FetchConnector implements Connector {
             sent.header(credential.header(), credential.value());
         }
         var both = clients.get();
-        var call = (guard.standsIn(place) ? both.unguarded() : both.guarded()).newCall(sent.build());
+        var call = (guard.isRewriteTarget(place) ? both.unguarded() : both.guarded()).newCall(sent.build());
         call.timeout().timeout(left, TimeUnit.NANOSECONDS);
         return call.execute();
     }
 
     private void requireSafe(HttpUrl place) {
         if (!place.isHttps() && !guard.allows(place)) {
-            throw Wanted.malformed(
+            throw ValidatedRequest.malformed(
                     "there is a credential for " + place.host() + ", but the address is http",
                     "https, or the host in fetch.allow");
         }
@@ -185,23 +185,23 @@ public final class FetchConnector implements Connector {
         if (asGet) {
             next.method("GET", (RequestBody) null).removeHeader("Content-Type").removeHeader("Idempotency-Key");
         }
-        return Elsewhere.is(from, to) ? Elsewhere.without(next.build()) : next.build();
+        return Redirects.leavesServer(from, to) ? Redirects.withoutSecrets(next.build()) : next.build();
     }
 
     private JsonNode answer(Response response, String what) throws IOException {
         var status = response.code();
         if (status < 400) {
-            return answers.of(response, what);
+            return responses.read(response, what);
         }
-        var said = what + " answered " + status + ": " + Answers.excerpt(response);
-        if (status >= 500 || PASSING.contains(status)) {
+        var said = what + " answered " + status + ": " + ResponseReader.excerpt(response);
+        if (status >= 500 || TRANSIENT.contains(status)) {
             var after = response.header("Retry-After");
             throw new IOException(said + (after == null ? "" : " (asks to wait " + after + ")"));
         }
         throw new KontorException("KON-4120", said);
     }
 
-    private static String what(String method, HttpUrl url) {
-        return method.toUpperCase(Locale.ROOT) + " " + Secrets.place(Objects.requireNonNull(url));
+    private static String describe(String method, HttpUrl url) {
+        return method.toUpperCase(Locale.ROOT) + " " + SecretMasker.withoutQuery(Objects.requireNonNull(url));
     }
 }

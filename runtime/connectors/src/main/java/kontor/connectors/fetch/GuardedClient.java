@@ -15,7 +15,7 @@ import okhttp3.Response;
 
 /** An HTTP client behind the guard of {@code api.fetch}, for addresses that others choose. It follows no redirect. */
 public final class GuardedClient {
-    private final Guard guard;
+    private final AddressGuard guard;
     private final Supplier<OkHttpClient> client;
 
     /**
@@ -25,7 +25,7 @@ public final class GuardedClient {
      * @param timeout for a whole exchange
      */
     public GuardedClient(List<String> allow, Duration timeout) {
-        this.guard = new Guard(allow, List.of(), InetAddress::getAllByName);
+        this.guard = new AddressGuard(allow, List.of(), InetAddress::getAllByName);
         this.client = OnFirstUse.of(() -> new OkHttpClient.Builder()
                 .dns(guard)
                 .proxy(Proxy.NO_PROXY)
@@ -39,7 +39,7 @@ public final class GuardedClient {
 
     /** Whether a request failed because its address is inside the network. */
     public static boolean isRefusal(IOException failure) {
-        return failure instanceof Guard.NotPublic;
+        return failure instanceof AddressGuard.NotPublic;
     }
 
     /**

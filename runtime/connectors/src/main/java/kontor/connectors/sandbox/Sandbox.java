@@ -40,27 +40,27 @@ public final class Sandbox implements AutoCloseable {
         }
     }
 
-    private void serve(String path, Answering answering) {
+    private void serve(String path, Service service) {
         server.createContext(path, exchange -> {
             try (exchange) {
-                answer(answering, Asked.of(exchange, path)).send(exchange);
+                answer(service, SandboxRequest.of(exchange, path)).send(exchange);
             }
         });
     }
 
-    private static Said answer(Answering answering, Asked asked) {
+    private static SandboxResponse answer(Service service, SandboxRequest request) {
         try {
-            return answering.to(asked);
+            return service.answer(request);
         } catch (RuntimeException e) {
-            return Said.json(
+            return SandboxResponse.json(
                     400, Json.object().put("detail", "the sandbox cannot read the request: " + e.getMessage()));
         }
     }
 
     /** One of the imitated services. */
     @FunctionalInterface
-    interface Answering {
-        Said to(Asked asked);
+    interface Service {
+        SandboxResponse answer(SandboxRequest request);
     }
 
     /** Returns the base URL, with a trailing slash. */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ShippoSandbox {
     private static final Pattern RATE = Pattern.compile("(shp_sandbox_[0-9a-f]+)_([0-2])_(\\d+)(?:_(\\d+))?");
-    private static final int KEPT = 1_000;
+    private static final int MAX_LABELS = 1_000;
 
     /** A carrier's price per parcel and per kilogram, and its delivery time in days. */
     private record Carrier(String name, String service, String base, String kilogram, int days) {}
@@ -39,63 +39,64 @@ final class ShippoSandbox {
         this.clock = clock;
     }
 
-    synchronized Said answer(Asked asked) {
-        var label = asked.after("labels/");
+    synchronized SandboxResponse answer(SandboxRequest request) {
+        var label = request.after("labels/");
         if (label != null) {
-            return Said.text("SANDBOX: this is no label, and no parcel ships.\n" + label + "\n");
+            return SandboxResponse.text("SANDBOX: this is no label, and no parcel ships.\n" + label + "\n");
         }
-        if (asked.authorization() == null || !asked.authorization().startsWith("ShippoToken ")) {
+        if (request.authorization() == null || !request.authorization().startsWith("ShippoToken ")) {
             return refused(401, "detail", "Authentication credentials were not provided.");
         }
-        var rate = asked.after("rates/");
-        if (asked.is("POST", "shipments")) {
-            return shipment(asked.json());
-        } else if (asked.is("POST", "transactions")) {
-            return buy(asked.json());
-        } else if (asked.is("GET", "transactions")) {
-            return bought(asked.query().get("rate"));
+        var rate = request.after("rates/");
+        if (request.is("POST", "shipments")) {
+            return shipment(request.json());
+        } else if (request.is("POST", "transactions")) {
+            return buy(request.json());
+        } else if (request.is("GET", "transactions")) {
+            return bought(request.query().get("rate"));
         } else if (rate != null) {
             var found = rate(rate);
-            return found == null ? refused(404, "detail", "Not found.") : Said.json(200, found);
+            return found == null ? refused(404, "detail", "Not found.") : SandboxResponse.json(200, found);
         }
         return refused(404, "detail", "Not found.");
     }
 
-    private static Said refused(int status, String field, String words) {
-        return Said.json(status, Json.object().set(field, Json.of(field.equals("detail") ? words : List.of(words))));
+    private static SandboxResponse refused(int status, String field, String words) {
+        return SandboxResponse.json(
+                status, Json.object().set(field, Json.of(field.equals("detail") ? words : List.of(words))));
     }
 
-    private static Said shipment(JsonNode asked) {
+    private static SandboxResponse shipment(JsonNode request) {
         for (var side : List.of("address_from", "address_to")) {
             for (var field : List.of("street1", "city", "zip", "country")) {
-                if (asked.path(side).path(field).asText().isBlank()) {
+                if (request.path(side).path(field).asText().isBlank()) {
                     return refused(400, side, field + ": This field is required.");
                 }
             }
         }
-        if (asked.path("parcels").isEmpty()) {
+        if (request.path("parcels").isEmpty()) {
             return refused(400, "parcels", "This field is required.");
         }
         var weight = BigDecimal.ZERO;
-        for (var parcel : asked.path("parcels")) {
+        for (var parcel : request.path("parcels")) {
             weight = weight.add(new BigDecimal(parcel.path("weight").asText("1")));
         }
-        var id = "shp_sandbox_" + Said.name(asked.path("metadata").asText(), Json.text(asked));
+        var id = "shp_sandbox_" + SandboxResponse.name(request.path("metadata").asText(), Json.text(request));
         var rates = new ArrayList<JsonNode>();
         for (int i = 0; i < CARRIERS.size(); i++) {
             rates.add(rate(
                     id,
                     i,
                     weight.setScale(3, RoundingMode.UP).unscaledValue().longValue(),
-                    asked.path("parcels").size()));
+                    request.path("parcels").size()));
         }
         var answer = Json.object()
                 .put("object_id", id)
                 .put("status", "SUCCESS")
-                .put("metadata", asked.path("metadata").asText());
+                .put("metadata", request.path("metadata").asText());
         answer.set("messages", Json.of(List.of()));
         answer.set("rates", Json.of(rates));
-        return Said.json(201, answer);
+        return SandboxResponse.json(201, answer);
     }
 
     private static @Nullable JsonNode rate(String id) {
@@ -130,25 +131,25 @@ final class ShippoSandbox {
         return rate;
     }
 
-    private Said buy(JsonNode asked) {
-        var id = asked.path("rate").asText();
+    private SandboxResponse buy(JsonNode request) {
+        var id = request.path("rate").asText();
         var rate = rate(id);
         if (rate == null) {
             return refused(400, "rate", "Rate with supplied object_id not found.");
         }
-        var first = label(id, 1, asked.path("metadata").asText());
+        var first = label(id, 1, request.path("metadata").asText());
         var known = RATE.matcher(id);
         var parcels = known.matches() ? parcels(known.group(4)) : 1;
         for (int parcel = 2; parcel <= parcels; parcel++) {
-            label(id, parcel, asked.path("metadata").asText());
+            label(id, parcel, request.path("metadata").asText());
         }
-        return Said.json(201, first);
+        return SandboxResponse.json(201, first);
     }
 
     // Each parcel has a label of its own, under the same rate.
     private JsonNode label(String rate, int parcel, String metadata) {
         var of = parcel == 1 ? rate : rate + "#" + parcel;
-        var label = "lbl_sandbox_" + Said.name(of);
+        var label = "lbl_sandbox_" + SandboxResponse.name(of);
         var transaction = Json.object()
                 .put("object_id", label)
                 .put("status", "SUCCESS")
@@ -157,24 +158,28 @@ final class ShippoSandbox {
                 .put("object_created", clock.instant().toString())
                 .put(
                         "tracking_number",
-                        "SANDBOX" + Said.name("tracking", of).substring(0, 10).toUpperCase(Locale.ROOT))
+                        "SANDBOX"
+                                + SandboxResponse.name("tracking", of)
+                                        .substring(0, 10)
+                                        .toUpperCase(Locale.ROOT))
                 .put("tracking_status", "UNKNOWN")
                 .put("label_url", url + "labels/" + label)
                 .putNull("eta")
                 .put("test", true);
         transaction.set("messages", Json.of(List.of()));
         labels.putIfAbsent(label, transaction);
-        if (labels.size() > KEPT) {
+        if (labels.size() > MAX_LABELS) {
             labels.remove(labels.keySet().iterator().next());
         }
         return transaction;
     }
 
-    private Said bought(@Nullable String rate) {
+    private SandboxResponse bought(@Nullable String rate) {
         var newest = labels.values().stream()
                 .filter(label -> rate == null || label.path("rate").asText().equals(rate))
                 .toList()
                 .reversed();
-        return Said.json(200, Json.object().putNull("next").putNull("previous").set("results", Json.of(newest)));
+        return SandboxResponse.json(
+                200, Json.object().putNull("next").putNull("previous").set("results", Json.of(newest)));
     }
 }

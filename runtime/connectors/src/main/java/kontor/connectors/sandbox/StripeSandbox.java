@@ -20,21 +20,21 @@ final class StripeSandbox {
     private static final Pattern PAID = Pattern.compile("pi_sandbox_[0-9a-z]+_(\\d+)([a-z]{3})");
     private static final Pattern CHARGED = Pattern.compile("ch_sandbox_[0-9a-z]+_(\\d+)[a-z]{3}");
     private static final Pattern QUERY = Pattern.compile("metadata\\['kontor']:'(.*)'");
-    private static final int KEPT = 10_000;
+    private static final int MAX_ENTRIES = 10_000;
 
-    private record Answered(String request, Said said) {}
+    private record SavedResponse(String fingerprint, SandboxResponse response) {}
 
-    private final Map<String, Answered> answered = kept();
-    private final Map<String, Long> refunded = kept();
+    private final Map<String, SavedResponse> answered = boundedMap();
+    private final Map<String, Long> refunded = boundedMap();
     private int payments;
 
-    private static <V> Map<String, V> kept() {
+    private static <V> Map<String, V> boundedMap() {
         return new LinkedHashMap<>() {
             private static final long serialVersionUID = 1L;
 
             @Override
             protected boolean removeEldestEntry(Map.Entry<String, V> eldest) {
-                return size() > KEPT;
+                return size() > MAX_ENTRIES;
             }
         };
     }
@@ -43,24 +43,24 @@ final class StripeSandbox {
         return payments;
     }
 
-    synchronized Said answer(Asked asked) {
-        if (asked.authorization() == null) {
+    synchronized SandboxResponse answer(SandboxRequest request) {
+        if (request.authorization() == null) {
             return error(401, "invalid_request_error", null, "You did not provide an API key.", null);
         }
-        var key = asked.key();
-        if (key == null || !asked.method().equals("POST")) {
-            return said(asked);
+        var key = request.key();
+        if (key == null || !request.method().equals("POST")) {
+            return route(request);
         }
-        var request = asked.path() + "?" + asked.body();
+        var fingerprint = request.path() + "?" + request.body();
         var before = answered.get(key);
         if (before == null) {
-            before = new Answered(request, said(asked));
+            before = new SavedResponse(fingerprint, route(request));
             answered.put(key, before);
         }
-        return before.request().equals(request) ? before.said() : otherRequest(key);
+        return before.fingerprint().equals(fingerprint) ? before.response() : otherRequest(key);
     }
 
-    private static Said otherRequest(String key) {
+    private static SandboxResponse otherRequest(String key) {
         return error(
                 400,
                 "idempotency_error",
@@ -70,40 +70,40 @@ final class StripeSandbox {
                 null);
     }
 
-    private Said said(Asked asked) {
-        var customer = asked.after("v1/customers/");
-        var intent = asked.after("v1/payment_intents/");
-        var refund = asked.after("v1/refunds/");
-        var account = asked.after("v1/accounts/");
-        if (asked.is("POST", "v1/payment_intents")) {
-            return pay(asked.form(), asked.key());
-        } else if (asked.is("POST", "v1/refunds")) {
-            return refund(asked.form(), asked.key());
-        } else if (asked.is("POST", "v1/transfers")) {
-            return transfer(asked.form(), asked.key());
-        } else if (asked.is("POST", "v1/accounts")) {
-            return account(asked.form(), asked.key());
-        } else if (asked.is("POST", "v1/account_links")) {
-            return accountLink(asked.form());
-        } else if (asked.is("GET", "v1/customers")) {
-            return found("list", asked.query().getOrDefault("email", ""));
-        } else if (asked.is("GET", "v1/customers/search")) {
-            var query = QUERY.matcher(asked.query().getOrDefault("query", ""));
+    private SandboxResponse route(SandboxRequest request) {
+        var customer = request.after("v1/customers/");
+        var intent = request.after("v1/payment_intents/");
+        var refund = request.after("v1/refunds/");
+        var account = request.after("v1/accounts/");
+        if (request.is("POST", "v1/payment_intents")) {
+            return pay(request.form(), request.key());
+        } else if (request.is("POST", "v1/refunds")) {
+            return refund(request.form(), request.key());
+        } else if (request.is("POST", "v1/transfers")) {
+            return transfer(request.form(), request.key());
+        } else if (request.is("POST", "v1/accounts")) {
+            return account(request.form(), request.key());
+        } else if (request.is("POST", "v1/account_links")) {
+            return accountLink(request.form());
+        } else if (request.is("GET", "v1/customers")) {
+            return found("list", request.query().getOrDefault("email", ""));
+        } else if (request.is("GET", "v1/customers/search")) {
+            var query = QUERY.matcher(request.query().getOrDefault("query", ""));
             return found("search_result", query.matches() ? query.group(1) : "");
         } else if (customer != null) {
-            return Said.json(200, customer(customer, customer));
+            return SandboxResponse.json(200, customer(customer, customer));
         } else if (intent != null) {
             return intent(intent);
         } else if (refund != null) {
-            return Said.json(200, object("refund", refund).put("status", "succeeded"));
+            return SandboxResponse.json(200, object("refund", refund).put("status", "succeeded"));
         } else if (account != null) {
-            return Said.json(200, able(object("account", account)));
+            return SandboxResponse.json(200, onboarded(object("account", account)));
         }
         return error(
                 404,
                 "invalid_request_error",
                 null,
-                "Unrecognized request URL (" + asked.method() + ": /" + asked.path() + ").",
+                "Unrecognized request URL (" + request.method() + ": /" + request.path() + ").",
                 null);
     }
 
@@ -111,11 +111,12 @@ final class StripeSandbox {
         return Json.object().put("id", id).put("object", kind).put("livemode", false);
     }
 
-    private Said found(String kind, String name) {
+    private SandboxResponse found(String kind, String name) {
         var data = name.isEmpty()
                 ? List.of()
-                : List.of(customer("cus_sandbox_" + (declines(name) ? "declined" : "") + Said.name(name), name));
-        return Said.json(
+                : List.of(customer(
+                        "cus_sandbox_" + (declines(name) ? "declined" : "") + SandboxResponse.name(name), name));
+        return SandboxResponse.json(
                 200,
                 Json.object()
                         .put("object", kind)
@@ -136,20 +137,20 @@ final class StripeSandbox {
                         Json.object().put("default_payment_method", declines(name) ? DECLINED : "pm_card_visa"));
     }
 
-    private Said pay(Map<String, String> form, @Nullable String key) {
+    private SandboxResponse pay(Map<String, String> form, @Nullable String key) {
         var amount = form.getOrDefault("amount", "");
         var currency = form.getOrDefault("currency", "");
         if (!amount.matches("[1-9]\\d{0,11}") || !currency.matches("[a-z]{3}")) {
             return invalid("amount", "Invalid amount or currency: '" + amount + " " + currency + "'");
         }
-        var name = "pi_sandbox_" + Said.name("payment", String.valueOf(key));
+        var name = "pi_sandbox_" + SandboxResponse.name("payment", String.valueOf(key));
         var method = form.getOrDefault("payment_method", "");
         if (method.equals(DECLINED) || declines(form.getOrDefault("customer", ""))) {
             var declined = intent(name, Long.parseLong(amount), currency, "requires_payment_method");
             return error(402, "card_error", "card_declined", "Your card was declined.", declined);
         }
         payments++;
-        return Said.json(
+        return SandboxResponse.json(
                 200,
                 intent(name + "_" + amount + currency, Long.parseLong(amount), currency, "succeeded")
                         .put("customer", form.get("customer"))
@@ -164,14 +165,14 @@ final class StripeSandbox {
                 .put("status", status);
     }
 
-    private static Said intent(String id) {
+    private static SandboxResponse intent(String id) {
         var paid = PAID.matcher(id);
         return paid.matches()
-                ? Said.json(200, intent(id, Long.parseLong(paid.group(1)), paid.group(2), "succeeded"))
+                ? SandboxResponse.json(200, intent(id, Long.parseLong(paid.group(1)), paid.group(2), "succeeded"))
                 : missing("payment_intent", id);
     }
 
-    private Said refund(Map<String, String> form, @Nullable String key) {
+    private SandboxResponse refund(Map<String, String> form, @Nullable String key) {
         var id = form.getOrDefault("payment_intent", "");
         var paid = PAID.matcher(id);
         if (!paid.matches()) {
@@ -185,16 +186,16 @@ final class StripeSandbox {
                     "Refund amount (" + amount + ") is greater than unrefunded amount on charge (" + left + ")");
         }
         refunded.merge(id, amount, Long::sum);
-        return Said.json(
+        return SandboxResponse.json(
                 200,
-                object("refund", "re_sandbox_" + Said.name("refund", String.valueOf(key)))
+                object("refund", "re_sandbox_" + SandboxResponse.name("refund", String.valueOf(key)))
                         .put("amount", amount)
                         .put("currency", paid.group(2))
                         .put("payment_intent", id)
                         .put("status", "succeeded"));
     }
 
-    private static Said transfer(Map<String, String> form, @Nullable String key) {
+    private static SandboxResponse transfer(Map<String, String> form, @Nullable String key) {
         var destination = form.getOrDefault("destination", "");
         if (!destination.startsWith("acct_")) {
             return missing("destination", destination);
@@ -203,38 +204,38 @@ final class StripeSandbox {
         if (charged.matches() && Long.parseLong(form.getOrDefault("amount", "0")) > Long.parseLong(charged.group(1))) {
             return invalid("amount", "Transfers using this transaction as a source must not exceed the source amount.");
         }
-        return Said.json(
+        return SandboxResponse.json(
                 200,
-                object("transfer", "tr_sandbox_" + Said.name("transfer", String.valueOf(key)))
+                object("transfer", "tr_sandbox_" + SandboxResponse.name("transfer", String.valueOf(key)))
                         .put("amount", Long.parseLong(form.getOrDefault("amount", "0")))
                         .put("currency", form.get("currency"))
                         .put("destination", destination));
     }
 
-    private static Said account(Map<String, String> form, @Nullable String key) {
+    private static SandboxResponse account(Map<String, String> form, @Nullable String key) {
         var type = form.getOrDefault("type", "standard");
         if (!List.of("custom", "express", "standard").contains(type)) {
             return invalid("type", "Invalid type: must be one of custom, express, or standard");
         }
-        return Said.json(
+        return SandboxResponse.json(
                 200,
-                able(object("account", "acct_sandbox" + Said.name("account", String.valueOf(key)))
+                onboarded(object("account", "acct_sandbox" + SandboxResponse.name("account", String.valueOf(key)))
                         .put("type", type)
                         .put("email", form.get("email"))));
     }
 
     // Every account is onboarded from the start.
-    private static ObjectNode able(ObjectNode account) {
+    private static ObjectNode onboarded(ObjectNode account) {
         account.set("capabilities", Json.object().put("card_payments", "active").put("transfers", "active"));
         return account.put("payouts_enabled", true);
     }
 
     // There is nothing to fill in, so the link leads straight back.
-    private static Said accountLink(Map<String, String> form) {
+    private static SandboxResponse accountLink(Map<String, String> form) {
         var back = form.getOrDefault("return_url", "");
         return back.isEmpty()
                 ? invalid("return_url", "Missing required param: return_url.")
-                : Said.json(
+                : SandboxResponse.json(
                         200,
                         Json.object()
                                 .put("object", "account_link")
@@ -242,15 +243,15 @@ final class StripeSandbox {
                                 .put("expires_at", 4_102_444_800L));
     }
 
-    private static Said missing(String what, String id) {
+    private static SandboxResponse missing(String what, String id) {
         return error(404, "invalid_request_error", "resource_missing", "No such " + what + ": '" + id + "'", null);
     }
 
-    private static Said invalid(String parameter, String message) {
+    private static SandboxResponse invalid(String parameter, String message) {
         return error(400, "invalid_request_error", "parameter_invalid_" + parameter, message, null);
     }
 
-    private static Said error(
+    private static SandboxResponse error(
             int status, String type, @Nullable String code, String message, @Nullable ObjectNode intent) {
         var error = Json.object().put("type", type).put("message", message);
         if (code != null) {
@@ -260,6 +261,6 @@ final class StripeSandbox {
             error.put("decline_code", "generic_decline");
             error.set("payment_intent", intent);
         }
-        return Said.json(status, Json.object().set("error", error));
+        return SandboxResponse.json(status, Json.object().set("error", error));
     }
 }

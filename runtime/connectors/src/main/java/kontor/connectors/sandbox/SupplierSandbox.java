@@ -41,9 +41,9 @@ final class SupplierSandbox {
         return new Product(sku, name, description, new BigDecimal(price), stock, supplier);
     }
 
-    Said answer(Asked asked) {
-        return asked.is("GET", "api/products")
-                ? Said.json(200, Json.of(CATALOGUE))
-                : Said.json(404, Json.of(Map.of("detail", "there is only GET /api/products")));
+    SandboxResponse answer(SandboxRequest request) {
+        return request.is("GET", "api/products")
+                ? SandboxResponse.json(200, Json.of(CATALOGUE))
+                : SandboxResponse.json(404, Json.of(Map.of("detail", "there is only GET /api/products")));
     }
 }

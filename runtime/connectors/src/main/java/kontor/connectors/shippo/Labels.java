@@ -36,7 +36,7 @@ final class Labels {
      * @param days the carrier's delivery time, if it gives one
      * @param parcels a label for each parcel
      */
-    record Bought(
+    record Purchase(
             String shipment,
             String carrier,
             JsonNode transaction,
@@ -72,7 +72,7 @@ final class Labels {
      *
      * @param carrier the required carrier, null for any
      */
-    Bought buy(JsonNode shipment, @Nullable String carrier, String key) throws IOException {
+    Purchase buy(JsonNode shipment, @Nullable String carrier, String key) throws IOException {
         var before = newest.of(key);
         try {
             if (before != null) {
@@ -84,7 +84,7 @@ final class Labels {
                 return oneByOne(shipment, carrier, key);
             }
             if (rate == null) {
-                throw nobody(made, carrier, shipment);
+                throw noRate(made, carrier, shipment);
             }
             var transaction = shippo.post(
                     "transactions/",
@@ -95,7 +95,7 @@ final class Labels {
                             .put("async", false));
             return bought(transaction, rate, shipment);
         } finally {
-            newest.triedNow(key);
+            newest.attemptEnded(key);
         }
     }
 
@@ -105,9 +105,9 @@ final class Labels {
     }
 
     // Some carriers, such as USPS, accept several parcels only as separate shipments.
-    private Bought oneByOne(JsonNode shipment, @Nullable String carrier, String key) throws IOException {
+    private Purchase oneByOne(JsonNode shipment, @Nullable String carrier, String key) throws IOException {
         var labels = new ArrayList<Label>();
-        Bought first = null;
+        Purchase first = null;
         for (var parcel : shipment.path("parcels")) {
             var number = labels.size() + 1;
             var single = ((ObjectNode) shipment.deepCopy()).put("metadata", key + "#" + number);
@@ -117,7 +117,7 @@ final class Labels {
             labels.addAll(bought.parcels());
         }
         var whole = Objects.requireNonNull(first);
-        return new Bought(whole.shipment(), whole.carrier(), whole.transaction(), whole.days(), labels);
+        return new Purchase(whole.shipment(), whole.carrier(), whole.transaction(), whole.days(), labels);
     }
 
     private static String rateOf(JsonNode transaction) {
@@ -125,7 +125,7 @@ final class Labels {
         return rate.isObject() ? rate.path("object_id").asText() : rate.asText();
     }
 
-    private Bought bought(JsonNode transaction, JsonNode rate, JsonNode shipment) throws IOException {
+    private Purchase bought(JsonNode transaction, JsonNode rate, JsonNode shipment) throws IOException {
         var status = transaction.path("status").asText();
         if (status.equals("ERROR")) {
             throw new KontorException(
@@ -134,7 +134,7 @@ final class Labels {
         if (!status.equals("SUCCESS")) {
             throw notReady(status);
         }
-        return new Bought(
+        return new Purchase(
                 rate.path("shipment").asText(),
                 rate.path("provider").asText(),
                 transaction,
@@ -185,7 +185,7 @@ final class Labels {
         return best;
     }
 
-    private static KontorException nobody(JsonNode made, @Nullable String carrier, JsonNode shipment) {
+    private static KontorException noRate(JsonNode made, @Nullable String carrier, JsonNode shipment) {
         return new KontorException(
                 "KON-4312",
                 (carrier == null ? "no carrier offers" : carrier + " does not offer") + " to carry this shipment: "

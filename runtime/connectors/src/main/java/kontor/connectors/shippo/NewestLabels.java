@@ -17,19 +17,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class NewestLabels {
     /** The number of labels that are searched. */
-    static final int MOST = 200;
+    static final int MAX_LABELS = 200;
 
     private static final long SHARED = Duration.ofSeconds(10).toNanos();
-    private static final int MOST_TRIED = 10_000;
+    private static final int MAX_STEPS = 10_000;
 
     private final ShippoClient shippo;
     private final LongSupplier nanos;
-    private final Map<String, Long> tried = new LinkedHashMap<>() {
+    private final Map<String, Long> lastAttempts = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
-            return size() > MOST_TRIED;
+            return size() > MAX_STEPS;
         }
     };
     private @Nullable Listing last;
@@ -43,7 +43,7 @@ final class NewestLabels {
 
     /** Returns the label that an earlier attempt of the step has bought, or null. */
     synchronized @Nullable JsonNode of(String step) throws IOException {
-        var before = tried.get(step);
+        var before = lastAttempts.get(step);
         return find(
                 before == null ? nanos.getAsLong() - SHARED : before,
                 label -> step.equals(label.path("metadata").asText())
@@ -58,8 +58,8 @@ final class NewestLabels {
     }
 
     /** Records that an attempt of the step has ended, with any outcome. */
-    synchronized void triedNow(String step) {
-        tried.put(step, nanos.getAsLong());
+    synchronized void attemptEnded(String step) {
+        lastAttempts.put(step, nanos.getAsLong());
     }
 
     private @Nullable JsonNode find(long since, Predicate<JsonNode> wanted) throws IOException {
@@ -74,8 +74,8 @@ final class NewestLabels {
     // Shippo returns at most 100 per page, however many are requested.
     private List<JsonNode> listed() throws IOException {
         var labels = new ArrayList<JsonNode>();
-        for (int page = 1; labels.size() < MOST; page++) {
-            var answer = shippo.get("transactions/?results=" + MOST + (page == 1 ? "" : "&page=" + page));
+        for (int page = 1; labels.size() < MAX_LABELS; page++) {
+            var answer = shippo.get("transactions/?results=" + MAX_LABELS + (page == 1 ? "" : "&page=" + page));
             answer.path("results").forEach(labels::add);
             if (!answer.path("next").isTextual() || answer.path("results").isEmpty()) {
                 break;

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The few calls of Shippo's REST API that are made here (https://docs.goshippo.com/api-reference, version 2018-02-08). */
 final class ShippoClient {
-    private static final Set<Integer> PASSING = Set.of(408, 409, 425, 429);
+    private static final Set<Integer> TRANSIENT = Set.of(408, 409, 425, 429);
     private static final MediaType JSON = MediaType.get("application/json");
-    private static final int MOST_WORDS = 500;
+    private static final int MAX_EXCERPT = 500;
 
     private final HttpUrl url;
     private final String key;
@@ -74,21 +74,21 @@ final class ShippoClient {
                 throw new IOException("Shippo answered " + what + " with something that is no JSON");
             }
         }
-        var said = words(text);
+        var said = excerpt(text);
         if (status == 401 || status == 403) {
             throw new KontorException(
                     "KON-4311",
                     "Shippo does not let us in (HTTP " + status + "): " + said
                             + "; mend KONTOR_SHIPPO_KEY or shippo.key-file");
         }
-        if (status >= 400 && status < 500 && !PASSING.contains(status)) {
+        if (status >= 400 && status < 500 && !TRANSIENT.contains(status)) {
             throw new KontorException("KON-4320", "Shippo refuses " + what + " (HTTP " + status + "): " + said);
         }
         throw new IOException("Shippo answered " + what + " with HTTP " + status + ": " + said);
     }
 
-    private String words(String text) {
+    private String excerpt(String text) {
         var words = text.strip().replaceAll("\\s+", " ").replace(key, "***");
-        return words.length() <= MOST_WORDS ? words : words.substring(0, MOST_WORDS) + "...";
+        return words.length() <= MAX_EXCERPT ? words : words.substring(0, MAX_EXCERPT) + "...";
     }
 }

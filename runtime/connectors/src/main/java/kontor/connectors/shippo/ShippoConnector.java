@@ -61,9 +61,9 @@ public final class ShippoConnector implements Connector {
         return labels;
     }
 
-    private Shipment shipment(NewShipment wanted, String key) throws IOException {
+    private Shipment shipment(NewShipment request, String key) throws IOException {
         var labels = required();
-        var shipment = shipment(wanted.from(), wanted.to(), wanted.parcels(), wanted.customs(), key);
+        var shipment = shipment(request.from(), request.to(), request.parcels(), request.customs(), key);
         var bought = labels.buy(shipment, null, key);
         return new Shipment(
                 bought.shipment(),
@@ -75,11 +75,11 @@ public final class ShippoConnector implements Connector {
     }
 
     // Shippo swaps the addresses of a return itself, so the request describes the outbound shipment.
-    private ReturnLabel returned(NewReturn wanted, String key) throws IOException {
+    private ReturnLabel returned(NewReturn request, String key) throws IOException {
         var labels = required();
-        var outbound = shipment(wanted.to(), wanted.from(), wanted.parcels(), wanted.customs(), key);
+        var outbound = shipment(request.to(), request.from(), request.parcels(), request.customs(), key);
         outbound.set("extra", Json.object().put("is_return", true));
-        var carrier = wanted.carrier() == null ? labels.carrier(wanted.trackingNumber()) : wanted.carrier();
+        var carrier = request.carrier() == null ? labels.carrier(request.trackingNumber()) : request.carrier();
         var bought = labels.buy(outbound, carrier, key);
         return new ReturnLabel(
                 bought.shipment(),

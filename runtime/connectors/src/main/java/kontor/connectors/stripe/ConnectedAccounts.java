@@ -27,20 +27,20 @@ final class ConnectedAccounts {
     private static final String INACTIVE = "inactive";
 
     private final StripeClient stripe;
-    private final Once once;
+    private final IdempotentCreate idempotent;
 
-    ConnectedAccounts(StripeClient stripe, Once once) {
+    ConnectedAccounts(StripeClient stripe, IdempotentCreate idempotent) {
         this.stripe = stripe;
-        this.once = once;
+        this.idempotent = idempotent;
     }
 
-    ConnectedAccount open(NewConnectedAccount wanted, String step) throws StripeException {
+    ConnectedAccount open(NewConnectedAccount request, String step) throws StripeException {
         var params = AccountCreateParams.builder()
-                .setEmail(wanted.email())
+                .setEmail(request.email())
                 // Passed through unchecked: Stripe decides which types exist.
-                .putExtraParam("type", wanted.type())
-                .putMetadata(Once.STEP, step);
-        if (!wanted.type().equals("standard")) {
+                .putExtraParam("type", request.type())
+                .putMetadata(IdempotentCreate.STEP, step);
+        if (!request.type().equals("standard")) {
             params.setCapabilities(Capabilities.builder()
                     .setCardPayments(Capabilities.CardPayments.builder()
                             .setRequested(true)
@@ -49,28 +49,28 @@ final class ConnectedAccounts {
                             Capabilities.Transfers.builder().setRequested(true).build())
                     .build());
         }
-        var made = once.make(
+        var created = idempotent.create(
                 step,
                 key -> stripe.v1().accounts().create(params.build(), key),
-                () -> Once.of(
+                () -> IdempotentCreate.findIn(
                         step,
                         stripe.v1()
                                 .accounts()
                                 .list(AccountListParams.builder().setLimit(PAGE).build())));
-        return new ConnectedAccount(made.getId(), wanted.email(), wanted.type());
+        return new ConnectedAccount(created.getId(), request.email(), request.type());
     }
 
     // No idempotency key: a link is valid for minutes, and the one from an earlier attempt may have expired.
-    AccountLink link(NewAccountLink wanted) throws StripeException {
-        var made = stripe.v1()
+    AccountLink link(NewAccountLink request) throws StripeException {
+        var created = stripe.v1()
                 .accountLinks()
                 .create(AccountLinkCreateParams.builder()
-                        .setAccount(wanted.account())
-                        .setRefreshUrl(wanted.refreshUrl())
-                        .setReturnUrl(wanted.returnUrl())
+                        .setAccount(request.account())
+                        .setRefreshUrl(request.refreshUrl())
+                        .setReturnUrl(request.returnUrl())
                         .setType(AccountLinkCreateParams.Type.ACCOUNT_ONBOARDING)
                         .build());
-        return new AccountLink(made.getUrl(), Instant.ofEpochSecond(made.getExpiresAt()));
+        return new AccountLink(created.getUrl(), Instant.ofEpochSecond(created.getExpiresAt()));
     }
 
     AccountStatus status(String id) throws StripeException {
@@ -87,26 +87,27 @@ final class ConnectedAccounts {
                 due == null ? List.of() : List.copyOf(due));
     }
 
-    Transfer transfer(NewTransfer wanted, String step) throws StripeException {
+    Transfer transfer(NewTransfer request, String step) throws StripeException {
         var params = TransferCreateParams.builder()
-                .setAmount(Money.minor(wanted.amount(), wanted.currency()))
-                .setCurrency(wanted.currency())
-                .setDestination(wanted.destination())
-                .setSourceTransaction(charge(wanted.paymentIntent()))
-                .putMetadata(Once.STEP, step)
+                .setAmount(Money.minor(request.amount(), request.currency()))
+                .setCurrency(request.currency())
+                .setDestination(request.destination())
+                .setSourceTransaction(charge(request.paymentIntent()))
+                .putMetadata(IdempotentCreate.STEP, step)
                 .build();
-        var made = once.make(
+        var created = idempotent.create(
                 step,
                 key -> stripe.v1().transfers().create(params, key),
-                () -> Once.of(
+                () -> IdempotentCreate.findIn(
                         step,
                         stripe.v1()
                                 .transfers()
                                 .list(TransferListParams.builder()
-                                        .setDestination(wanted.destination())
+                                        .setDestination(request.destination())
                                         .setLimit(PAGE)
                                         .build())));
-        return new Transfer(made.getId(), Money.major(made.getAmount(), made.getCurrency()), wanted.destination());
+        return new Transfer(
+                created.getId(), Money.major(created.getAmount(), created.getCurrency()), request.destination());
     }
 
     // A transfer names the charge that funds it; a payment has one charge per attempt.

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Customers {
     private static final String OWN_ID = "kontor";
-    private static final long MOST = 10;
+    private static final long MAX_MATCHES = 10;
     private static final long PAGE = 100;
     private static final Duration SEARCHABLE = Duration.ofHours(2);
     private static final int NOT_FOUND = 404;
@@ -72,7 +72,7 @@ final class Customers {
                 .customers()
                 .list(CustomerListParams.builder()
                         .setEmail(address)
-                        .setLimit(MOST)
+                        .setLimit(MAX_MATCHES)
                         .build())
                 .getData();
         return listed.isEmpty() ? searched("email", address, one -> address.equalsIgnoreCase(one.getEmail())) : listed;
@@ -92,7 +92,7 @@ final class Customers {
                     .customers()
                     .search(CustomerSearchParams.builder()
                             .setQuery(field + ":'" + quoted + "'")
-                            .setLimit(MOST)
+                            .setLimit(MAX_MATCHES)
                             .build())
                     .getData()) {
                 if (meant.test(one)) {
@@ -118,7 +118,7 @@ final class Customers {
                                 .build())
                         .setLimit(PAGE)
                         .build());
-        var found = Once.of(OWN_ID, id, listed);
+        var found = IdempotentCreate.findIn(OWN_ID, id, listed);
         return found == null ? List.of() : List.of(found);
     }
 

@@ -26,48 +26,48 @@ final class Payments {
 
     private final StripeClient stripe;
     private final Customers customers;
-    private final Once once;
+    private final IdempotentCreate idempotent;
     private final StripeErrors errors;
 
-    Payments(StripeClient stripe, Once once, StripeErrors errors) {
+    Payments(StripeClient stripe, IdempotentCreate idempotent, StripeErrors errors) {
         this.stripe = stripe;
         this.customers = new Customers(stripe);
-        this.once = once;
+        this.idempotent = idempotent;
         this.errors = errors;
     }
 
-    PaymentIntent pay(NewPaymentIntent wanted, String step) throws StripeException {
-        var amount = Money.minor(wanted.amount(), wanted.currency());
-        var payer = customers.find(wanted.customer());
+    PaymentIntent pay(NewPaymentIntent request, String step) throws StripeException {
+        var amount = Money.minor(request.amount(), request.currency());
+        var payer = customers.find(request.customer());
         var params = PaymentIntentCreateParams.builder()
                 .setAmount(amount)
-                .setCurrency(wanted.currency())
+                .setCurrency(request.currency())
                 .setCustomer(payer.id())
                 .setPaymentMethod(payer.paymentMethod())
-                .setDescription(wanted.description())
+                .setDescription(request.description())
                 .setConfirm(true)
                 .setOffSession(true)
-                .putMetadata(Once.STEP, step)
+                .putMetadata(IdempotentCreate.STEP, step)
                 .build();
         try {
-            var made = once.make(
+            var created = idempotent.create(
                     step,
                     key -> stripe.v1().paymentIntents().create(params, key),
                     () -> tried(step, payer.id(), amount));
             return new PaymentIntent(
-                    made.getId(),
-                    status(made),
-                    Money.major(made.getAmount(), made.getCurrency()),
-                    wanted.customer(),
-                    reason(made.getLastPaymentError()));
+                    created.getId(),
+                    status(created),
+                    Money.major(created.getAmount(), created.getCurrency()),
+                    request.customer(),
+                    reason(created.getLastPaymentError()));
         } catch (CardException e) {
-            return declined(wanted, e);
+            return declined(request, e);
         }
     }
 
     private com.stripe.model.@Nullable PaymentIntent tried(String step, String customer, long amount)
             throws StripeException {
-        var made = Once.of(
+        var created = IdempotentCreate.findIn(
                 step,
                 stripe.v1()
                         .paymentIntents()
@@ -75,58 +75,59 @@ final class Payments {
                                 .setCustomer(customer)
                                 .setLimit(PAGE)
                                 .build()));
-        return made == null
-                        || !Objects.equals(made.getAmount(), amount)
-                        || UNTRIED.contains(made.getStatus())
-                        || made.getStatus().equals("requires_payment_method") && made.getLastPaymentError() == null
+        return created == null
+                        || !Objects.equals(created.getAmount(), amount)
+                        || UNTRIED.contains(created.getStatus())
+                        || created.getStatus().equals("requires_payment_method")
+                                && created.getLastPaymentError() == null
                 ? null
-                : made;
+                : created;
     }
 
-    private static String status(com.stripe.model.PaymentIntent made) {
-        return made.getStatus().equals("requires_payment_method") ? DECLINED : made.getStatus();
+    private static String status(com.stripe.model.PaymentIntent created) {
+        return created.getStatus().equals("requires_payment_method") ? DECLINED : created.getStatus();
     }
 
     private @Nullable String reason(@Nullable StripeError error) {
-        return error == null ? null : errors.hidden(error.getMessage());
+        return error == null ? null : errors.mask(error.getMessage());
     }
 
-    private PaymentIntent declined(NewPaymentIntent wanted, CardException e) {
+    private PaymentIntent declined(NewPaymentIntent request, CardException e) {
         var error = e.getStripeError();
         var intent = error == null ? null : error.getPaymentIntent();
         var id = intent == null ? e.getCharge() : intent.getId();
         return new PaymentIntent(
                 id == null ? "unknown" : id,
                 DECLINED,
-                wanted.amount(),
-                wanted.customer(),
-                errors.hidden(error == null ? e.getMessage() : error.getMessage()));
+                request.amount(),
+                request.customer(),
+                errors.mask(error == null ? e.getMessage() : error.getMessage()));
     }
 
-    Refund refund(NewRefund wanted, String step) throws StripeException {
+    Refund refund(NewRefund request, String step) throws StripeException {
         // The size of a minor unit depends on the payment's currency.
-        var paid = stripe.v1().paymentIntents().retrieve(wanted.paymentIntent());
+        var paid = stripe.v1().paymentIntents().retrieve(request.paymentIntent());
         var params = RefundCreateParams.builder()
-                .setPaymentIntent(wanted.paymentIntent())
-                .setAmount(Money.minor(wanted.amount(), paid.getCurrency()))
-                .putMetadata(Once.STEP, step)
+                .setPaymentIntent(request.paymentIntent())
+                .setAmount(Money.minor(request.amount(), paid.getCurrency()))
+                .putMetadata(IdempotentCreate.STEP, step)
                 .build();
-        var made = once.make(
+        var created = idempotent.create(
                 step,
                 key -> stripe.v1().refunds().create(params, key),
-                () -> Once.of(
+                () -> IdempotentCreate.findIn(
                         step,
                         stripe.v1()
                                 .refunds()
                                 .list(RefundListParams.builder()
-                                        .setPaymentIntent(wanted.paymentIntent())
+                                        .setPaymentIntent(request.paymentIntent())
                                         .setLimit(PAGE)
                                         .build())));
         return new Refund(
-                made.getId(),
-                Objects.requireNonNullElse(made.getStatus(), "succeeded"),
-                Money.major(made.getAmount(), made.getCurrency()),
-                wanted.paymentIntent());
+                created.getId(),
+                Objects.requireNonNullElse(created.getStatus(), "succeeded"),
+                Money.major(created.getAmount(), created.getCurrency()),
+                request.paymentIntent());
     }
 
     Standing payment(String id) throws StripeException {

@@ -35,7 +35,7 @@ public final class StripeConnector implements Connector {
     private final @Nullable Supplier<Account> account;
 
     /** Stripe's own HTTP client, with the headers of the call's trace. */
-    private static final class Traced extends HttpURLConnectionClient {
+    private static final class TracingClient extends HttpURLConnectionClient {
         @Override
         public StripeResponse request(StripeRequest request) throws ApiConnectionException {
             var traced = request;
@@ -62,11 +62,11 @@ public final class StripeConnector implements Connector {
                 .setConnectTimeout(timeout)
                 .setReadTimeout(timeout)
                 .setMaxNetworkRetries(0)
-                .setHttpClient(new Traced())
+                .setHttpClient(new TracingClient())
                 .build();
         var errors = new StripeErrors(settings.key());
-        var once = new Once();
-        return new Account(new Payments(stripe, once, errors), new ConnectedAccounts(stripe, once), errors);
+        var idempotent = new IdempotentCreate();
+        return new Account(new Payments(stripe, idempotent, errors), new ConnectedAccounts(stripe, idempotent), errors);
     }
 
     @Override

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * same idempotency key, under which Stripe replays its earlier response.
  */
 final class StripeErrors {
-    private static final Set<Integer> PASSING = Set.of(408, 409, 425, 429);
+    private static final Set<Integer> TRANSIENT = Set.of(408, 409, 425, 429);
     private final String key;
 
     StripeErrors(String key) {
@@ -23,24 +23,24 @@ final class StripeErrors {
     /** Returns the refusal to throw, or throws an {@link IOException} if the failure may be transient. */
     KontorException refusal(String operation, StripeException e) throws IOException {
         var status = e.getStatusCode() == null ? 0 : e.getStatusCode();
-        if (e instanceof ApiConnectionException || status == 0 || status >= 500 || PASSING.contains(status)) {
+        if (e instanceof ApiConnectionException || status == 0 || status >= 500 || TRANSIENT.contains(status)) {
             throw new IOException("Stripe could not answer " + operation + (status == 0 ? "" : " (HTTP " + status + ")")
-                    + ": " + words(e));
+                    + ": " + describe(e));
         }
         if (status == 401 || status == 403) {
             return new KontorException(
                     "KON-4211",
-                    "Stripe does not let us in (HTTP " + status + "): " + words(e)
+                    "Stripe does not let us in (HTTP " + status + "): " + describe(e)
                             + "; mend KONTOR_STRIPE_KEY or stripe.key-file");
         }
         if (e instanceof IdempotencyException) {
             return new KontorException(
                     "KON-4221",
-                    "Stripe has seen another " + operation + " under the same idempotency key: " + words(e)
+                    "Stripe has seen another " + operation + " under the same idempotency key: " + describe(e)
                             + "; look there what an earlier try did");
         }
         return new KontorException(
-                "KON-4220", "Stripe refuses " + operation + code(e) + ": " + words(e) + hint(operation, e));
+                "KON-4220", "Stripe refuses " + operation + code(e) + ": " + describe(e) + hint(operation, e));
     }
 
     private static String hint(String operation, StripeException e) {
@@ -53,16 +53,16 @@ final class StripeErrors {
         return e.getCode() == null ? "" : " (" + e.getCode() + ")";
     }
 
-    private String words(StripeException e) {
+    private String describe(StripeException e) {
         // The client's own message says where to get help; the cause says what happened.
         if (e instanceof ApiConnectionException && e.getCause() != null) {
-            return hidden(e.getCause().getMessage());
+            return mask(e.getCause().getMessage());
         }
         var error = e.getStripeError();
-        return hidden(error == null || error.getMessage() == null ? e.getMessage() : error.getMessage());
+        return mask(error == null || error.getMessage() == null ? e.getMessage() : error.getMessage());
     }
 
-    String hidden(@Nullable String text) {
+    String mask(@Nullable String text) {
         return text == null || text.isBlank() ? "no reason given" : text.strip().replace(key, "***");
     }
 }

@@ -34,7 +34,7 @@ public final class Receiver implements IncomingWebhook {
                             + " secret, and that no proxy changes the body");
         }
         checkTime(request.time(), now);
-        var body = Bodies.parse(headers.get("Content-Type"), bytes);
+        var body = WebhookBodies.parse(headers.get("Content-Type"), bytes);
         var type = format.type().stream()
                 .map(place -> find(place, headers, body))
                 .filter(Objects::nonNull)

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Signs a webhook by the Standard Webhooks specification, and posts it. */
 public final class Sender {
-    private static final int LONGEST_URL = 2048;
+    private static final int MAX_URL = 2048;
     private static final int EXCERPT = 200;
 
     private final GuardedClient client;
@@ -46,11 +46,11 @@ public final class Sender {
     }
 
     private static HttpUrl parse(String url) {
-        var parsed = url.length() > LONGEST_URL ? null : HttpUrl.parse(url);
+        var parsed = url.length() > MAX_URL ? null : HttpUrl.parse(url);
         if (parsed == null) {
             throw new KontorException(
                     "KON-4501",
-                    "expected an address of at most " + LONGEST_URL + " characters, as https://partner.example/hooks");
+                    "expected an address of at most " + MAX_URL + " characters, as https://partner.example/hooks");
         }
         if (!parsed.username().isEmpty() || !parsed.password().isEmpty()) {
             throw new KontorException(

@@ -35,13 +35,13 @@ class ModelsTest {
         return new Provider(kind, url, key, Structured.SCHEMA);
     }
 
-    private Models models(@Nullable String fallback) {
-        return new Models(new AiSettings(fallback, providers, models, Duration.ofSeconds(1), Offline.ANSWERS));
+    private ModelResolver models(@Nullable String fallback) {
+        return new ModelResolver(new AiSettings(fallback, providers, models, Duration.ofSeconds(1), Offline.ANSWERS));
     }
 
     @Test
     void nobodyServesAnythingWithoutAKeyOrAUrl() {
-        assertThat(models("gpt-5").none()).isTrue();
+        assertThat(models("gpt-5").isEmpty()).isTrue();
     }
 
     @Test
@@ -58,7 +58,7 @@ class ModelsTest {
         providers.put("openai", provider(Kind.OPENAI, null, "k"));
         var log = new ListAppender<ILoggingEvent>();
         log.start();
-        var logger = (Logger) LoggerFactory.getLogger(Models.class);
+        var logger = (Logger) LoggerFactory.getLogger(ModelResolver.class);
         logger.addAppender(log);
         var models = models("gpt-5-mini");
         var mini = new Served("openai", "gpt-5-mini", null, null);

@@ -144,7 +144,7 @@ class OpenAiTest {
 
     @Test
     void openAiItselfIsToldTheLongestAnswerByItsNewName() {
-        var question = new Question("Review this", null, null, 300, null);
+        var question = new ModelRequest("Review this", null, null, 300, null);
         var served = new Served("openai", "gpt-5", null, null);
         for (var url : Arrays.asList(null, "https://api.openai.com/", "https://api.openai.com/v1")) {
             var chat = new Chat(new Provider(Kind.OPENAI, url, KEY, Structured.SCHEMA), Duration.ofSeconds(1));
@@ -170,7 +170,7 @@ class OpenAiTest {
     void whereOpenAisModelsAnswerTheLimitHasItsNewName(String url, String base, boolean newName) {
         var provider = new Provider(Kind.OPENAI, url, KEY, Structured.SCHEMA);
         var parameters = new Chat(provider, Duration.ofSeconds(1))
-                .parameters(new Question("?", null, null, 300, null), new Served("a", "m", null, null), null);
+                .parameters(new ModelRequest("?", null, null, 300, null), new Served("a", "m", null, null), null);
 
         assertThat(provider.base()).isEqualTo(base);
         assertThat(parameters instanceof OpenAiChatRequestParameters of && of.maxCompletionTokens() != null)

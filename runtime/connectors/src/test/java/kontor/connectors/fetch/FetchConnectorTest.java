@@ -307,7 +307,7 @@ class FetchConnectorTest {
         "https://a.example/, https://b.a.example/, true",
     })
     void anotherServerIsAnotherHostOrPortOrPlainText(String from, String to, boolean elsewhere) {
-        assertThat(Elsewhere.is(HttpUrl.get(from), HttpUrl.get(to))).isEqualTo(elsewhere);
+        assertThat(Redirects.leavesServer(HttpUrl.get(from), HttpUrl.get(to))).isEqualTo(elsewhere);
     }
 
     @Test

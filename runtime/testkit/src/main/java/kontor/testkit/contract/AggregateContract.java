@@ -31,11 +31,11 @@ public interface AggregateContract extends StoreUnderTest {
     }
 
     /** Returns aggregates as text, such as {@code red=2}, in their order. */
-    private List<String> told(Function function, @Nullable String field, @Nullable String by) {
-        return told(figures(function, field, by));
+    private List<String> asText(Function function, @Nullable String field, @Nullable String by) {
+        return asText(figures(function, field, by));
     }
 
-    private static List<String> told(List<Figure> figures) {
+    private static List<String> asText(List<Figure> figures) {
         return figures.stream()
                 .map(figure -> figure.group() + "="
                         + (figure.value() == null ? "-" : figure.value().toPlainString()))
@@ -50,11 +50,11 @@ public interface AggregateContract extends StoreUnderTest {
 
     @Test
     default void ofNoRowsTheCountAndTheSumAreNoughtAndThereIsNoLeastValue() {
-        assertThat(told(Function.COUNT, null, null)).containsExactly("null=0");
-        assertThat(told(Function.SUM, "price", null)).containsExactly("null=0");
-        assertThat(told(Function.MIN, "price", null)).containsExactly("null=-");
-        assertThat(told(Function.COUNT, null, "colour")).isEmpty();
-        assertThat(told(Function.SUM, "price", "colour")).isEmpty();
+        assertThat(asText(Function.COUNT, null, null)).containsExactly("null=0");
+        assertThat(asText(Function.SUM, "price", null)).containsExactly("null=0");
+        assertThat(asText(Function.MIN, "price", null)).containsExactly("null=-");
+        assertThat(asText(Function.COUNT, null, "colour")).isEmpty();
+        assertThat(asText(Function.SUM, "price", "colour")).isEmpty();
     }
 
     @Test
@@ -66,9 +66,9 @@ public interface AggregateContract extends StoreUnderTest {
                 "{'id':'t','price':90071992547409.94}",
                 "{'id':'t','price':-29.90}",
                 "{'id':'t'}");
-        assertThat(told(Function.SUM, "price", null)).containsExactly("null=180143985094790.27");
-        assertThat(told(Function.MIN, "price", null)).containsExactly("null=-29.90");
-        assertThat(told(Function.MAX, "price", null)).containsExactly("null=90071992547409.94");
+        assertThat(asText(Function.SUM, "price", null)).containsExactly("null=180143985094790.27");
+        assertThat(asText(Function.MIN, "price", null)).containsExactly("null=-29.90");
+        assertThat(asText(Function.MAX, "price", null)).containsExactly("null=90071992547409.94");
     }
 
     @Test
@@ -77,7 +77,7 @@ public interface AggregateContract extends StoreUnderTest {
                 "{'id':'t','views':9223372036854775807}",
                 "{'id':'t','views':9223372036854775807}",
                 "{'id':'t','views':1}");
-        assertThat(told(Function.SUM, "views", null)).containsExactly("null=18446744073709551615");
+        assertThat(asText(Function.SUM, "views", null)).containsExactly("null=18446744073709551615");
     }
 
     @Test
@@ -89,11 +89,11 @@ public interface AggregateContract extends StoreUnderTest {
                 "{'id':'t','name':'c','price':7}",
                 "{'id':'t','price':1}",
                 "{'id':'t','name':'d'}");
-        assertThat(told(Function.SUM, "price", "name")).containsExactly("c=7", "a=5", "b=5", "null=1", "d=0");
-        assertThat(told(Function.COUNT, null, "name")).containsExactly("a=2", "null=1", "b=1", "c=1", "d=1");
-        assertThat(told(Function.MAX, "price", "name")).containsExactly("c=7", "b=5", "a=3", "null=1", "d=-");
+        assertThat(asText(Function.SUM, "price", "name")).containsExactly("c=7", "a=5", "b=5", "null=1", "d=0");
+        assertThat(asText(Function.COUNT, null, "name")).containsExactly("a=2", "null=1", "b=1", "c=1", "d=1");
+        assertThat(asText(Function.MAX, "price", "name")).containsExactly("c=7", "b=5", "a=3", "null=1", "d=-");
         var first = got(store().aggregate("Thing", Filter.EVERY, new Aggregation(Function.COUNT, null, "name"), 2));
-        assertThat(told(first)).containsExactly("a=2", "null=1");
+        assertThat(asText(first)).containsExactly("a=2", "null=1");
     }
 
     @Test
@@ -102,12 +102,12 @@ public interface AggregateContract extends StoreUnderTest {
                 "{'id':'t','price':1.0,'posted':'2026-11-01T01:00:00+01:00','length':'PT60M','open':true}",
                 "{'id':'t','price':1.00,'posted':'2026-11-01T00:00:00Z','length':'PT1H','open':false}",
                 "{'id':'t','price':10,'colour':'light_blue','ends':'2026-11-01T00:00:00.5Z','open':true}");
-        assertThat(told(Function.COUNT, null, "price")).containsExactly("1=2", "10=1");
-        assertThat(told(Function.COUNT, null, "posted")).containsExactly("2026-11-01T00:00:00Z=2", "null=1");
-        assertThat(told(Function.COUNT, null, "length")).containsExactly("PT1H=2", "null=1");
-        assertThat(told(Function.COUNT, null, "open")).containsExactly("true=2", "false=1");
-        assertThat(told(Function.COUNT, null, "colour")).containsExactly("null=2", "light_blue=1");
-        assertThat(told(Function.COUNT, null, "ends")).containsExactly("null=2", "2026-11-01T00:00:00.500Z=1");
+        assertThat(asText(Function.COUNT, null, "price")).containsExactly("1=2", "10=1");
+        assertThat(asText(Function.COUNT, null, "posted")).containsExactly("2026-11-01T00:00:00Z=2", "null=1");
+        assertThat(asText(Function.COUNT, null, "length")).containsExactly("PT1H=2", "null=1");
+        assertThat(asText(Function.COUNT, null, "open")).containsExactly("true=2", "false=1");
+        assertThat(asText(Function.COUNT, null, "colour")).containsExactly("null=2", "light_blue=1");
+        assertThat(asText(Function.COUNT, null, "ends")).containsExactly("null=2", "2026-11-01T00:00:00.500Z=1");
     }
 
     @Test
@@ -117,9 +117,9 @@ public interface AggregateContract extends StoreUnderTest {
                 "{'id':'t','maker':{'name':'M','fee':0.25}}",
                 "{'id':'t','maker':{'name':'N'}}",
                 "{'id':'t'}");
-        assertThat(told(Function.SUM, "maker.fee", "maker.name")).containsExactly("M=1.75", "null=0", "N=0");
-        assertThat(told(Function.SUM, "version", null)).containsExactly("null=4");
-        assertThat(told(Function.COUNT, null, "id")).containsExactly("t0=1", "t1=1", "t2=1", "t3=1");
+        assertThat(asText(Function.SUM, "maker.fee", "maker.name")).containsExactly("M=1.75", "null=0", "N=0");
+        assertThat(asText(Function.SUM, "version", null)).containsExactly("null=4");
+        assertThat(asText(Function.COUNT, null, "id")).containsExactly("t0=1", "t1=1", "t2=1", "t3=1");
     }
 
     @Test
@@ -127,16 +127,16 @@ public interface AggregateContract extends StoreUnderTest {
         var first = kept(created("a", "{'id':'t','name':'a','price':5}", 1));
         kept(created("b", "{'id':'t','name':'a','price':2}", 2));
         kept(deleted("a", first, 3));
-        assertThat(told(Function.COUNT, null, "name")).containsExactly("a=1");
-        assertThat(told(Function.SUM, "price", null)).containsExactly("null=2");
-        assertThat(told(Function.MAX, "price", "name")).containsExactly("a=2");
+        assertThat(asText(Function.COUNT, null, "name")).containsExactly("a=1");
+        assertThat(asText(Function.SUM, "price", null)).containsExactly("null=2");
+        assertThat(asText(Function.MAX, "price", "name")).containsExactly("a=2");
     }
 
     @Test
     default void whatWasChangedCountsAsItIs() {
         var first = kept(created("a", "{'id':'t','name':'a','price':5}", 1));
         kept(updated("a", first, "{'name':'b','price':7}", 2));
-        assertThat(told(Function.SUM, "price", "name")).containsExactly("b=7");
+        assertThat(asText(Function.SUM, "price", "name")).containsExactly("b=7");
     }
 
     @Test

@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A shard's rows in the tables in memory. */
 final class MemoryRows implements RowAccess<RuntimeException> {
-    private final Tables tables;
+    private final MemoryTables tables;
     private final int shard;
     private final int shards;
-    private final ShardRows own;
+    private final MemoryShard own;
 
-    MemoryRows(Tables tables, int shard, int shards) {
+    MemoryRows(MemoryTables tables, int shard, int shards) {
         this.tables = tables;
         this.shard = shard;
         this.shards = shards;
@@ -63,12 +63,12 @@ final class MemoryRows implements RowAccess<RuntimeException> {
 
     @Override
     public RunRecord run(String id) {
-        return tables.runs.there(id).run;
+        return tables.runs.require(id).run;
     }
 
     @Override
     public @Nullable StepRecord step(String run, int index) {
-        return tables.runs.there(run).steps.get(index);
+        return tables.runs.require(run).steps.get(index);
     }
 
     @Override
@@ -86,7 +86,7 @@ final class MemoryRows implements RowAccess<RuntimeException> {
     public void putEntity(Stored stored, boolean overwritten) {
         tables.entities.apply(stored);
         if (stored.after().deleted()) {
-            tables.meanings.drop(stored.noun(), stored.id());
+            tables.embeddings.drop(stored.noun(), stored.id());
         }
     }
 
@@ -97,15 +97,15 @@ final class MemoryRows implements RowAccess<RuntimeException> {
 
     @Override
     public void addMessage(Message message, List<RunRecord> runs) {
-        var kept = tables.messages.append(message, shard, false);
-        runs.forEach(run -> tables.runs.insert(run, kept));
+        var logged = tables.messages.append(message, shard, false);
+        runs.forEach(run -> tables.runs.insert(run, logged));
     }
 
     @Override
     public void addRuns(String source, String message, List<RunRecord> runs) {
-        var kept = Objects.requireNonNull(tables.messages.get(source, message));
-        kept.pending = false;
-        runs.forEach(run -> tables.runs.insert(run, kept));
+        var logged = Objects.requireNonNull(tables.messages.get(source, message));
+        logged.pending = false;
+        runs.forEach(run -> tables.runs.insert(run, logged));
     }
 
     @Override

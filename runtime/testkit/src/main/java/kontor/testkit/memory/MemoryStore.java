@@ -44,25 +44,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemoryStore implements Store {
     private final Map<String, NounModel> nouns = new HashMap<>();
-    private final Tables tables;
+    private final MemoryTables tables;
     private final Snapshots snapshots;
-    private final LogReads log;
+    private final MemoryLogReads log;
 
     /** Null where the store was made without a model. */
-    private @Nullable Erasing erasing;
+    private @Nullable MemoryErasure erasure;
 
     /** An empty store for all nouns of a model. */
     public MemoryStore(Model model, int shards) {
         this(model.nouns(), shards);
-        this.erasing = new Erasing(model, tables);
+        this.erasure = new MemoryErasure(model, tables);
     }
 
     /** An empty store for some nouns. */
     public MemoryStore(Collection<NounModel> nouns, int shards) {
         nouns.forEach(noun -> this.nouns.put(noun.name(), noun));
-        this.tables = new Tables(shards);
+        this.tables = new MemoryTables(shards);
         this.snapshots = new Snapshots(tables);
-        this.log = new LogReads(tables);
+        this.log = new MemoryLogReads(tables);
     }
 
     private synchronized <T> CompletionStage<T> now(Supplier<T> action) {
@@ -252,18 +252,18 @@ public final class MemoryStore implements Store {
 
     @Override
     public CompletionStage<Outcome> forget(String noun, String id) {
-        var known = erasing;
+        var known = erasure;
         return known == null ? Store.super.forget(noun, id) : now(() -> known.forget(noun(noun), id));
     }
 
     @Override
     public CompletionStage<Boolean> isForgotten(String person) {
-        return now(() -> erasing != null && erasing.isForgotten(person));
+        return now(() -> erasure != null && erasure.isForgotten(person));
     }
 
     @Override
     public synchronized long erasures() {
-        return erasing == null ? 0 : erasing.erasures();
+        return erasure == null ? 0 : erasure.erasures();
     }
 
     // --- unique values
@@ -286,7 +286,7 @@ public final class MemoryStore implements Store {
             Vectors.check(vector);
             var row = tables.entities.get(noun, id);
             if (row != null && row.state.exists()) {
-                tables.meanings.embed(noun, id, version, vector);
+                tables.embeddings.embed(noun, id, version, vector);
             }
         });
     }
@@ -295,7 +295,7 @@ public final class MemoryStore implements Store {
     public CompletionStage<List<Scored>> nearest(String noun, float[] vector, Filter where, int limit) {
         return now(() -> {
             Vectors.check(vector);
-            return tables.meanings.nearest(noun, vector, matching(noun, where), limit);
+            return tables.embeddings.nearest(noun, vector, matching(noun, where), limit);
         });
     }
 

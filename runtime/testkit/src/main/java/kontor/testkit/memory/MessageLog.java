@@ -11,19 +11,19 @@ import org.jspecify.annotations.Nullable;
 
 /** The message log: messages by position and by identity. */
 final class MessageLog {
-    private final TreeMap<Long, Kept> byPosition = new TreeMap<>();
-    private final Map<Identity, Kept> byIdentity = new HashMap<>();
+    private final TreeMap<Long, Row> byPosition = new TreeMap<>();
+    private final Map<Identity, Row> byIdentity = new HashMap<>();
     private long last;
 
     /** A message in the log with the runs it started, in order. */
-    static final class Kept {
+    static final class Row {
         final long position;
         Message message;
         final int shard;
         boolean pending;
         final List<String> runs = new ArrayList<>();
 
-        Kept(long position, Message message, int shard, boolean pending) {
+        Row(long position, Message message, int shard, boolean pending) {
             this.position = position;
             this.message = message;
             this.shard = shard;
@@ -38,20 +38,20 @@ final class MessageLog {
     }
 
     @Nullable
-    Kept get(String source, String id) {
+    Row get(String source, String id) {
         return byIdentity.get(new Identity(source, id));
     }
 
-    Kept append(Message message, int shard, boolean pending) {
-        var kept = new Kept(++last, Copies.of(message, Message.class), shard, pending);
-        byPosition.put(kept.position, kept);
-        byIdentity.put(new Identity(message.source(), message.id()), kept);
-        return kept;
+    Row append(Message message, int shard, boolean pending) {
+        var logged = new Row(++last, Copies.of(message, Message.class), shard, pending);
+        byPosition.put(logged.position, logged);
+        byIdentity.put(new Identity(message.source(), message.id()), logged);
+        return logged;
     }
 
-    void remove(Kept kept) {
-        byPosition.remove(kept.position);
-        byIdentity.remove(new Identity(kept.message.source(), kept.message.id()));
+    void remove(Row logged) {
+        byPosition.remove(logged.position);
+        byIdentity.remove(new Identity(logged.message.source(), logged.message.id()));
     }
 
     long last() {
@@ -59,18 +59,18 @@ final class MessageLog {
     }
 
     /** Messages after a position, oldest first. */
-    Iterable<Kept> after(long position) {
+    Iterable<Row> after(long position) {
         return byPosition.tailMap(position, false).values();
     }
 
     /** Messages before a position, newest first. */
-    Iterable<Kept> before(long position) {
+    Iterable<Row> before(long position) {
         return byPosition.headMap(position, false).descendingMap().values();
     }
 
-    List<Kept> olderThan(Instant time) {
+    List<Row> olderThan(Instant time) {
         return byPosition.values().stream()
-                .filter(kept -> kept.message.accepted().isBefore(time))
+                .filter(logged -> logged.message.accepted().isBefore(time))
                 .toList();
     }
 }

@@ -20,11 +20,11 @@ final class RunRows {
     /** A run with its steps and its message. */
     static final class Row {
         final long position;
-        final MessageLog.Kept message;
+        final MessageLog.Row message;
         final TreeMap<Integer, StepRecord> steps = new TreeMap<>();
         RunRecord run;
 
-        Row(long position, RunRecord run, MessageLog.Kept message) {
+        Row(long position, RunRecord run, MessageLog.Row message) {
             this.position = position;
             this.run = run;
             this.message = message;
@@ -48,13 +48,13 @@ final class RunRows {
         return rows.values();
     }
 
-    void insert(RunRecord run, MessageLog.Kept message) {
-        rows.put(run.id(), new Row(++last, kept(run), message));
+    void insert(RunRecord run, MessageLog.Row message) {
+        rows.put(run.id(), new Row(++last, copy(run), message));
         message.runs.add(run.id());
     }
 
     // Not copied through its JSON as a whole, which does not distinguish a missing result from a null one.
-    private static RunRecord kept(RunRecord run) {
+    private static RunRecord copy(RunRecord run) {
         var result = run.result() == null ? null : Json.parse(Json.text(run.result()));
         return run.with(run.state(), run.endedAt(), run.wakeAt(), run.error(), result);
     }
@@ -63,16 +63,16 @@ final class RunRows {
         rows.remove(run);
     }
 
-    Row there(String run) {
+    Row require(String run) {
         return Objects.requireNonNull(rows.get(run), run);
     }
 
     void move(RunRecord run) {
-        there(run.id()).run = kept(run);
+        require(run.id()).run = copy(run);
     }
 
     void steps(String run, Collection<StepRecord> steps) {
-        var row = there(run);
+        var row = require(run);
         steps.forEach(step -> row.steps.put(step.index(), Copies.of(step, StepRecord.class)));
     }
 }

@@ -17,9 +17,9 @@ import kontor.kernel.shard.ShardSnapshot.OpenPage;
 
 /** Reads shards for recovery. */
 final class Snapshots {
-    private final Tables tables;
+    private final MemoryTables tables;
 
-    Snapshots(Tables tables) {
+    Snapshots(MemoryTables tables) {
         this.tables = tables;
     }
 
@@ -75,16 +75,16 @@ final class Snapshots {
 
     private List<Message> pending(int shard) {
         var pending = new ArrayList<Message>();
-        tables.messages.after(0).forEach(kept -> {
-            if (kept.pending && kept.shard == shard) {
-                pending.add(kept.message);
+        tables.messages.after(0).forEach(logged -> {
+            if (logged.pending && logged.shard == shard) {
+                pending.add(logged.message);
             }
         });
         return pending;
     }
 
     private List<OpenPage> pages(int shard) {
-        var pages = new LinkedHashMap<MessageLog.Kept, int[]>();
+        var pages = new LinkedHashMap<MessageLog.Row, int[]>();
         for (var row : tables.runs.all()) {
             if (row.run.shard() == shard && row.run.row() != null) {
                 var counts = pages.computeIfAbsent(row.message, _ -> new int[3]);
@@ -92,9 +92,9 @@ final class Snapshots {
             }
         }
         var open = new ArrayList<OpenPage>();
-        pages.forEach((kept, counts) -> {
+        pages.forEach((logged, counts) -> {
             if (counts[0] > 0) {
-                open.add(new OpenPage(kept.message, counts[0], counts[1], counts[2]));
+                open.add(new OpenPage(logged.message, counts[0], counts[1], counts[2]));
             }
         });
         return open;

@@ -26,7 +26,7 @@ final class EntityHost implements EntityMachine.Host {
             (_, _, _) -> CompletableFuture.failedStage(new KontorException("KON-3501", "the store could not be read")));
 
     private final VirtualNode node;
-    private final Core core;
+    private final VirtualContext context;
     private final VirtualShard shard;
     private final NounModel noun;
     private final String id;
@@ -40,20 +40,20 @@ final class EntityHost implements EntityMachine.Host {
         void answer(Object answer);
     }
 
-    EntityHost(VirtualNode node, Core core, VirtualShard shard, NounModel noun, String id) {
+    EntityHost(VirtualNode node, VirtualContext context, VirtualShard shard, NounModel noun, String id) {
         this.node = node;
-        this.core = core;
+        this.context = context;
         this.shard = shard;
         this.incarnation = shard.incarnation();
         this.noun = noun;
         this.id = id;
-        this.erasures = core.store.erasures();
-        var state = core.join(core.store.entity(noun.name(), id)).orElse(EntityState.NONE);
+        this.erasures = context.store.erasures();
+        var state = context.join(context.store.entity(noun.name(), id)).orElse(EntityState.NONE);
         this.machine = new EntityMachine(noun, id, state, shard.writes(), this);
     }
 
     boolean isOutdated() {
-        return incarnation.isOver() || (erasures != core.store.erasures() && machine.isIdle());
+        return incarnation.isOver() || (erasures != context.store.erasures() && machine.isIdle());
     }
 
     void handle(EntityInput input) {
@@ -61,12 +61,12 @@ final class EntityHost implements EntityMachine.Host {
             return;
         }
         machine.handle(input, shard.moment());
-        if (core.chance.passivates()) {
+        if (context.chance.passivates()) {
             machine.handle(new EntityInput.Stop(), shard.moment());
         }
         // Not from within the machine's own call.
         for (var next = pending.poll(); next != null; next = pending.poll()) {
-            core.delayed(next);
+            context.delayed(next);
         }
     }
 
@@ -75,7 +75,7 @@ final class EntityHost implements EntityMachine.Host {
     }
 
     private void report(EntityInput input) {
-        core.delayed(shard.alive(() -> handle(input)));
+        context.delayed(shard.alive(() -> handle(input)));
     }
 
     @Override
@@ -85,14 +85,14 @@ final class EntityHost implements EntityMachine.Host {
 
     @Override
     public void answer(Object caller, Object answer) {
-        core.task(() -> ((Caller) caller).answer(answer));
+        context.task(() -> ((Caller) caller).answer(answer));
     }
 
     @Override
     public void call(Function<Store, CompletionStage<EntityInput>> call) {
         later(() -> {
-            var result = call.apply(core.chance.readFails() ? BROKEN : core.store);
-            shard.after(result, () -> report(core.join(result)));
+            var result = call.apply(context.chance.readFails() ? BROKEN : context.store);
+            shard.after(result, () -> report(context.join(result)));
         });
     }
 
@@ -102,8 +102,8 @@ final class EntityHost implements EntityMachine.Host {
         var _ = result.thenAccept(shard.<EntityInput>alive(input -> shard.task(() -> handle(input))));
         Caller caller = answer -> result.complete(EntityInput.fromOwner(owner, answer));
         node.shardOf(owner).tell(noun, owner, new EntityInput.Holds(value, caller));
-        core.timers.at(
-                core.now().plus(RunHost.PATIENCE),
+        context.timers.at(
+                context.now().plus(RunHost.PATIENCE),
                 () -> result.complete(new EntityInput.Failed("'" + owner + "' does not answer")));
     }
 
@@ -122,7 +122,7 @@ final class EntityHost implements EntityMachine.Host {
 
     @Override
     public void giveUp(Store.Claim claim) {
-        core.delayed(shard.alive(() -> core.join(core.store.release(claim))));
+        context.delayed(shard.alive(() -> context.join(context.store.release(claim))));
     }
 
     @Override

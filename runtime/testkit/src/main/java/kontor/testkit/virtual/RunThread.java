@@ -26,7 +26,7 @@ final class RunThread {
 
     private final Semaphore go = new Semaphore(0);
     private final Semaphore back = new Semaphore(0);
-    private @Nullable Ask ask;
+    private @Nullable Request ask;
     private @Nullable Object answer;
 
     RunThread(String run, long token) {
@@ -35,26 +35,26 @@ final class RunThread {
     }
 
     /** A run's request to its driver. */
-    sealed interface Ask {
-        record Record(Progress progress) implements Ask {}
+    sealed interface Request {
+        record Record(Progress progress) implements Request {}
 
-        record Suspend(Progress progress, Suspension reason) implements Ask {}
+        record Suspend(Progress progress, Suspension reason) implements Request {}
 
-        record Finish(Progress progress, End end) implements Ask {}
+        record Finish(Progress progress, End end) implements Request {}
 
-        record Cancel(Progress progress) implements Ask {}
+        record Cancel(Progress progress) implements Request {}
 
         /** With {@code patient} it waits however long the answer takes. */
-        record Reply(int step, boolean patient) implements Ask {}
+        record Reply(int step, boolean patient) implements Request {}
 
         /** Requests the store, once it reflects all of the shard's decisions. */
-        record Query() implements Ask {}
+        record Query() implements Request {}
 
-        record Entity(EntityRequest request) implements Ask {}
+        record Entity(EntityRequest request) implements Request {}
 
-        record Call(Witness.Call call) implements Ask {}
+        record Call(Witness.Call call) implements Request {}
 
-        record Died(Throwable cause) implements Ask {}
+        record Died(Throwable cause) implements Request {}
     }
 
     void begin(Runnable body) {
@@ -62,15 +62,15 @@ final class RunThread {
             go.acquireUninterruptibly();
             try {
                 body.run();
-                ask(new Ask.Died(new IllegalStateException("a run's body returned to its thread")));
+                ask(new Request.Died(new IllegalStateException("a run's body returned to its thread")));
             } catch (Throwable e) {
-                ask(new Ask.Died(e));
+                ask(new Request.Died(e));
             }
         });
     }
 
     /** Called by the driver: resumes the body with an answer, and returns its next request. */
-    Ask goOn(@Nullable Object with) {
+    Request resume(@Nullable Object with) {
         answer = with;
         awaited = -1;
         asked++;
@@ -84,7 +84,7 @@ final class RunThread {
 
     /** Called by the body: makes a request, and waits for the answer. */
     @Nullable
-    Object ask(Ask wish) {
+    Object ask(Request wish) {
         ask = wish;
         back.release();
         go.acquireUninterruptibly();

@@ -16,7 +16,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.shard.Incarnation;
-import kontor.testkit.virtual.RunThread.Ask;
+import kontor.testkit.virtual.RunThread.Request;
 
 /** The host of a run in a virtual node. Every request that takes time hands control back to the driver. */
 final class VirtualHost implements RunHost {
@@ -56,7 +56,7 @@ final class VirtualHost implements RunHost {
 
     @Override
     public Store store() {
-        return (Store) Objects.requireNonNull(thread.ask(new Ask.Query()));
+        return (Store) Objects.requireNonNull(thread.ask(new Request.Query()));
     }
 
     @Override
@@ -72,42 +72,43 @@ final class VirtualHost implements RunHost {
     @Override
     public void checkpoint(Progress progress) {
         if (thread.cancelled) {
-            thread.ask(new Ask.Cancel(progress));
+            thread.ask(new Request.Cancel(progress));
         }
     }
 
     @Override
     public void record(Progress progress) {
-        thread.ask(new Ask.Record(progress));
+        thread.ask(new Request.Record(progress));
     }
 
     @Override
     public void suspend(Progress progress, Suspension reason) {
-        thread.ask(new Ask.Suspend(progress, reason));
+        thread.ask(new Request.Suspend(progress, reason));
     }
 
     @Override
     public void finish(Progress progress, End end) {
-        thread.ask(new Ask.Finish(progress, end));
+        thread.ask(new Request.Finish(progress, end));
     }
 
     @Override
     public Outcome reply(int step) {
         var known = thread.replies.get(step);
-        return known != null ? known : (Outcome) answered(new Ask.Reply(step, true), "the answer to step " + step);
+        return known != null ? known : (Outcome) answered(new Request.Reply(step, true), "the answer to step " + step);
     }
 
     @Override
     public boolean repliesSoon(int step) {
-        return thread.ask(new Ask.Reply(step, false)) != UNREACHABLE;
+        return thread.ask(new Request.Reply(step, false)) != UNREACHABLE;
     }
 
     @Override
     public EntityAnswer entity(EntityRequest request) {
-        return (EntityAnswer) answered(new Ask.Entity(request), request.noun().name() + " '" + request.id() + "'");
+        return (EntityAnswer)
+                answered(new Request.Entity(request), request.noun().name() + " '" + request.id() + "'");
     }
 
-    private Object answered(Ask ask, String what) {
+    private Object answered(Request ask, String what) {
         var answer = thread.ask(ask);
         if (answer == UNREACHABLE) {
             finish(NOTHING, new End.Unreachable(what + " did not come within " + PATIENCE));
@@ -130,7 +131,7 @@ final class VirtualHost implements RunHost {
 
     @Override
     public JsonNode connector(String name, String operation, JsonNode request, String key) throws Exception {
-        var answer = thread.ask(new Ask.Call(new Witness.Call(name, operation, request, key)));
+        var answer = thread.ask(new Request.Call(new Witness.Call(name, operation, request, key)));
         return switch (answer) {
             case JsonNode json -> json;
             case RuntimeException refused -> throw refused;

@@ -22,14 +22,14 @@ import kontor.testkit.virtual.Chance.Passage;
  * waits and run bodies, all driven one thing at a time. Nothing waits in real time, and the same chance gives the same execution.
  */
 public final class VirtualNode {
-    private static final int MOST_STEPS = 10_000_000;
+    private static final int MAX_STEPS = 10_000_000;
 
-    private final Core core;
+    private final VirtualContext context;
     private final Shape shape;
     private final List<VirtualShard> shards = new ArrayList<>();
     private final List<Submission> open = new ArrayList<>();
 
-    private final Waits waits;
+    private final VirtualMatcher waits;
 
     private long epoch;
 
@@ -50,14 +50,14 @@ public final class VirtualNode {
     public VirtualNode(
             Shape shape, Model model, Store store, Outside outside, Chance chance, Witness witness, Instant now) {
         this.shape = shape;
-        this.core = new Core(model, store, outside, chance, witness, now);
+        this.context = new VirtualContext(model, store, outside, chance, witness, now);
 
-        this.waits = new Waits(this, core);
+        this.waits = new VirtualMatcher(this, context);
 
         for (int number = 0; number < shape.shards(); number++) {
             shards.add(new VirtualShard(
                     this,
-                    core,
+                    context,
                     new Settings(
                             number,
                             shape.shards(),
@@ -66,12 +66,12 @@ public final class VirtualNode {
                             shape.pagesInFlight(),
                             chance.wakeWindow())));
         }
-        core.task(this::start);
+        context.task(this::start);
     }
 
     /** Lets runs continue with an earlier release, which the model must list as stored. */
     public void keep(String release, Model code) {
-        core.releases.put(release, code);
+        context.releases.put(release, code);
     }
 
     // --- parts
@@ -84,17 +84,17 @@ public final class VirtualNode {
         return shard(Ids.shard(subject, shape.shards()));
     }
 
-    Waits waits() {
+    VirtualMatcher waits() {
         return waits;
     }
 
     void send(int to, ShardCommand command) {
-        var passage = core.chance.passage();
+        var passage = context.chance.passage();
         if (passage != Passage.IS_LOST) {
-            core.task(() -> shard(to).tell(command));
+            context.task(() -> shard(to).tell(command));
         }
         if (passage == Passage.ARRIVES_TWICE) {
-            core.task(() -> shard(to).tell(command));
+            context.task(() -> shard(to).tell(command));
         }
     }
 
@@ -107,7 +107,7 @@ public final class VirtualNode {
     }
 
     private void recover(VirtualShard shard) {
-        core.task(shard.alive(() -> {
+        context.task(shard.alive(() -> {
             shard.recover(epoch, shape.horizon());
             waits.searchAll();
             open.stream().filter(one -> shardOf(one) == shard).forEach(this::present);
@@ -120,16 +120,16 @@ public final class VirtualNode {
     }
 
     private void crash(String where) {
-        core.witness.crashed(where, core.now());
-        core.forgetTasks();
-        core.stamps = new LogicalClock();
-        core.join(core.stamps.resume(core.store));
+        context.witness.crashed(where, context.now());
+        context.forgetTasks();
+        context.stamps = new LogicalClock();
+        context.join(context.stamps.resume(context.store));
         shards.forEach(VirtualShard::die);
-        core.task(this::start);
+        context.task(this::start);
     }
 
     private void crashShard(VirtualShard shard, String where) {
-        core.witness.crashed("shard " + shard.number + " " + where, core.now());
+        context.witness.crashed("shard " + shard.number + " " + where, context.now());
         shard.die();
         recover(shard);
     }
@@ -154,7 +154,7 @@ public final class VirtualNode {
             return;
         }
         var message = submission.message();
-        var known = core.join(core.store.message(message.source(), message.id()));
+        var known = context.join(context.store.message(message.source(), message.id()));
         if (known.isPresent()) {
             var same = SameContent.test(known.get().message(), message);
             submission.answer(same ? new Result.Duplicate(message) : new Result.Conflict(message));
@@ -166,10 +166,10 @@ public final class VirtualNode {
     /** Operates a run: retries, wakes or cancels it. */
     public Operated operate(String run, Operation operation) {
         var operated = new Operated();
-        var active = core.join(core.store.parked(run))
+        var active = context.join(context.store.parked(run))
                 .orElseThrow(() -> new KontorException("KON-1404", "there is no run " + run));
         // The run that was read may be stale by the time it reaches its shard.
-        core.task(() -> shard(active.run().shard()).tell(new ShardCommand.Operate(active, operation, operated)));
+        context.task(() -> shard(active.run().shard()).tell(new ShardCommand.Operate(active, operation, operated)));
         return operated;
     }
 
@@ -184,7 +184,7 @@ public final class VirtualNode {
 
     /** The virtual time. */
     public Instant now() {
-        return core.now();
+        return context.now();
     }
 
     /** Sets the wall clock of a shard ahead of the virtual time, or behind it. */
@@ -195,8 +195,8 @@ public final class VirtualNode {
     /** Runs all tasks that are possible without time passing. */
     public void awaitIdle() {
         for (int steps = 0; step(); steps++) {
-            if (steps > MOST_STEPS) {
-                throw new IllegalStateException("after " + MOST_STEPS + " steps at " + now()
+            if (steps > MAX_STEPS) {
+                throw new IllegalStateException("after " + MAX_STEPS + " steps at " + now()
                         + " there is still something to do: something causes itself");
             }
         }
@@ -211,7 +211,7 @@ public final class VirtualNode {
 
     private boolean step() {
         try {
-            return core.doNext();
+            return context.doNext();
         } catch (Crash crash) {
             if (crash.whole()) {
                 crash(crash.point().toString());
@@ -224,22 +224,22 @@ public final class VirtualNode {
 
     /** Lets time pass. */
     public void advance(Duration duration) {
-        advanceTo(core.now().plus(duration));
+        advanceTo(context.now().plus(duration));
     }
 
     /** Lets time pass, from timer to timer. */
     public void advanceTo(Instant time) {
         awaitIdle();
-        for (var next = core.timers.next(); next != null && !next.isAfter(time); next = core.timers.next()) {
-            core.set(next);
-            var due = core.timers.due(next);
+        for (var next = context.timers.next(); next != null && !next.isAfter(time); next = context.timers.next()) {
+            context.set(next);
+            var due = context.timers.due(next);
             while (due != null) {
-                core.task(due);
-                due = core.timers.due(next);
+                context.task(due);
+                due = context.timers.due(next);
             }
             awaitIdle();
         }
-        core.set(time);
+        context.set(time);
     }
 
     /** How many envelopes wait for other shards, and how many runs are in memory: both 0 when all is done. */

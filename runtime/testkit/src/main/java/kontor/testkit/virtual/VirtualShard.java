@@ -42,7 +42,7 @@ final class VirtualShard implements ShardDriver.Host {
 
     final int number;
     private final VirtualNode node;
-    private final Core core;
+    private final VirtualContext context;
     private final Settings settings;
     private final Deque<ShardCommand> inbound = new ArrayDeque<>();
     private final Set<ShardCommand> recovered = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -50,7 +50,7 @@ final class VirtualShard implements ShardDriver.Host {
     private final Map<String, Effect.TickTimer> ticks = new HashMap<>();
     private final WallClock clock;
     private final ShardQueries queries;
-    private final Bodies bodies;
+    private final VirtualRuns runs;
     private final List<Runnable> whenUp = new ArrayList<>();
     private @Nullable ShardDriver driver;
     private Incarnation incarnation;
@@ -61,19 +61,19 @@ final class VirtualShard implements ShardDriver.Host {
     private boolean stepping;
     private boolean nudging;
 
-    VirtualShard(VirtualNode node, Core core, Settings settings) {
+    VirtualShard(VirtualNode node, VirtualContext context, Settings settings) {
         this.number = settings.shard();
         this.node = node;
-        this.core = core;
+        this.context = context;
         this.settings = settings;
-        this.bodies = new Bodies(this, node, core);
-        this.clock = new WallClock(core);
-        this.queries = new ShardQueries(core.model, core.store);
+        this.runs = new VirtualRuns(this, node, context);
+        this.clock = new WallClock(context);
+        this.queries = new ShardQueries(context.model, context.store);
         this.incarnation = newIncarnation();
     }
 
     private Incarnation newIncarnation() {
-        return new Incarnation(number, settings.shards(), core.store, alive(command -> {
+        return new Incarnation(number, settings.shards(), context.store, alive(command -> {
             driver().handle(command, lastMoment());
             proceed();
         }));
@@ -90,7 +90,7 @@ final class VirtualShard implements ShardDriver.Host {
         } else {
             // As a task: a stage would swallow a crash.
             var guarded = alive(action);
-            stage.thenRun(() -> core.task(guarded));
+            stage.thenRun(() -> context.task(guarded));
         }
     }
 
@@ -111,11 +111,11 @@ final class VirtualShard implements ShardDriver.Host {
 
     /** Returns the time on the shard's clock for the next action. */
     Instant moment() {
-        return clock.shows(core.moment());
+        return clock.shows(context.moment());
     }
 
     Instant lastMoment() {
-        return clock.shows(core.lastMoment());
+        return clock.shows(context.lastMoment());
     }
 
     void setClock(Duration offset) {
@@ -126,11 +126,11 @@ final class VirtualShard implements ShardDriver.Host {
     // --- entities
 
     EntityWrites writes() {
-        return new EntityWrites(core.model, core.stamps, number, 1);
+        return new EntityWrites(context.model, context.stamps, number, 1);
     }
 
     void tell(NounModel noun, String id, EntityInput input) {
-        core.delayed(() -> task(() -> deliver(noun, id, input)));
+        context.delayed(() -> task(() -> deliver(noun, id, input)));
     }
 
     private void deliver(NounModel noun, String id, EntityInput input) {
@@ -146,7 +146,7 @@ final class VirtualShard implements ShardDriver.Host {
                 after(loadable, () -> deliver(noun, id, input));
                 return;
             }
-            entity = new EntityHost(node, core, this, noun, id);
+            entity = new EntityHost(node, context, this, noun, id);
             entities.put(name, entity);
         }
         entity.handle(input);
@@ -177,7 +177,7 @@ final class VirtualShard implements ShardDriver.Host {
         inbound.removeIf(this::isLostWithMemory);
         stepping = false;
         nudging = false;
-        bodies.abandonAll();
+        runs.abandonAll();
         lingering = false;
         whenUp.clear();
         incarnation.end();
@@ -194,25 +194,25 @@ final class VirtualShard implements ShardDriver.Host {
         return switch (command) {
             // Only the messages caused by a direct create, which is durable, can be in transit.
             case ShardCommand.Caused(var messages) ->
-                core.join(core.store.message(
+                context.join(context.store.message(
                                         messages.getFirst().source(),
                                         messages.getFirst().id()))
                                 .isEmpty()
-                        || core.chance.next(2) == 0;
+                        || context.chance.next(2) == 0;
             case ShardCommand.Deliver _, ShardCommand.Acknowledged _, ShardCommand.Matched _ ->
-                core.chance.next(2) == 0;
+                context.chance.next(2) == 0;
             default -> true;
         };
     }
 
     void recover(long epoch, Duration ahead) {
-        horizon = clock.shows(core.now()).plus(ahead);
+        horizon = clock.shows(context.now()).plus(ahead);
         lookAhead(ahead);
         // The snapshot contains all caused messages. No command is in transit for longer than two incarnations.
         recovered.clear();
         inbound.stream().filter(ShardCommand.Caused.class::isInstance).forEach(recovered::add);
-        var snapshot = core.join(core.store.shard(number, horizon));
-        var machine = new ShardMachine(settings, core.model, snapshot, core.chance::jitter, core.stamps);
+        var snapshot = context.join(context.store.shard(number, horizon));
+        var machine = new ShardMachine(settings, context.model, snapshot, context.chance::jitter, context.stamps);
         driver = new ShardDriver(machine, snapshot, epoch, moment(), this);
         driver.flush();
         step();
@@ -226,13 +226,13 @@ final class VirtualShard implements ShardDriver.Host {
             var from = horizon;
             horizon = horizon.plus(ahead);
             lookAhead(ahead);
-            core.join(core.store.due(number, from, horizon)).forEach(this::timer);
+            context.join(context.store.due(number, from, horizon)).forEach(this::timer);
         });
     }
 
     /** Queues an action, which is skipped if the shard dies first. */
     void task(Runnable action) {
-        core.task(alive(action));
+        context.task(alive(action));
     }
 
     /** Wraps an action so that it runs only during the current incarnation. */
@@ -271,7 +271,7 @@ final class VirtualShard implements ShardDriver.Host {
 
     private void takeBatch() {
         stepping = false;
-        int size = Math.clamp(core.chance.batch(inbound.size()), 1, inbound.size());
+        int size = Math.clamp(context.chance.batch(inbound.size()), 1, inbound.size());
         var now = moment();
         for (int i = 0; i < size; i++) {
             var command = inbound.remove();
@@ -288,11 +288,11 @@ final class VirtualShard implements ShardDriver.Host {
     }
 
     private void proceed() {
-        if (!core.chance.lingers()) {
+        if (!context.chance.lingers()) {
             driver().flush();
         } else if (driver().proceed() && !lingering) {
             lingering = true;
-            core.timers.at(core.now().plus(LINGER), alive(() -> {
+            context.timers.at(context.now().plus(LINGER), alive(() -> {
                 lingering = false;
                 driver().flush();
             }));
@@ -301,15 +301,15 @@ final class VirtualShard implements ShardDriver.Host {
 
     @Override
     public void write(ShardRecord record) {
-        core.delayed(alive(() -> {
+        context.delayed(alive(() -> {
             try {
-                core.write(record);
+                context.write(record);
             } catch (KontorException e) {
                 incarnation.refused(e);
                 driver().refused(e);
                 return;
             }
-            core.delayed(alive(() -> {
+            context.delayed(alive(() -> {
                 incarnation.written(record);
                 record.entities().forEach(this::announce);
                 driver().written();
@@ -327,7 +327,7 @@ final class VirtualShard implements ShardDriver.Host {
 
     @Override
     public void retryLater() {
-        core.timers.at(core.now().plus(NUDGE), alive(() -> driver().retry()));
+        context.timers.at(context.now().plus(NUDGE), alive(() -> driver().retry()));
     }
 
     @Override
@@ -337,13 +337,13 @@ final class VirtualShard implements ShardDriver.Host {
 
     @Override
     public void stop() {
-        throw new Crash(new Point(Point.Kind.BEFORE_WRITE, number, "a record that was refused", core.now()), false);
+        throw new Crash(new Point(Point.Kind.BEFORE_WRITE, number, "a record that was refused", context.now()), false);
     }
 
     private void nudgeLater() {
         if (!nudging) {
             nudging = true;
-            core.timers.at(core.now().plus(NUDGE), alive(() -> {
+            context.timers.at(context.now().plus(NUDGE), alive(() -> {
                 nudging = false;
                 tell(new ShardCommand.Nudge());
             }));
@@ -354,22 +354,22 @@ final class VirtualShard implements ShardDriver.Host {
 
     private void carryOut(Effect effect) {
         switch (effect) {
-            case Effect.Start(var ticket, var token) -> bodies.start(ticket, token);
-            case Effect.Recorded(var run, var token) -> bodies.recorded(run, token);
-            case Effect.Replied(var run, var step, var outcome) -> bodies.replied(run, step, outcome);
-            case Effect.RequestCancel(var run) -> bodies.cancel(run);
-            case Effect.Abandon(var run, var token) -> bodies.abandon(run, token);
+            case Effect.Start(var ticket, var token) -> runs.start(ticket, token);
+            case Effect.Recorded(var run, var token) -> runs.recorded(run, token);
+            case Effect.Replied(var run, var step, var outcome) -> runs.replied(run, step, outcome);
+            case Effect.RequestCancel(var run) -> runs.cancel(run);
+            case Effect.Abandon(var run, var token) -> runs.abandon(run, token);
             case Effect.Synced synced -> incarnation.synced(synced);
             case Effect.Submitted(var waiter, var results) -> ((Submission) waiter).answer(results.getFirst());
             case Effect.Operated(Submission refused, var _, var _) ->
-                core.timers.at(core.now().plus(NUDGE), () -> node.present(refused));
+                context.timers.at(context.now().plus(NUDGE), () -> node.present(refused));
             case Effect.Operated(var waiter, var state, var refused) -> ((Operated) waiter).answer(state, refused);
             case Effect.Post(var to, var envelopes) -> node.send(to, new ShardCommand.Deliver(number, envelopes));
             case Effect.Acknowledge(var to, var taken) -> node.send(to, new ShardCommand.Acknowledged(number, taken));
             case Effect.Timer(var due) -> timer(due);
             case Effect.TickTimer tick -> tickTimer(tick);
             case Effect.Load(var run) ->
-                query(() -> core.chance.readFails()
+                query(() -> context.chance.readFails()
                         ? CompletableFuture.completedStage(new ShardCommand.NotLoaded(run, false))
                         : queries.load(run));
             case Effect.ReadPage page -> query(() -> queries.page(page));
@@ -398,8 +398,8 @@ final class VirtualShard implements ShardDriver.Host {
 
     private void query(Supplier<CompletionStage<ShardCommand>> query) {
         task(() -> {
-            var answer = core.join(query.get());
-            core.delayed(alive(() -> task(() -> tell(answer))));
+            var answer = context.join(query.get());
+            context.delayed(alive(() -> task(() -> tell(answer))));
         });
     }
 }

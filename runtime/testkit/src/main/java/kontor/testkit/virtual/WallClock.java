@@ -7,14 +7,14 @@ import java.util.Set;
 
 /** The wall clock of a shard, which may be offset from the true virtual time, and its alarms. */
 final class WallClock {
-    private final Core core;
+    private final VirtualContext context;
     private final Set<Alarm> alarms = new LinkedHashSet<>();
     private Duration offset = Duration.ZERO;
 
     private record Alarm(Instant at, Runnable action) {}
 
-    WallClock(Core core) {
-        this.core = core;
+    WallClock(VirtualContext context) {
+        this.context = context;
     }
 
     /** Returns the clock's reading at a true time. */
@@ -35,8 +35,8 @@ final class WallClock {
     }
 
     private void arm(Alarm alarm) {
-        core.timers.at(alarm.at().minus(offset), () -> {
-            if (!shows(core.now()).isBefore(alarm.at()) && alarms.remove(alarm)) {
+        context.timers.at(alarm.at().minus(offset), () -> {
+            if (!shows(context.now()).isBefore(alarm.at()) && alarms.remove(alarm)) {
                 alarm.action().run();
             }
         });

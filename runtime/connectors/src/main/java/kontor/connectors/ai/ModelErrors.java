@@ -1,0 +1,147 @@
+package kontor.connectors.ai;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.langchain4j.exception.ContentFilteredException;
+import dev.langchain4j.exception.HttpException;
+import java.io.IOException;
+import kontor.connectors.ai.AiSettings.Provider;
+import kontor.connectors.ai.AiSettings.Served;
+import kontor.kernel.model.Json;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Classifies a provider's failures: a {@link KontorException} if a retry is pointless, an {@link IOException} if the failure may
+ * be transient. Neither has a cause, because a provider's response may echo the key.
+ */
+final class ModelErrors {
+    private static final int BAD_REQUEST = 400;
+    private static final int UNAUTHORIZED = 401;
+    private static final int FORBIDDEN = 403;
+    private static final int NOT_FOUND = 404;
+    private static final int TIMEOUT = 408;
+    private static final int TOO_MANY = 429;
+    private static final int SERVER = 500;
+    private static final int MAX_EXCERPT = 300;
+
+    private final Served served;
+    private final Provider provider;
+
+    ModelErrors(Served served, Provider provider) {
+        this.served = served;
+        this.provider = provider;
+    }
+
+    /** Returns the exception to throw. */
+    Exception of(@Nullable Throwable failure) {
+        if (failure instanceof ContentFilteredException) {
+            return refusal(failure.getMessage());
+        }
+        var http = find(failure, HttpException.class);
+        if (http != null) {
+            return http(http);
+        }
+        var io = find(failure, IOException.class);
+        return io == null || io instanceof JsonProcessingException
+                ? retryable("gives no usable answer: " + clean(reason(failure)))
+                : retryable("cannot be reached: " + clean(reason(io)));
+    }
+
+    private Exception http(HttpException failure) {
+        var status = failure.statusCode();
+        return switch (status) {
+            case UNAUTHORIZED, FORBIDDEN ->
+                new KontorException(
+                        "KON-4403",
+                        describeProvider() + " refuses the key (HTTP " + status + "); "
+                                + (provider.key() == null
+                                        ? "none is given"
+                                        : "the given one is wrong or may not use the model")
+                                + ": set " + variable() + " or ai.providers." + served.provider() + ".key-file");
+            case NOT_FOUND ->
+                new KontorException(
+                        "KON-4405",
+                        describeProvider() + " does not know the model '" + served.name() + "' (HTTP 404: "
+                                + errorMessage(failure)
+                                + "); mend its name in ai.models or ai.default, or the url of the provider");
+            case TIMEOUT, TOO_MANY -> retryable("answers HTTP " + status + ": " + errorMessage(failure));
+            default ->
+                status >= BAD_REQUEST && status < SERVER
+                        ? refused(status, failure)
+                        : retryable("answers HTTP " + status + ": " + errorMessage(failure));
+        };
+    }
+
+    private KontorException refused(int status, HttpException failure) {
+        return new KontorException(
+                "KON-4406",
+                describeProvider() + " refuses the request for the model '" + served.name() + "' (HTTP " + status + ": "
+                        + errorMessage(failure)
+                        + "); shorten the prompt or mend the model's settings; a server that takes no"
+                        + " JSON Schema needs ai.providers." + served.provider() + ".structured = prompt");
+    }
+
+    /** The model has refused to answer. */
+    KontorException refusal(@Nullable String reason) {
+        return new KontorException(
+                "KON-4408",
+                "the model '" + served.name() + "' refuses to answer"
+                        + (reason == null || reason.isBlank() ? "" : " (" + clean(reason) + ")")
+                        + "; change the prompt or take another model");
+    }
+
+    /** The answer was truncated. */
+    KontorException truncated(int maxTokens, int thought) {
+        return new KontorException(
+                "KON-4407",
+                "the answer of the model '" + served.name() + "' is longer than maxTokens = " + maxTokens
+                        + " and was cut"
+                        + (thought == 0 ? "" : ", after " + thought + " tokens of reasoning")
+                        + "; allow more with ai.maxTokens(...), or ask for less");
+    }
+
+    /** A transient failure: the run is retried. */
+    IOException retryable(String what) {
+        return new IOException(describeProvider() + " " + what);
+    }
+
+    private String describeProvider() {
+        return "the provider " + served.provider() + " at " + provider.shown();
+    }
+
+    private String variable() {
+        return AiSettings.variable(served.provider()) + "_KEY";
+    }
+
+    // The providers answer {"error": {"message": "..."}}.
+    private String errorMessage(HttpException failure) {
+        var body = reason(failure);
+        try {
+            var message = Json.parse(body).at("/error/message").asText();
+            return clean(message.isBlank() ? body : message);
+        } catch (KontorException e) {
+            return clean(body);
+        }
+    }
+
+    private static String reason(@Nullable Throwable failure) {
+        var message = failure == null ? null : failure.getMessage();
+        return message == null || message.isBlank() ? String.valueOf(failure) : message;
+    }
+
+    // Returns one bounded line, with the key masked.
+    private String clean(String text) {
+        var line = text.replaceAll("\\s+", " ").strip();
+        var safe = provider.key() == null ? line : line.replace(provider.key(), "***");
+        return safe.length() <= MAX_EXCERPT ? safe : safe.substring(0, MAX_EXCERPT) + "...";
+    }
+
+    private static <T extends Throwable> @Nullable T find(@Nullable Throwable failure, Class<T> type) {
+        for (var at = failure; at != null; at = at.getCause()) {
+            if (type.isInstance(at)) {
+                return type.cast(at);
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,32 @@
+package kontor.connectors.ai;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request to a model.
+ *
+ * @param prompt the text
+ * @param schema the schema that the answer must fit, null for plain text
+ * @param model the model that the rule names, null for the default
+ * @param maxTokens the maximum length of the answer
+ * @param repair the previous answer and its problems, as {@code {"answer", "problems": [{"pointer", "detail"}]}}; null in the
+ *     first request
+ */
+record ModelRequest(
+        String prompt,
+        @Nullable JsonNode schema,
+        @Nullable String model,
+        int maxTokens,
+        @Nullable JsonNode repair) {
+    private static final int MAX_TOKENS = 1024;
+
+    static ModelRequest of(JsonNode request) {
+        return new ModelRequest(
+                request.path("prompt").asText(),
+                request.hasNonNull("schema") ? request.get("schema") : null,
+                request.hasNonNull("model") ? request.get("model").asText() : null,
+                request.path("maxTokens").asInt(MAX_TOKENS),
+                request.hasNonNull("repair") ? request.get("repair") : null);
+    }
+}

@@ -1,0 +1,37 @@
+package kontor.connectors.sandbox;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpExchange;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import kontor.kernel.message.Ids;
+import kontor.kernel.model.Json;
+
+/**
+ * A response of the sandbox.
+ *
+ * @param status the HTTP status
+ * @param type the content type
+ * @param body the text
+ */
+record SandboxResponse(int status, String type, String body) {
+    static SandboxResponse json(int status, JsonNode body) {
+        return new SandboxResponse(status, "application/json", Json.text(body));
+    }
+
+    static SandboxResponse text(String body) {
+        return new SandboxResponse(200, "text/plain; charset=utf-8", body);
+    }
+
+    void send(HttpExchange exchange) throws IOException {
+        var bytes = body.getBytes(StandardCharsets.UTF_8);
+        exchange.getResponseHeaders().set("Content-Type", type);
+        exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
+        exchange.getResponseBody().write(bytes);
+    }
+
+    /** Returns a name derived from these values, which is the same after a restart. */
+    static String name(String... from) {
+        return Ids.hash(from).substring(0, 16);
+    }
+}

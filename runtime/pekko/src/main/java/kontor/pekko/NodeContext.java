@@ -1,0 +1,53 @@
+package kontor.pekko;
+
+import java.time.Clock;
+import java.util.Map;
+import kontor.kernel.message.Ids;
+import kontor.kernel.message.LogicalClock;
+import kontor.kernel.model.Model;
+import kontor.kernel.port.Connector;
+import kontor.kernel.port.Store;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * The services that the actors of a node share.
+ *
+ * @param system the actor system
+ * @param region the shard region, which delivers {@link Routed} messages
+ * @param models the model of the node's businesses
+ * @param store the store
+ * @param connectors the connectors, by name
+ * @param clock the wall clock
+ * @param stamps the logical clock that orders messages
+ * @param settings how the node runs
+ * @param feed the listeners to accepted messages
+ * @param awaited the message types that runs wait for
+ * @param status the node's state and metrics
+ * @param ownership the epochs of the node's shards
+ * @param localShards the shard actors that are up on this node
+ * @param traffic the limit on messages to other nodes
+ */
+record NodeContext(
+        ActorSystem<?> system,
+        ActorRef<Routed> region,
+        LiveModel models,
+        Store store,
+        Map<String, Connector> connectors,
+        Clock clock,
+        LogicalClock stamps,
+        NodeSettings settings,
+        MessageFeed feed,
+        AwaitedTypes awaited,
+        NodeStatus status,
+        Ownership ownership,
+        LocalShards localShards,
+        RemoteTraffic traffic) {
+    Model model() {
+        return models.get();
+    }
+
+    int shardOf(String subject) {
+        return Ids.shard(subject, settings.shards());
+    }
+}

@@ -1,0 +1,171 @@
+package kontor.pekko;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
+import kontor.kernel.port.Meters;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunState;
+import kontor.kernel.shard.ShardEvent;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The state and metrics of a node: which shards are up, how much is in flight in them, and how much has been done. */
+final class NodeStatus {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeStatus.class);
+
+    private final Set<Integer> up = ConcurrentHashMap.newKeySet();
+    private final Set<Integer> seen = ConcurrentHashMap.newKeySet();
+    private final LongAdder accepted = new LongAdder();
+    private final LongAdder records = new LongAdder();
+    private final LongAdder recorded = new LongAdder();
+    private final LongAdder runsStarted = new LongAdder();
+    private final AtomicInteger executing = new AtomicInteger();
+    private final AtomicIntegerArray live;
+    private final AtomicIntegerArray outgoing;
+    private final AtomicIntegerArray backlog;
+    private final Map<Integer, Map<String, Long>> queued = new ConcurrentHashMap<>();
+    private final Meters meters;
+
+    NodeStatus(int shards, Meters meters) {
+        this.live = new AtomicIntegerArray(shards);
+        this.outgoing = new AtomicIntegerArray(shards);
+        this.backlog = new AtomicIntegerArray(shards);
+        this.meters = meters;
+    }
+
+    /** Returns the meters, which count more than these metrics. */
+    Meters meters() {
+        return meters;
+    }
+
+    /** Marks a shard as up. Returns whether it has been up in this process before. */
+    boolean up(int shard) {
+        up.add(shard);
+        return !seen.add(shard);
+    }
+
+    void down(int shard) {
+        up.remove(shard);
+        setGauges(shard, 0, 0, 0);
+        queued(shard, Map.of());
+    }
+
+    boolean isUp(int shard) {
+        return up.contains(shard);
+    }
+
+    int shardsUp() {
+        return up.size();
+    }
+
+    /** Sets a shard's gauges: runs in memory, envelopes for other shards, and the size of its backlog. */
+    void setGauges(int shard, int runs, int envelopes, int due) {
+        backlog.set(shard, due);
+        live.set(shard, runs);
+        outgoing.set(shard, envelopes);
+    }
+
+    /** Sets the number of a shard's runs that wait at a gate, by rule. */
+    void queued(int shard, Map<String, Long> now) {
+        var before = queued.put(shard, now);
+        var changes = new HashMap<>(now);
+        if (before != null) {
+            before.forEach((rule, runs) -> changes.merge(rule, -runs, Long::sum));
+        }
+        changes.forEach(meters::queued);
+    }
+
+    long queued() {
+        return queued.values().stream()
+                .flatMap(rules -> rules.values().stream())
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+
+    void accepted(String type) {
+        accepted.increment();
+        meters.accepted(type);
+    }
+
+    /** Counts the events of a record that has become durable. */
+    void record(List<ShardEvent> events) {
+        records.increment();
+        recorded.add(events.size());
+        meters.recorded(events.size());
+        for (var event : events) {
+            if (event instanceof ShardEvent.Moved(var run)) {
+                moved(run);
+            } else if (event instanceof ShardEvent.Skipped skipped) {
+                skipped(skipped);
+            }
+        }
+    }
+
+    private void skipped(ShardEvent.Skipped skipped) {
+        meters.skipped(skipped.rule());
+        if (skipped.count() == 1) {
+            LOG.warn(
+                    "schedule {}: the tick of {} is skipped, because the run of an earlier one is still going on;"
+                            + " kontor_schedule_ticks_skipped_total counts further ones",
+                    skipped.rule(),
+                    skipped.tick());
+        }
+    }
+
+    private void moved(RunRecord run) {
+        var ended = run.endedAt();
+        if (ended != null && run.state().ended()) {
+            meters.ended(run.rule(), run.state(), took(run.startedAt(), ended));
+        } else if (run.state() == RunState.RETRYING) {
+            meters.retried(run.rule());
+        }
+    }
+
+    // Zero if the clock was set back.
+    private static Duration took(Instant from, Instant until) {
+        return until.isAfter(from) ? Duration.between(from, until) : Duration.ZERO;
+    }
+
+    void started() {
+        runsStarted.increment();
+        executing.incrementAndGet();
+    }
+
+    void stopped() {
+        executing.decrementAndGet();
+    }
+
+    /** Returns the number of executing rule bodies. */
+    int executing() {
+        return executing.get();
+    }
+
+    Map<String, Double> metrics() {
+        var metrics = new TreeMap<String, Double>();
+        metrics.put("shards_up", (double) up.size());
+        metrics.put("messages_accepted_total", accepted.doubleValue());
+        metrics.put("shard_records_total", records.doubleValue());
+        metrics.put("shard_events_total", recorded.doubleValue());
+        metrics.put("run_starts_total", runsStarted.doubleValue());
+        metrics.put("runs_at_work", (double) executing.get());
+        metrics.put("runs_in_memory", (double) sum(live));
+        metrics.put("outbox_envelopes", (double) sum(outgoing));
+        metrics.put("due_backlog", (double) sum(backlog));
+        metrics.put("runs_queued", (double) queued());
+        return metrics;
+    }
+
+    private static int sum(AtomicIntegerArray shards) {
+        return IntStream.range(0, shards.length()).map(shards::get).sum();
+    }
+}

@@ -1,0 +1,47 @@
+package kontor.testkit;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.stream.Collectors;
+import kontor.kernel.builtin.BuiltIn;
+import kontor.kernel.lint.BusinessCode;
+import kontor.kernel.lint.DeterminismLint.Finding;
+import kontor.kernel.model.Model;
+import kontor.sdk.Business;
+import kontor.sdk.words.Index;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the model of a rehearsal: the vocabularies on the class path, the businesses, and the built-in business. */
+final class RehearsalModel {
+    private RehearsalModel() {}
+
+    static Model model(List<Class<? extends Business>> businesses) {
+        var indexes = ServiceLoader.load(Index.class).stream()
+                .map(ServiceLoader.Provider::get)
+                .toList();
+        var classes = new ArrayList<Class<? extends Business>>(businesses);
+        if (!classes.contains(BuiltIn.class)) {
+            classes.add(BuiltIn.class);
+        }
+        var code = new BusinessCode(indexes, classes, RehearsalModel::bytes);
+        code.refuseFutileWaits();
+        var findings = code.findings();
+        if (!findings.isEmpty()) {
+            throw new AssertionError("a rule would not do the same when it is replayed after a crash:\n"
+                    + findings.stream().map(Finding::toString).collect(Collectors.joining("\n")));
+        }
+        return code.model();
+    }
+
+    private static byte @Nullable [] bytes(String internalName) {
+        var loader = Thread.currentThread().getContextClassLoader();
+        try (var in = loader.getResourceAsStream(internalName + ".class")) {
+            return in == null ? null : in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

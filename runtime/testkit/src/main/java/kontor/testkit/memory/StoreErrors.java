@@ -1,0 +1,19 @@
+package kontor.testkit.memory;
+
+import kontor.sdk.KontorException;
+
+/** The refusals of a fenced write and of an invalid cursor. */
+final class StoreErrors {
+    private StoreErrors() {}
+
+    static KontorException fenced(int shard, long epoch, long given) {
+        return new KontorException(
+                "KON-3020",
+                "shard " + shard + " is owned in epoch " + epoch + " by somebody else; a write came from epoch "
+                        + given);
+    }
+
+    static KontorException cursor(String cursor) {
+        return new KontorException("KON-3422", "'" + cursor + "' is not a cursor of this list; begin without one");
+    }
+}

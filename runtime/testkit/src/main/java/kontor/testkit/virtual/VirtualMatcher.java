@@ -1,0 +1,51 @@
+package kontor.testkit.virtual;
+
+import kontor.kernel.message.Message;
+import kontor.kernel.port.Store.Waiting;
+import kontor.kernel.shard.ShardCommand;
+import kontor.kernel.where.WaitQueries;
+import kontor.kernel.where.Wanted;
+
+/**
+ * Matches messages with the runs that wait for them. Waiting writes the wait and then reads the messages; accepting writes the
+ * message and then reads the waits, so no interleaving misses a match.
+ */
+final class VirtualMatcher {
+    private final VirtualNode node;
+    private final VirtualContext context;
+
+    VirtualMatcher(VirtualNode node, VirtualContext context) {
+        this.node = node;
+        this.context = context;
+    }
+
+    void announce(Message message) {
+        for (var wait : context.join(queries().waiting(message.type()))) {
+            if (Wanted.matches(wait, context.model.translate(message))) {
+                matched(wait, message);
+            }
+        }
+    }
+
+    void search(Waiting wait) {
+        context.join(queries().arrived(wait)).ifPresent(message -> matched(wait, message));
+    }
+
+    /**
+     * Searches all waits again: a shard that died may have written messages without announcing them, and the runs that wait for
+     * those may live on other shards.
+     */
+    void searchAll() {
+        for (var verb : context.model.verbs()) {
+            context.join(queries().waiting(verb.name())).forEach(wait -> context.task(() -> search(wait)));
+        }
+    }
+
+    private void matched(Waiting wait, Message message) {
+        node.shard(wait.shard()).tell(new ShardCommand.Matched(wait.run(), wait.step(), message));
+    }
+
+    private WaitQueries queries() {
+        return new WaitQueries(context.model, context.store);
+    }
+}

@@ -1,0 +1,260 @@
+package kontor.testkit.virtual;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import kontor.kernel.entity.DirectCreate;
+import kontor.kernel.entity.EntityInput;
+import kontor.kernel.entity.Stored;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.model.RuleModel;
+import kontor.kernel.run.Resumption;
+import kontor.kernel.run.RunHost;
+import kontor.kernel.run.RunHost.End;
+import kontor.kernel.run.RunHost.EntityAnswer;
+import kontor.kernel.run.RunHost.EntityRequest;
+import kontor.kernel.run.RunHost.Progress;
+import kontor.kernel.run.Ticket;
+import kontor.kernel.shard.Incarnation;
+import kontor.kernel.shard.ShardCommand;
+import kontor.sdk.KontorException;
+import kontor.testkit.virtual.RunThread.Request;
+import org.jspecify.annotations.Nullable;
+
+/** Executes the rule bodies of a virtual shard, and carries out their requests. */
+final class VirtualRuns {
+    private final VirtualShard shard;
+    private final VirtualNode node;
+    private final VirtualContext context;
+    private final Map<String, RunThread> threads = new HashMap<>();
+
+    VirtualRuns(VirtualShard shard, VirtualNode node, VirtualContext context) {
+        this.shard = shard;
+        this.node = node;
+        this.context = context;
+    }
+
+    void start(Ticket ticket, long token) {
+        var rule = context.model.ruleOf(ticket.run());
+        if (rule == null) {
+            throw new IllegalStateException("a run of an unknown rule was started: " + ticket.run());
+        }
+        var thread = new RunThread(ticket.run().id(), token);
+        threads.put(thread.run, thread);
+        var host = new VirtualHost(context.model, context.releases, shard.incarnation(), shard::lastMoment, thread);
+        thread.begin(() -> Resumption.execute(ticket, host));
+        scheduleResume(thread, null);
+        limit(rule, thread.run, token);
+    }
+
+    private void limit(RuleModel rule, String run, long token) {
+        var limit = rule.options().timeout();
+        if (limit != null) {
+            context.timers.at(context.now().plus(limit), shard.alive(() -> timedOut(run, token, limit)));
+        }
+    }
+
+    private void timedOut(String run, long token, Duration limit) {
+        if (abandon(run, token)) {
+            var end = new End.Threw("KON-5201", "at work for longer than its timeout of " + limit);
+            shard.tell(new ShardCommand.Finish(run, token, new Progress(List.of(), List.of()), end));
+        }
+    }
+
+    private @Nullable RunThread thread(String run, long token) {
+        var thread = threads.get(run);
+        return thread != null && thread.token == token ? thread : null;
+    }
+
+    void recorded(String run, long token) {
+        var thread = thread(run, token);
+        if (thread != null) {
+            scheduleResume(thread, null);
+        }
+    }
+
+    void replied(String run, int step, Outcome outcome) {
+        var thread = threads.get(run);
+        if (thread != null) {
+            thread.replies.put(step, outcome);
+            if (thread.awaited == step) {
+                scheduleResume(thread, outcome);
+            }
+        }
+    }
+
+    void cancel(String run) {
+        var thread = threads.get(run);
+        if (thread != null) {
+            thread.cancelled = true;
+        }
+    }
+
+    boolean abandon(String run, long token) {
+        return thread(run, token) != null && threads.remove(run) != null;
+    }
+
+    void abandonAll() {
+        threads.clear();
+    }
+
+    // --- driving
+
+    /** Resumes a body when its task is next. */
+    private void scheduleResume(RunThread thread, @Nullable Object answer) {
+        thread.awaited = -1;
+        // An answer and its timeout may coincide: the first one counts.
+        thread.asked++;
+        shard.task(() -> {
+            if (threads.get(thread.run) == thread) {
+                resume(thread, answer);
+            }
+        });
+    }
+
+    // A query that need not wait keeps the body's turn.
+    private void resume(RunThread thread, @Nullable Object answer) {
+        var ask = thread.resume(answer);
+        while (ask instanceof Request.Query) {
+            var store = shard.incarnation().store().toCompletableFuture();
+            if (!store.isDone()) {
+                shard.after(store, () -> scheduleResume(thread, store.join()));
+                return;
+            }
+            ask = thread.resume(store.join());
+        }
+        carryOut(thread, ask);
+    }
+
+    private void whenDurable(RunThread thread, Runnable action) {
+        shard.after(shard.incarnation().durable(), () -> {
+            if (threads.get(thread.run) == thread) {
+                action.run();
+            }
+        });
+    }
+
+    private void carryOut(RunThread thread, Request ask) {
+        var run = thread.run;
+        switch (ask) {
+            case Request.Record(var progress) -> shard.tell(new ShardCommand.Record(run, thread.token, progress));
+            case Request.Suspend(var progress, var reason) -> {
+                abandon(run, thread.token);
+                shard.tell(new ShardCommand.Suspend(run, thread.token, progress, reason));
+            }
+            case Request.Finish(var progress, var end) -> {
+                abandon(run, thread.token);
+                shard.tell(new ShardCommand.Finish(run, thread.token, progress, end));
+            }
+            case Request.Cancel(var progress) -> {
+                abandon(run, thread.token);
+                shard.tell(new ShardCommand.Cancelled(run, thread.token, progress));
+            }
+            case Request.Reply(var step, var patient) -> reply(thread, step, patient);
+            case Request.Entity(var request) -> entity(thread, request);
+            case Request.Query _ -> throw new IllegalStateException("a query is answered where the body is resumed");
+            case Request.Call(var call) -> whenDurable(thread, () -> shard.task(() -> call(thread, call)));
+            case Request.Died(var cause) -> throw new IllegalStateException("the body of run " + run + " died", cause);
+        }
+    }
+
+    private void entity(RunThread thread, EntityRequest request) {
+        var run = thread.run;
+        long asked = thread.asked;
+        long token = thread.token;
+        Consumer<Object> then = shard.alive(answer -> answered(run, token, asked, answer));
+        if (shard.incarnation().contains(request.id())) {
+            var insider = new Incarnation.Insider(shard.incarnation(), (EntityHost.Caller) then::accept);
+            shard.tell(request.noun(), request.id(), new EntityInput.Step(request, insider));
+            startTimeout(thread);
+        } else {
+            whenDurable(thread, () -> {
+                elsewhere(request, then);
+                startTimeout(thread);
+            });
+        }
+    }
+
+    private void elsewhere(EntityRequest request, Consumer<Object> then) {
+        var owner = node.shardOf(request.id());
+        if (DirectCreate.suits(request)) {
+            owner.task(() -> DirectCreate.create(
+                            owner.writes(), request, owner.moment(), stored -> write(owner, stored), this::ask)
+                    .whenComplete((answer, failure) ->
+                            context.task(() -> then.accept(failure == null ? answer : VirtualHost.UNREACHABLE))));
+        } else {
+            ask(request).thenAccept(then);
+        }
+    }
+
+    private CompletionStage<Void> write(VirtualShard owner, Stored stored) {
+        try {
+            context.write(stored);
+        } catch (KontorException e) {
+            return CompletableFuture.failedStage(e);
+        }
+        owner.publish(stored);
+        owner.announce(stored);
+        return CompletableFuture.completedStage(null);
+    }
+
+    private CompletionStage<EntityAnswer> ask(EntityRequest request) {
+        var answered = new CompletableFuture<EntityAnswer>();
+        EntityHost.Caller caller = answer -> answered.complete((EntityAnswer) answer);
+        node.shardOf(request.id()).tell(request.noun(), request.id(), new EntityInput.Step(request, caller));
+        return answered;
+    }
+
+    private void reply(RunThread thread, int step, boolean patient) {
+        var known = thread.replies.get(step);
+        if (known != null) {
+            scheduleResume(thread, known);
+        } else {
+            thread.awaited = step;
+            if (!patient) {
+                startTimeout(thread);
+            }
+        }
+    }
+
+    private void answered(String run, long token, long asked, Object answer) {
+        var thread = thread(run, token);
+        if (thread != null && thread.asked == asked) {
+            scheduleResume(thread, answer);
+        }
+    }
+
+    // Refers to the run only by its id: a timer must not keep an abandoned thread from being collected.
+    private void startTimeout(RunThread thread) {
+        var run = thread.run;
+        long token = thread.token;
+        long asked = thread.asked;
+        context.timers.at(
+                context.now().plus(RunHost.PATIENCE),
+                shard.alive(() -> answered(run, token, asked, VirtualHost.UNREACHABLE)));
+    }
+
+    private void call(RunThread thread, Witness.Call call) {
+        var name = call.connector() + "." + call.operation();
+        context.point(Point.Kind.BEFORE_CALL, shard.number, name);
+        Object answer;
+        try {
+            JsonNode given = context.outside.call(call);
+            context.witness.called(call, given, context.now());
+            answer = given;
+        } catch (KontorException e) {
+            context.witness.called(call, null, context.now());
+            answer = e;
+        } catch (Exception e) {
+            context.witness.called(call, null, context.now());
+            answer = e;
+        }
+        context.point(Point.Kind.AFTER_CALL, shard.number, name);
+        scheduleResume(thread, answer);
+    }
+}
