@@ -56,7 +56,7 @@ class AddressesTest {
     }
 
     @Test
-    void whatCannotBeSeenIsNoPartOfAnAddress() throws AddressException {
+    void invisibleCharactersAreRemoved() throws AddressException {
         assertThat(read("\uFEFF\u00A0ada@example.com\u200B\r\n")).isEqualTo("ada@example.com");
         assertThat(read("\u202Aada@example.com\u202C")).isEqualTo("ada@example.com");
         assertThat(read("s\u030Cimon@x.cz")).isEqualTo("šimon@x.cz");
@@ -81,7 +81,7 @@ class AddressesTest {
                 "team: a@example.com, b@example.com;",
                 "Ada\r\nBcc: eve@example.com <ada@example.com>",
             })
-    void whatCouldMeanAnotherAddressIsRefused(String text) {
+    void anAmbiguousAddressIsRefused(String text) {
         assertThatThrownBy(() -> read(text)).isInstanceOf(AddressException.class);
     }
 }

@@ -139,7 +139,7 @@ class MailConnectorTest {
     }
 
     @Test
-    void whatIsNoAddressIsRefused() throws Exception {
+    void anInvalidAddressIsRefused() throws Exception {
         server.start();
 
         var handed = deliver(to(server.getSmtp().getPort()), delivery("ada at example.com", null));
@@ -181,7 +181,7 @@ class MailConnectorTest {
     }
 
     @Test
-    void aRefusalOfTheServerIsForGoodAndInItsWords() throws Exception {
+    void aRefusalIsPermanentAndQuotesTheServer() throws Exception {
         try (var smtp = new ScriptedSmtp("550 5.1.1 no such mailbox")) {
             var handed = deliver(to(smtp.port()), delivery("nobody@example.com", null));
 
@@ -243,7 +243,7 @@ class MailConnectorTest {
     }
 
     @Test
-    void aMailNeedsATemplateOrWords() {
+    void aMailNeedsATemplateOrAText() {
         var silent = Json.parse("{\"to\":\"ada@example.com\",\"subject\":\"Hello\"}");
 
         assertThatThrownBy(() -> to(1).call("compose", silent, "step"))

@@ -92,7 +92,7 @@ class MailServerTest {
     }
 
     @Test
-    void anAddressOutsideAsciiIsRefusedWhereNobodyTakesIt() throws Exception {
+    void anAddressOutsideAsciiIsRefusedWithoutSmtpUtf8() throws Exception {
         try (var smtp = new ScriptedSmtp(ScriptedSmtp::replyTo)) {
             var handed = deliver(smtp, SENDER, "šimon@x.cz");
 
@@ -103,7 +103,7 @@ class MailServerTest {
     }
 
     @Test
-    void noneOfSeveralRecipientsGetsAMailThatAnotherOneIsRefused() throws Exception {
+    void noRecipientGetsAMailIfOneIsRefused() throws Exception {
         try (var smtp = new ScriptedSmtp(
                 line -> line.contains("<bob@") ? "450 4.2.0 greylisted" : ScriptedSmtp.replyTo(line))) {
             assertThat(deliver(smtp, SENDER, "ada@example.com, bob@example.com"))
@@ -141,7 +141,7 @@ class MailServerTest {
     }
 
     @Test
-    void aRefusedTextIsRefusedForGoodThoughTheServerHangsUp() throws Exception {
+    void aRefusalStaysPermanentThoughTheServerHangsUp() throws Exception {
         try (var smtp =
                 new ScriptedSmtp(line -> line.equals(".") ? "554 5.7.1 spam" + HANG_UP : ScriptedSmtp.replyTo(line))) {
             assertThat(deliver(smtp, SENDER, "ada@example.com")).isEqualTo(Handed.refused("554 5.7.1 spam"));
@@ -156,7 +156,7 @@ class MailServerTest {
     }
 
     @Test
-    void aMailOfAListCanBeEndedWithOneClick() throws Exception {
+    void aListMailHasOneClickUnsubscribe() throws Exception {
         try (var smtp = new ScriptedSmtp(ScriptedSmtp::replyTo)) {
             at(smtp.port(), SENDER).deliver(to("ada@example.com", "https://acme.example/unsubscribe?who=c-1"));
 
@@ -174,7 +174,7 @@ class MailServerTest {
     }
 
     @Test
-    void figuresCountWhatIsTriedAgainAsFailed() {
+    void metricsCountADeferredMailAsFailed() {
         var mail = new MailConnector(new Templates(List.of(), null), null);
 
         assertThat(mail.outcome("deliver", Json.of(Handed.later("down")))).isEqualTo(Called.FAILED);

@@ -66,7 +66,7 @@ class SlackConnectorTest {
     }
 
     @Test
-    void anUnknownChannelIsRefusedForGood() {
+    void anUnknownChannelIsRefusedPermanently() {
         assertThat(deliverAnswered(okJson("{\"ok\":false,\"error\":\"channel_not_found\"}")))
                 .isEqualTo(Handed.refused("channel_not_found"));
     }
@@ -78,7 +78,7 @@ class SlackConnectorTest {
     }
 
     @Test
-    void anErrorOfSlackItselfMayPass() {
+    void anErrorOfSlackItselfIsTransient() {
         assertThat(deliverAnswered(okJson("{\"ok\":false,\"error\":\"internal_error\"}")))
                 .isEqualTo(Handed.later("internal_error"));
         assertThat(deliverAnswered(aResponse().withStatus(503))).isEqualTo(Handed.later("HTTP 503"));
@@ -94,7 +94,7 @@ class SlackConnectorTest {
     }
 
     @Test
-    void aSlowOrBrokenAnswerMayPass() {
+    void aSlowOrBrokenAnswerIsTransient() {
         SLACK.stubFor(
                 post(urlPathEqualTo(METHOD)).willReturn(okJson("{\"ok\":true}").withFixedDelay(2_000)));
         assertThat(deliver("hello", Duration.ofMillis(500)).outcome()).isEqualTo(Outcome.LATER);

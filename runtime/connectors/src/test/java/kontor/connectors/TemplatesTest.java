@@ -69,7 +69,7 @@ class TemplatesTest {
     }
 
     @Test
-    void aNameIsNoPath() {
+    void aPathIsRefusedAsAName() {
         assertThatThrownBy(() -> templates.render("../greeting", Map.of()))
                 .hasMessageContaining("is no name of a template")
                 .extracting("code")
@@ -85,7 +85,7 @@ class TemplatesTest {
     }
 
     @Test
-    void whatIsNotADateIsRefused() {
+    void anInvalidDateIsRefused() {
         assertThatThrownBy(() -> templates.render(
                         "greeting", data("{\"customer\":{\"name\":null},\"account\":{\"trialEnds\":\"soon\"}}")))
                 .hasMessageContaining("expected a date or time, as 2026-11-01T00:00:00Z, got 'soon'")

@@ -104,7 +104,7 @@ class TracedTest {
 
     @ParameterizedTest
     @MethodSource("calls")
-    void aCallTellsItsPlaceInTheTrace(Connector connector, String operation, JsonNode request) {
+    void aCallCarriesItsTraceContext(Connector connector, String operation, JsonNode request) {
         SERVER.stubFor(any(anyUrl()).willReturn(aResponse().withStatus(400).withBody("{}")));
         // The outcome of the call is irrelevant here.
         var _ = catchThrowable(() ->
@@ -117,7 +117,7 @@ class TracedTest {
 
     @ParameterizedTest
     @MethodSource("calls")
-    void withoutATraceNothingIsTold(Connector connector, String operation, JsonNode request) {
+    void withoutATraceNoHeaderIsSent(Connector connector, String operation, JsonNode request) {
         SERVER.stubFor(any(anyUrl()).willReturn(aResponse().withStatus(400).withBody("{}")));
         var _ = catchThrowable(() -> connector.call(operation, request, "step-1"));
         assertThat(SERVER.getAllServeEvents())
@@ -127,7 +127,7 @@ class TracedTest {
     }
 
     @Test
-    void whatARuleSaysItselfComesFirst() throws Exception {
+    void aRulesOwnHeaderTakesPrecedence() throws Exception {
         SERVER.stubFor(any(anyUrl()).willReturn(aResponse().withStatus(200)));
         var request = FetchRequest.get(SERVER.baseUrl() + "/it").header("traceparent", "its-own");
         ScopedValue.where(Tracing.CURRENT, PLACE).call(() -> fetch().call("fetch", Json.of(request), "step-1"));

@@ -85,7 +85,7 @@ class ClusterTest {
     }
 
     @Test
-    void whatRunsAskOfOneAnotherCrossesTheNetwork() {
+    void requestsBetweenRunsCrossTheNetwork() {
         try (var cluster = new LocalCluster()) {
             int port = FreePorts.one();
             var first = cluster.start(port, port);

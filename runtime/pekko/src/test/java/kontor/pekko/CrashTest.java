@@ -42,7 +42,7 @@ class CrashTest {
     }
 
     @Test
-    void aFrontWhoseRecordIsRefusedStartsAnewAndEveryRunEndsOnce() {
+    void aShardWhoseRecordIsRefusedRestartsAndEveryRunEndsOnce() {
         try (var node = FaultyNode.open(folder)) {
             node.store().delay(Duration.ofMillis(20), "write");
             node.submitUntilAccepted(messages("filled", MESSAGES));

@@ -28,7 +28,7 @@ class EqualChangesTest {
     }
 
     @Test
-    void aRetriedStepThatIsWrittenOtherwiseFindsItsEarlierEffect() {
+    void aRetriedStepThatIsSerializedDifferentlyFindsItsEarlierEffect() {
         try (var node = FaultyNode.open(folder)) {
             // The record that would end the run is lost, after the entity was written.
             var records = new AtomicInteger();

@@ -17,7 +17,7 @@ class FencedTest {
 
     /** Two clusters of one node each, over one store: each considers the other dead, and claims every shard. */
     @Test
-    void twoThatTakeEachOtherForGoneLoseNothingAndDoNothingTwice() throws InterruptedException {
+    void twoNodesThatConsiderEachOtherDeadLoseNothingAndDoNothingTwice() throws InterruptedException {
         try (var cluster = new LocalCluster()) {
             var one = alone(cluster);
             var other = alone(cluster);

@@ -31,7 +31,7 @@ class FullStoreTest {
     }
 
     @Test
-    void whileTheStoreIsFullNothingIsLetInAndThenEverythingGoesOn() {
+    void aFullStoreRefusesMessagesAndThenEverythingResumes() {
         try (var node = FaultyNode.open(folder)) {
             node.submitUntilAccepted(IntStream.range(0, 40)
                     .mapToObj(i -> touch("filled", "before-" + i, CUPS.get(i % CUPS.size())))
@@ -73,7 +73,7 @@ class FullStoreTest {
     }
 
     @Test
-    void whoWaitsForAFrontThatDiesIsToldAtOnce() {
+    void aCallerWhoseShardDiesIsToldAtOnce() {
         try (var node = FaultyNode.open(folder)) {
             node.store().refuse(write -> write instanceof ShardRecord);
             var lost = node.answer(touch("filled", "lost", "cup-1"), Duration.ZERO);
@@ -87,7 +87,7 @@ class FullStoreTest {
     }
 
     @Test
-    void whatWasAcceptedBeforeItsFrontDiedIsAcceptedForWhoWaits() {
+    void aMessageAcceptedBeforeItsShardDiedIsConfirmedToItsCaller() {
         try (var node = FaultyNode.open(folder)) {
             var records = new AtomicInteger();
             var message = FaultyNode.message("napped", "nap", "cup-1", "cup-2", 200);

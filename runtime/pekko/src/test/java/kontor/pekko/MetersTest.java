@@ -27,7 +27,7 @@ class MetersTest {
     }
 
     @Test
-    void whatMessagesLeadToIsToldOnceForEach() {
+    void eachEffectOfAMessageIsCountedOnce() {
         try (var node = FaultyNode.open(folder)) {
             posted(node, "filled", 0);
             node.awaitRunsEnded();
@@ -45,7 +45,7 @@ class MetersTest {
     }
 
     @Test
-    void callsOfConnectorsAreToldWithTheirOutcome() {
+    void connectorCallsAreCountedWithTheirOutcome() {
         try (var node = FaultyNode.open(folder)) {
             posted(node, "metered", 5);
             node.awaitRunsEnded();
@@ -55,7 +55,7 @@ class MetersTest {
     }
 
     @Test
-    void aRunThatIsTriedAgainIsToldAsSuch() {
+    void aRetryIsCounted() {
         try (var node = FaultyNode.open(folder)) {
             node.submitUntilAccepted(List.of(FaultyNode.message("metered", "no rate", "cup", "a", 0)));
             FaultyNode.await("a retry", () -> node.runs(RunState.RETRYING) == 1);
@@ -65,7 +65,7 @@ class MetersTest {
     }
 
     @Test
-    void theRunsInMemoryAreAFigure() {
+    void theRunsInMemoryAreAMetric() {
         try (var node = FaultyNode.open(folder)) {
             posted(node, "napped", 3_600_000);
             FaultyNode.await("runs asleep", () -> node.runs(RunState.SLEEPING) == MESSAGES);

@@ -13,7 +13,7 @@ class NoPeersTest {
     private static final int LARGE = 64 * 1024;
 
     @Test
-    void nobodyCanSpeakToANodeWithoutACluster() throws Exception {
+    void aNodeWithoutAClusterAcceptsNoConnection() throws Exception {
         var stranger = SSLContext.getDefault().createSSLEngine("127.0.0.1", 1);
         stranger.setUseClientMode(true);
         var node = new NoPeers(null).createServerSSLEngine("127.0.0.1", 1);

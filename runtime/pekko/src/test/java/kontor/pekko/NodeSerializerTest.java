@@ -220,7 +220,7 @@ class NodeSerializerTest {
     }
 
     @Test
-    void whatCrossesComesBackAsItWas() throws Exception {
+    void everyRemoteMessageSurvivesARoundTrip() throws Exception {
         int seen = 0;
         for (var type : crossing()) {
             for (var nulls : List.of(false, true)) {
@@ -250,7 +250,7 @@ class NodeSerializerTest {
     }
 
     @Test
-    void whatStaysAtHomeIsRefused() {
+    void localMessagesAreRefused() {
         leaves(ShardCommand.class).filter(HOME::contains).forEach(type -> {
             for (var value : values(type, false)) {
                 var routed = new Routed.Command(1, (ShardCommand) value);
@@ -276,7 +276,7 @@ class NodeSerializerTest {
     }
 
     @Test
-    void whatGoesTogetherFitsAFrame() {
+    void aBatchFitsAFrame() {
         var messages = new ArrayList<kontor.kernel.message.Message>();
         for (int i = 0; i < 30; i++) {
             var data = Json.object()
@@ -295,7 +295,7 @@ class NodeSerializerTest {
     }
 
     @Test
-    void aMessageOfALaterDeploymentIsPutAsideAndPausesTheNodeUntilItHasThatOne() throws Exception {
+    void aMessageOfALaterDeploymentIsDeferredAndPausesTheNodeUntilItCatchesUp() throws Exception {
         LongFunction<Model> deployment =
                 number -> LocalCluster.MODEL.in(new Deployment("r", number, Lineage.NONE, Map.of(), Set.of()));
         var message = new Routed.Command(3, new ShardCommand.Nudge());

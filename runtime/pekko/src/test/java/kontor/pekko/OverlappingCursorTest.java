@@ -22,7 +22,7 @@ class OverlappingCursorTest {
     }
 
     @Test
-    void whatBecomesVisibleLateIsToldOfOnce() {
+    void aMessageThatBecomesVisibleLateIsDeliveredOnce() {
         var cursor = new OverlappingCursor(10, seconds(0));
         assertThat(cursor.from(seconds(1))).isEqualTo(10);
         assertThat(positions(cursor.undelivered(List.of(at(11), at(13))))).containsExactly(11L, 13L);
@@ -32,7 +32,7 @@ class OverlappingCursorTest {
     }
 
     @Test
-    void whatIsOldIsNotReadAgain() {
+    void oldMessagesAreNotReadAgain() {
         var cursor = new OverlappingCursor(0, seconds(0));
         for (long i = 1; i <= 30; i++) {
             long from = cursor.from(seconds(i));

@@ -35,7 +35,7 @@ class RatesTest {
     }
 
     @Test
-    void aRestartForgivesWhatWasUsed() {
+    void aRestartResetsTheCounts() {
         try (var node = FaultyNode.open(folder)) {
             node.submitUntilAccepted(uses("a", 3, 10));
             node.awaitRunsEnded();

@@ -45,7 +45,7 @@ class SlowClusterTest {
     }
 
     @Test
-    void aMessageThatTheNodeHandsOverTwiceIsNoDuplicateToItsSender() {
+    void aMessageThatTheNodeResubmitsIsNotADuplicateToItsSender() {
         LocalCluster.awaitReady(staying);
 
         assertThat(submitWhileTheStoreTakes(4))

@@ -45,7 +45,7 @@ class TimersTest {
     }
 
     @Test
-    void whatIsDueSoonAfterARestartIsNotForgotten() {
+    void aTimerThatIsDueSoonAfterARestartFires() {
         try (var node = FaultyNode.open(folder, Duration.ofSeconds(1), Duration.ofMinutes(2), Duration.ofSeconds(30))) {
             node.submitUntilAccepted(messages("napped", 0, 300, 2_000, 7_000));
             node.store().delay(Duration.ofMillis(300), "shard");

@@ -19,7 +19,7 @@ class UndoTest {
     Path folder;
 
     @Test
-    void whatFailedRunsDidIsUndoneOnceAlthoughTheNodeStopsInTheMiddle() {
+    void failedRunsAreCompensatedOnceAlthoughTheNodeStopsInTheMiddle() {
         var cups = FaultyNode.cups(20);
         var spilled = IntStream.range(0, RUNS)
                 .mapToObj(i ->

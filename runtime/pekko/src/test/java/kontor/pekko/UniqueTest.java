@@ -57,7 +57,7 @@ class UniqueTest {
     }
 
     @Test
-    void ofManyWhoWantAnAddressOneGetsIt() {
+    void oneOfManyClaimantsGetsAnAddress() {
         try (var node = FaultyNode.open(folder)) {
             var wishes = IntStream.range(0, 40)
                     .mapToObj(i -> wish(i % 2 == 0 ? "joined" : "enrolled", "w" + i, "m" + i, "ada@example.com", i))
@@ -78,7 +78,7 @@ class UniqueTest {
     }
 
     @Test
-    void whoIsRefusedIsToldWhoHasTheValue() {
+    void aRefusalNamesTheOwnerOfTheValue() {
         try (var node = FaultyNode.open(folder)) {
             happens(node, wish("joined", "1", "a", "ada@example.com"));
             assertThat(node.created("c", "charles@example.com").path("status").asInt())
@@ -93,7 +93,7 @@ class UniqueTest {
     }
 
     @Test
-    void aValueThatWasGivenUpCanBeHad() {
+    void aReleasedValueCanBeClaimed() {
         try (var node = FaultyNode.open(folder)) {
             happens(node, wish("joined", "1", "a", "ada@example.com", 1));
             happens(node, wish("moved", "2", "a", "lovelace@example.com", 1));
@@ -124,7 +124,7 @@ class UniqueTest {
     }
 
     @Test
-    void aClaimThatACrashLeftOverStopsNobody() {
+    void aClaimLeftByACrashBlocksNoOtherEntity() {
         try (var node = FaultyNode.open(folder)) {
             happens(node, wish("joined", "1", "a", "ada@example.com"));
             // As if the node had died between the claim and the write: once for an entity that never existed, once for
@@ -140,7 +140,7 @@ class UniqueTest {
     }
 
     @Test
-    void twoWhoWantEachOthersAddressAreBothRefused() {
+    void twoMembersThatClaimEachOthersAddressAreBothRefused() {
         try (var node = FaultyNode.open(folder)) {
             happens(node, wish("joined", "1", "a", "a@example.com"), wish("joined", "2", "b", "b@example.com"));
             node.store().delay(Duration.ofMillis(100), "claim");
@@ -150,7 +150,7 @@ class UniqueTest {
     }
 
     @Test
-    void whatComesWhileAValueIsClaimedHappensAfterIt() {
+    void aStepThatArrivesDuringAClaimRunsAfterIt() {
         try (var node = FaultyNode.open(folder)) {
             happens(node, wish("joined", "1", "a", "a@example.com"));
             node.store().delay(Duration.ofMillis(300), "claim");
@@ -173,7 +173,7 @@ class UniqueTest {
     }
 
     @Test
-    void whateverFailsNoTwoHaveTheSameValue() {
+    void noFailureLetsTwoEntitiesHaveTheSameValue() {
         long seed = Long.getLong("kontor.seed", System.nanoTime());
         var chance = new Random(seed);
         try (var node = FaultyNode.open(folder, Duration.ofHours(1), Duration.ofMillis(200), Duration.ofSeconds(1))) {

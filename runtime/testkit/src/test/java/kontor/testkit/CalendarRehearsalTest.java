@@ -93,7 +93,7 @@ class CalendarRehearsalTest {
     }
 
     @Test
-    void aZoneThatIsNoneIsRefusedByName() {
+    void anUnknownZoneIsRefusedByName() {
         assertThatThrownBy(() -> days(30, "Europe/Berln"))
                 .hasMessageContaining("'Europe/Berln' is not a time zone")
                 .isInstanceOf(KontorException.class);

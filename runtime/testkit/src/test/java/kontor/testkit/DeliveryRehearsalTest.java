@@ -75,7 +75,7 @@ class DeliveryRehearsalTest {
     }
 
     @Test
-    void aMailIsTriedForFiveDaysAndAtLeastOnceAnHour() {
+    void aMailIsRetriedForFiveDaysAndAtLeastOnceAnHour() {
         mails(1).answering("email", "deliver", _ -> AWAY).after(days(7)).then(world -> {
             var mail = world.deliveries().getFirst();
             assertThat(mail.state()).isEqualTo(State.FAILED);
@@ -137,7 +137,7 @@ class DeliveryRehearsalTest {
     }
 
     @Test
-    void aRefusalForGoodEndsTheTriesInTheServersWords() {
+    void aPermanentRefusalEndsTheAttemptsAndQuotesTheServer() {
         mails(1).answering("email", "deliver", _ -> Handed.refused("550 5.1.1 no such mailbox"))
                 .after(days(1))
                 .then(world -> {

@@ -223,7 +223,7 @@ class FlowPermitsTest {
     }
 
     @Test
-    void runsThatSleepPassALimitThatWasAddedMeanwhile() {
+    void runsPassALimitThatWasAddedWhileTheySlept() {
         start(Plain.Desk.class);
         hits("a");
         node.advance(Duration.ofSeconds(1));

@@ -86,7 +86,7 @@ class OutsideWorldTest {
     }
 
     @Test
-    void whatIsFetchedTheTestMustSay() {
+    void aFetchNeedsAnAnswerFromTheTest() {
         rehearse(Office.class)
                 .when($.Order.repeated, new Order.Placed("o1", "ann", 1))
                 .after(days(1))

@@ -41,7 +41,7 @@ class SearchRehearsalTest {
     private static final Order.Placed ORDER = new Order.Placed("o1", "ann", 1);
 
     @Test
-    void whatIsWrittenIsFoundByWhatItSaysNow() {
+    void anEntityIsFoundByItsCurrentText() {
         rehearse(Library.class)
                 .when($.Order.placed, ORDER)
                 .when($.Story.find, new Story.Find("boxes"))
@@ -64,7 +64,7 @@ class SearchRehearsalTest {
     }
 
     @Test
-    void whatIsGivenIsFoundToo() {
+    void aGivenEntityIsFoundToo() {
         rehearse(Library.class)
                 .given($.Story, new Story("s7", "Green boxes", null, 1))
                 .when($.Story.find, new Story.Find("boxes"))

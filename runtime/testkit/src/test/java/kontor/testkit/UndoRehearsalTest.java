@@ -56,7 +56,7 @@ class UndoRehearsalTest {
     }
 
     @Test
-    void whatWasDoneIsUndoneInReverseWhereverTheNodeDies() {
+    void stepsAreUndoneInReverseWhereverTheNodeDies() {
         rehearse(Booking.class)
                 .when($.Order.placed, new Order.Placed("o1", "ann", 500))
                 .afterCrashAtEveryStep()
@@ -79,7 +79,7 @@ class UndoRehearsalTest {
     }
 
     @Test
-    void whatSucceedsIsNotUndone() {
+    void aSuccessfulRunIsNotUndone() {
         rehearse(Booking.class)
                 .when($.Order.placed, new Order.Placed("o1", "ann", 50))
                 .afterCrashAtEveryStep()
@@ -89,7 +89,7 @@ class UndoRehearsalTest {
     }
 
     @Test
-    void anUndoThatFailsIsTriedAgainAndThenBothErrorsAreTold() {
+    void anUndoThatFailsIsRetriedAndThenBothErrorsAreReported() {
         rehearse(Booking.class)
                 .answeringEach("stripe", "refund", (_, call) -> {
                     throw new IOException("the bank is closed");
@@ -117,7 +117,7 @@ class UndoRehearsalTest {
     }
 
     @Test
-    void aCallThatFailsForGoodUndoesWhatCameBefore() {
+    void aCallThatFailsPermanentlyUndoesTheEarlierSteps() {
         rehearse(Booking.class)
                 .answering("stripe", "createPaymentIntent", _ -> {
                     throw new KontorException("KON-4220", "declined");

@@ -53,7 +53,7 @@ class UniqueRehearsalTest {
     }
 
     @Test
-    void whatIsGivenHasItsValues() {
+    void aGivenEntityOwnsItsValues() {
         rehearse(Lockers.class)
                 .given($.Locker, new Locker("one", "red", null))
                 .when($.Locker.wanted, new Wish("two", "red"))

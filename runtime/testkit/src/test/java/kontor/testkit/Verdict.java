@@ -61,7 +61,7 @@ final class Verdict {
         historiesAreWhole();
         everyStepTookEffectOnce();
         countsAreRight();
-        whatFailedIsUndone();
+        failedRunsAreUndone();
         listenersHeardWhatWasRung();
         hitsKeepTheirOrder();
         everyTickRanOnce();
@@ -245,7 +245,7 @@ final class Verdict {
     }
 
     // A completed run keeps what it did, a failed one nothing; one that was cancelled stopped somewhere between.
-    private void whatFailedIsUndone() {
+    private void failedRunsAreUndone() {
         var least = new HashMap<String, Long>();
         var most = new HashMap<String, Long>();
         for (var run : runs) {

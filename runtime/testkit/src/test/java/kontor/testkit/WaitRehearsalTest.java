@@ -123,7 +123,7 @@ class WaitRehearsalTest {
     }
 
     @Test
-    void updatesThatNobodyWaitsForAreNotStored() {
+    void updatesThatNoRunWaitsForAreNotStored() {
         assertThat(RehearsalModel.model(List.of(Cashier.class)).isAwaited("Bell.updated"))
                 .isFalse();
     }

@@ -90,7 +90,7 @@ class AnthropicTest {
     }
 
     @Test
-    void anOlderModelIsToldTheSchemaInWords() throws Exception {
+    void anOlderModelGetsTheSchemaInThePrompt() throws Exception {
         answers(text("{\"approved\":true,\"score\":3}"), "end_turn");
 
         var answer = ModelServer.ask(connector(SERVER, Kind.ANTHROPIC, KEY, Structured.PROMPT), REVIEW);
@@ -128,7 +128,7 @@ class AnthropicTest {
         "404, not_found_error, KON-4405",
         "413, request_too_large, KON-4406"
     })
-    void whatAskingAgainDoesNotMendIsRefusedWithoutTheKey(int status, String type, String code) {
+    void aPermanentErrorIsRefusedWithoutShowingTheKey(int status, String type, String code) {
         fails(status, type);
 
         var failure = catchThrowable(() -> ask(REVIEW));
@@ -139,7 +139,7 @@ class AnthropicTest {
 
     @ParameterizedTest
     @CsvSource({"429, rate_limit_error", "500, api_error", "504, timeout_error", "529, overloaded_error"})
-    void whatMayPassLetsTheRunTryAgain(int status, String type) {
+    void aTransientErrorLetsTheRunRetry(int status, String type) {
         fails(status, type);
 
         assertThatThrownBy(() -> ask(REVIEW))

@@ -39,7 +39,7 @@ class MiniLmTest {
         "vegan chocolate cake recipe, baking a dessert without eggs or milk, replacing a car's brakes",
         "the server is down again, our website cannot be reached, a poem about autumn"
     })
-    void whatMeansTheSameIsNearer(String text, String near, String far) {
+    void similarTextsAreNearer(String text, String near, String far) {
         assertThat(nearness(text, near)).isGreaterThan(nearness(text, far) + 0.1);
     }
 

@@ -40,7 +40,7 @@ class ModelsTest {
     }
 
     @Test
-    void nobodyServesAnythingWithoutAKeyOrAUrl() {
+    void aProviderNeedsAKeyOrAUrl() {
         assertThat(models("gpt-5").isEmpty()).isTrue();
     }
 
@@ -115,7 +115,7 @@ class ModelsTest {
     }
 
     @Test
-    void aDefaultOfWhichNobodyKnowsWhoServesItStopsTheStart() {
+    void aDefaultWithAnAmbiguousProviderStopsTheStart() {
         providers.put("openai", provider(Kind.OPENAI, null, "k"));
         providers.put("anthropic", provider(Kind.ANTHROPIC, null, "k"));
 

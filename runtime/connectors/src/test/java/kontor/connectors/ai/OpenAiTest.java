@@ -105,7 +105,7 @@ class OpenAiTest {
     }
 
     @Test
-    void aServerWithoutStructuredAnswersIsToldTheSchemaInWords() throws Exception {
+    void aServerWithoutStructuredOutputGetsTheSchemaInThePrompt() throws Exception {
         answers("Here you are:\n```json\n{\"approved\":false,\"score\":2}\n```", "stop");
 
         var answer = ModelServer.ask(connector(SERVER, Kind.OPENAI, null, Structured.PROMPT), REVIEW);
@@ -119,7 +119,7 @@ class OpenAiTest {
     }
 
     @Test
-    void aSchemaToWhichNothingCanBeBoundIsToldInWords() throws Exception {
+    void aSchemaThatCannotBeEnforcedIsPutInThePrompt() throws Exception {
         answers("{\"notes\":{\"a\":1}}", "stop");
 
         ask(Json.parse("""
@@ -143,7 +143,7 @@ class OpenAiTest {
     }
 
     @Test
-    void openAiItselfIsToldTheLongestAnswerByItsNewName() {
+    void openAiItselfGetsTheTokenLimitUnderItsNewName() {
         var question = new ModelRequest("Review this", null, null, 300, null);
         var served = new Served("openai", "gpt-5", null, null);
         for (var url : Arrays.asList(null, "https://api.openai.com/", "https://api.openai.com/v1")) {
@@ -190,7 +190,7 @@ class OpenAiTest {
     }
 
     @Test
-    void aModelThatThinksIsGivenRoomBesidesItsAnswer() throws Exception {
+    void aReasoningModelGetsAnAllowanceOnTopOfItsAnswer() throws Exception {
         whenAsked("max_tokens", 0, thought("", 300, 300, "length"));
         whenAsked("max_tokens", 2000, thought("A warm lamp.", 1700, 1710, "stop"));
         var connector = connector(SERVER, Kind.OPENAI, KEY, Structured.SCHEMA);
@@ -207,7 +207,7 @@ class OpenAiTest {
     }
 
     @Test
-    void configuredRoomIsGivenFromTheBeginning() throws Exception {
+    void aConfiguredAllowanceAppliesFromTheStart() throws Exception {
         whenAsked("max_completion_tokens", 5300, thought("A warm lamp.", 4000, 4010, "stop"));
         var provider =
                 new Provider(Kind.OPENAI, SERVER.baseUrl(), KEY, Structured.SCHEMA, Limit.MAX_COMPLETION_TOKENS, 5000);
@@ -218,7 +218,7 @@ class OpenAiTest {
     }
 
     @Test
-    void aModelThatNeverStopsThinkingIsGivenUp() {
+    void aModelThatNeverStopsReasoningIsRefused() {
         answers(thought("", 300, 300, "length"));
 
         assertThatThrownBy(() -> ask(null))
@@ -271,7 +271,7 @@ class OpenAiTest {
     }
 
     @Test
-    void whatIsNoJsonIsGivenBackAsItIsForTheKernelToJudge() throws Exception {
+    void invalidJsonIsReturnedUnchangedForTheKernelToJudge() throws Exception {
         answers("I think it should be approved.", "stop");
 
         assertThat(ask(REVIEW).get("value")).isEqualTo(Json.of("I think it should be approved."));
@@ -307,7 +307,7 @@ class OpenAiTest {
         "400, KON-4406, '(HTTP 400: no *** here); shorten the prompt'",
         "413, KON-4406, structured = prompt",
     })
-    void whatAskingAgainDoesNotMendIsRefusedWithoutTheKey(int status, String code, String told) {
+    void aPermanentErrorIsRefusedWithoutShowingTheKey(int status, String code, String told) {
         fails(status, "no " + KEY + " here");
 
         var failure = catchThrowable(() -> ask(REVIEW));
@@ -319,7 +319,7 @@ class OpenAiTest {
 
     @ParameterizedTest
     @ValueSource(ints = {408, 429, 500, 503, 529})
-    void whatMayPassLetsTheRunTryAgain(int status) {
+    void aTransientErrorLetsTheRunRetry(int status) {
         fails(status, "slow down, " + KEY);
 
         assertThatThrownBy(() -> ask(REVIEW))
@@ -339,7 +339,7 @@ class OpenAiTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{}", "<html>busy</html>", "{\"choices\":[]}", ""})
-    void whatIsNoAnswerMayPass(String body) {
+    void aMalformedAnswerIsTransient(String body) {
         answers(okJson(body));
 
         assertThatThrownBy(() -> ask(REVIEW))
@@ -348,7 +348,7 @@ class OpenAiTest {
     }
 
     @Test
-    void anEmptyAnswerMayPass() {
+    void anEmptyAnswerIsTransient() {
         answers("", "stop");
 
         assertThatThrownBy(() -> ask(REVIEW)).isInstanceOf(IOException.class).hasMessageContaining("answers nothing");
@@ -366,7 +366,7 @@ class OpenAiTest {
     }
 
     @Test
-    void aServerThatStopsInTheMiddleIsGivenUp() {
+    void aServerThatStallsTimesOut() {
         var provider = new Provider(Kind.OPENAI, SERVER.baseUrl(), KEY, Structured.SCHEMA);
         answers(okJson(completion("\"late\"", "null", "stop")).withChunkedDribbleDelay(10, 60_000));
 

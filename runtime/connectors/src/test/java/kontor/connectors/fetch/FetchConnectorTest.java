@@ -107,12 +107,12 @@ class FetchConnectorTest {
     }
 
     @Test
-    void jsonThatIsNoneIsRefused() {
+    void invalidJsonIsRefused() {
         assertRefused("KON-4123", () -> fetchAnswered(okJson("<html>")), "/it", "line 1");
     }
 
     @Test
-    void whatChangesSomethingCarriesTheStepsKeyAndItsBodyAsJson() throws IOException {
+    void aMutatingRequestCarriesTheStepsKeyAndItsBodyAsJson() throws IOException {
         SERVER.stubFor(post("/orders").willReturn(okJson("{}")));
 
         fetch(open(), FetchRequest.post(url("/orders"), Map.of("sku", "A")).header("X-Shop", "1"));
@@ -136,7 +136,7 @@ class FetchConnectorTest {
     }
 
     @Test
-    void aRefusalIsForGood() {
+    void aRefusalIsPermanent() {
         assertRefused(
                 "KON-4120",
                 () -> fetchAnswered(aResponse().withStatus(404).withBody("no such\n  product")),
@@ -147,14 +147,14 @@ class FetchConnectorTest {
 
     @ParameterizedTest
     @ValueSource(ints = {408, 425, 429, 500, 503})
-    void theseMayPass(int status) {
+    void theseStatusesAreTransient(int status) {
         assertThatThrownBy(() -> fetchAnswered(aResponse().withStatus(status).withHeader("Retry-After", "7")))
                 .isExactlyInstanceOf(IOException.class)
                 .hasMessageContainingAll(Integer.toString(status), "asks to wait 7");
     }
 
     @Test
-    void aBrokenConnectionMayPass() {
+    void aBrokenConnectionIsTransient() {
         assertThatThrownBy(() -> fetchAnswered(aResponse().withFault(Fault.CONNECTION_RESET_BY_PEER)))
                 .isExactlyInstanceOf(IOException.class);
     }
@@ -320,7 +320,7 @@ class FetchConnectorTest {
     }
 
     @Test
-    void aCredentialGoesToItsHostAndNobodyReadsIt() throws IOException {
+    void aCredentialGoesToItsHostAndIsNeverShown() throws IOException {
         var settings = settings(
                 List.of("127.0.0.1", "localhost"),
                 Map.of("127.0.0.1", new Credential("Authorization", "Bearer s3cret-token")),
@@ -365,7 +365,7 @@ class FetchConnectorTest {
     }
 
     @Test
-    void whatCannotBeSentIsRefused() {
+    void anInvalidRequestIsRefused() {
         var get = FetchRequest.get(url("/it"));
         assertRefused("KON-4125", () -> fetch(open(), FetchRequest.get("ftp://files.example/")), "no address");
         assertRefused("KON-4125", () -> fetch(open(), FetchRequest.get("http://ada:secret@x.example/")), "recorded");
@@ -383,7 +383,7 @@ class FetchConnectorTest {
     }
 
     @Test
-    void settingsThatCannotBeMeantAreRefused() {
+    void invalidSettingsAreRefused() {
         assertRefused(
                 "KON-1001",
                 () -> new FetchConnector(settings(List.of("10.0.0.0/40"), Map.of(), Map.of())),

@@ -93,7 +93,7 @@ class IpRangeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"10.0.0.0/33", "10.0.0.0/", "10.0.0.0/-1", "supplier.example/8", "fd00::/129"})
-    void whatIsNoNetworkIsRefused(String text) {
+    void anInvalidRangeIsRefused(String text) {
         assertThatThrownBy(() -> IpRange.of(text)).hasMessageContaining("fetch.allow has '" + text + "'");
     }
 }

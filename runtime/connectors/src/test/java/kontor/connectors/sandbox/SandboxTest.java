@@ -96,7 +96,7 @@ class SandboxTest {
     }
 
     @Test
-    void whoIsCalledDeclineIsDeclined() throws Exception {
+    void aCustomerNamedDeclineIsDeclined() throws Exception {
         for (var customer : List.of("cus_decline", "decline@example.com", "buyer-declined")) {
             var declined = pay(customer, "pay " + customer);
 
@@ -125,7 +125,7 @@ class SandboxTest {
     }
 
     @Test
-    void noMoreIsGivenBackThanWasPaid() throws Exception {
+    void noMoreIsRefundedThanWasPaid() throws Exception {
         var paid = pay("ada@example.com", "step-1");
 
         assertThat(refund(paid.id(), "20.00", "step-2").status()).isEqualTo("succeeded");

@@ -127,7 +127,7 @@ class ShippoConnectorTest {
     }
 
     @Test
-    void theCarriersOwnWordForTheArrivalComesFirst() throws IOException {
+    void theCarriersEstimateOfTheArrivalTakesPrecedence() throws IOException {
         label(okJson("""
                 {"status":"SUCCESS","tracking_number":"JJD01","eta":"2026-11-07T18:00:00Z",
                  "object_created":"2026-11-02T09:00:00.123Z"}
@@ -137,7 +137,7 @@ class ShippoConnectorTest {
     }
 
     @Test
-    void aLabelThatAnEarlierTryHasBoughtIsFoundAgain() throws IOException {
+    void aLabelThatAnEarlierAttemptHasBoughtIsFoundAgain() throws IOException {
         SHIPPO.stubFor(get(urlPathEqualTo("/transactions/"))
                 .withQueryParam("results", equalTo("200"))
                 .willReturn(okJson("""
@@ -193,7 +193,7 @@ class ShippoConnectorTest {
     }
 
     @Test
-    void parcelsThatNobodyTakesTogetherAreShippedOneByOne() throws IOException {
+    void parcelsThatNoCarrierTakesTogetherAreShippedOneByOne() throws IOException {
         SHIPPO.stubFor(post("/shipments/")
                 .withRequestBody(matchingJsonPath("$.parcels[1]"))
                 .willReturn(okJson("{\"object_id\":\"shp0\",\"rates\":[],\"messages\":[]}")));
@@ -292,7 +292,7 @@ class ShippoConnectorTest {
     }
 
     @Test
-    void shipmentsShareAListingButASecondTryHasItsOwn() throws IOException {
+    void shipmentsShareAListingButARetryHasItsOwn() throws IOException {
         label(okJson(label("rate2", "ONE")));
         var shippo = patient(Duration.ofSeconds(30));
         for (int i = 0; i < 20; i++) {
@@ -340,7 +340,7 @@ class ShippoConnectorTest {
     }
 
     @Test
-    void nobodyCarriesIt() {
+    void aShipmentWithoutARateIsRefused() {
         SHIPPO.stubFor(post("/shipments/")
                 .willReturn(okJson("{\"object_id\":\"shp1\",\"rates\":[],\"messages\":"
                         + "[{\"source\":\"UPS\",\"text\":\"Too heavy\"},{\"source\":\"DHL\",\"text\":\"Too far\"}]}")));
@@ -365,7 +365,7 @@ class ShippoConnectorTest {
     }
 
     @Test
-    void aRefusalTellsShipposWords() {
+    void aRefusalQuotesShippo() {
         SHIPPO.stubFor(post("/shipments/")
                 .willReturn(aResponse().withStatus(400).withBody("{\"address_to\":[\"Country is required\"]}")));
 
@@ -373,7 +373,7 @@ class ShippoConnectorTest {
     }
 
     @Test
-    void aKeyThatIsNotAcceptedIsForTheOperatorToMend() {
+    void aKeyThatIsNotAcceptedIsForTheOperatorToFix() {
         SHIPPO.stubFor(any(anyUrl())
                 .willReturn(aResponse().withStatus(401).withBody("{\"detail\":\"Invalid token " + KEY + "\"}")));
 
@@ -382,7 +382,7 @@ class ShippoConnectorTest {
 
     @ParameterizedTest
     @ValueSource(ints = {408, 429, 500, 503})
-    void theseMayPass(int status) {
+    void theseStatusesAreTransient(int status) {
         label(aResponse().withStatus(status).withBody("busy " + KEY));
 
         assertThatThrownBy(ShippoConnectorTest::ship)
@@ -392,7 +392,7 @@ class ShippoConnectorTest {
     }
 
     @Test
-    void aSlowOrBrokenAnswerMayPass() {
+    void aSlowOrBrokenAnswerIsTransient() {
         label(aResponse().withFault(Fault.CONNECTION_RESET_BY_PEER));
         assertThatThrownBy(ShippoConnectorTest::ship).isInstanceOf(IOException.class);
         // A purchase is sent once, and looked for before it is sent again.
@@ -405,7 +405,7 @@ class ShippoConnectorTest {
     }
 
     @Test
-    void whatIsNoJsonIsNotShippo() {
+    void anAnswerThatIsNotJsonIsTransient() {
         label(aResponse().withBody("<html>Down for maintenance</html>"));
 
         assertThatThrownBy(ShippoConnectorTest::ship)
@@ -424,7 +424,7 @@ class ShippoConnectorTest {
     }
 
     @Test
-    void whatCannotBeMeantIsRefused() {
+    void invalidInputIsRefused() {
         assertRefused("KON-4002", () -> call("createAvalanche", WANTED, Shipment.class), "createShipment");
         assertRefused(
                 "KON-1001",

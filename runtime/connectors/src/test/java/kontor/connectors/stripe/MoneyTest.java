@@ -29,7 +29,7 @@ class MoneyTest {
 
     @ParameterizedTest
     @CsvSource({"0.001, eur", "29.905, eur", "0.5, jpy", "5.125, kwd", "15.50, isk", "0, eur", "-1, eur", "1E+30, eur"})
-    void whatHasNoWholeMinorUnitsIsRefused(String amount, String currency) {
+    void anAmountWithoutWholeMinorUnitsIsRefused(String amount, String currency) {
         assertThatThrownBy(() -> Money.minor(new BigDecimal(amount), currency))
                 .isInstanceOfSatisfying(
                         KontorException.class, e -> assertThat(e.code()).isEqualTo("KON-4213"))

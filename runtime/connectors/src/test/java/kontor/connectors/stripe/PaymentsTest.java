@@ -154,7 +154,7 @@ class PaymentsTest {
     }
 
     @Test
-    void aDeclinedPaymentIsToldAndMayBeTriedAgain() {
+    void aDeclinedPaymentIsReportedAndMayBeRetried() {
         var declining = new Payment.Process("order-2", "decline@example.com", AMOUNT);
         var withAnotherCard = new Payment.Process("order-2", "ada@example.com", AMOUNT);
         sandboxed()
@@ -169,7 +169,7 @@ class PaymentsTest {
     }
 
     @Test
-    void whatStripeRefusesIsDeclined() {
+    void aPaymentThatStripeRefusesIsDeclined() {
         answeringRefusals("KON-4220")
                 .given($.Invoice, INVOICE)
                 .when($.Payment.charge, CHARGE)
@@ -199,7 +199,7 @@ class PaymentsTest {
     }
 
     @Test
-    void whatIsPaidIsNotChargedAgain() {
+    void aPaidPaymentIsNotChargedAgain() {
         rehearse(BuiltIn.class)
                 .given($.Invoice, INVOICE)
                 .when($.Payment.charge, CHARGE)
@@ -255,7 +255,7 @@ class PaymentsTest {
     }
 
     @Test
-    void whatIsNotPaidIsNotGivenBack() {
+    void anUnpaidPaymentIsNotRefunded() {
         rehearse(BuiltIn.class)
                 .when($.Refund.process, new Refund.Process(null, "order-1", AMOUNT))
                 .thenUpdates(
@@ -280,7 +280,7 @@ class PaymentsTest {
     }
 
     @Test
-    void aRefundThatIsOnItsWayIsNotGivenBackYet() {
+    void aPendingRefundDoesNotCountAsRefundedYet() {
         refunding("pending", "requires_action", "succeeded")
                 .thenSends($.Refund.pending, refund -> "re_1".equals(refund.reference()))
                 .then(world ->
@@ -313,7 +313,7 @@ class PaymentsTest {
 
     @ParameterizedTest
     @CsvSource({"succeeded, SUCCEEDED, PAID", "declined, DECLINED, OPEN"})
-    void aBanksDebitIsLookedAtUntilTheBankHasDecided(String word, Payment.Status status, Invoice.Status invoice) {
+    void aBankDebitIsPolledUntilTheBankHasDecided(String word, Payment.Status status, Invoice.Status invoice) {
         var asked = new AtomicInteger();
         rehearse(BuiltIn.class)
                 .answeringEach(

@@ -104,7 +104,7 @@ class SavedErrorsTest {
 
     @ParameterizedTest
     @MethodSource("creations")
-    void whatWasMadeBeforeTheErrorIsFound(String operation, String path, Object request) throws IOException {
+    void anObjectCreatedBeforeTheErrorIsFound(String operation, String path, Object request) throws IOException {
         answers(path, "step-1", error(500, "api_error").withHeader("Idempotent-Replayed", "true"));
         lists(path, object(path, "other").replace("step-1", "step-0"), object(path, "made"));
 
@@ -123,7 +123,7 @@ class SavedErrorsTest {
     }
 
     @Test
-    void nothingIsMadeAgainWhileNobodyCanTellWhetherItWas() {
+    void nothingIsCreatedAgainWhileTheOutcomeIsUnknown() {
         answers("payment_intents", "step-1", error(500, "api_error").withHeader("Idempotent-Replayed", "true"));
         STRIPE.stubFor(get(urlPathEqualTo("/v1/payment_intents")).willReturn(error(503, "api_error")));
 

@@ -245,7 +245,7 @@ class StripeConnectorTest {
     }
 
     @Test
-    void aRefusalTellsStripesWordsAndCode() {
+    void aRefusalQuotesStripesMessageAndCode() {
         assertRefused(
                 "KON-4220",
                 () -> payAnswered(error(
@@ -258,7 +258,7 @@ class StripeConnectorTest {
     }
 
     @Test
-    void aKeyThatIsNotAcceptedIsForTheOperatorToMend() {
+    void aKeyThatIsNotAcceptedIsForTheOperatorToFix() {
         assertRefused(
                 "KON-4211",
                 () -> payAnswered(error(
@@ -283,7 +283,7 @@ class StripeConnectorTest {
 
     @ParameterizedTest
     @ValueSource(ints = {409, 429, 500, 502, 503})
-    void theseMayPass(int status) {
+    void theseStatusesAreTransient(int status) {
         assertThatThrownBy(() ->
                         payAnswered(error(status, "\"type\":\"api_error\",\"message\":\"try later " + KEY + "\"")))
                 .isExactlyInstanceOf(IOException.class)
@@ -294,7 +294,7 @@ class StripeConnectorTest {
     }
 
     @Test
-    void aSlowOrBrokenAnswerMayPass() {
+    void aSlowOrBrokenAnswerIsTransient() {
         STRIPE.stubFor(any(anyUrl()).willReturn(okJson("{}").withFixedDelay(60_000)));
         assertThatThrownBy(() -> patient(Duration.ofMillis(200)).call("createPaymentIntent", Json.of(WANTED), "step-1"))
                 .isExactlyInstanceOf(IOException.class)
@@ -391,7 +391,7 @@ class StripeConnectorTest {
     }
 
     @Test
-    void aTransferOfMoneyThatIsNotAvailableYetIsToldHow() {
+    void aTransferOfMoneyThatIsNotAvailableYetGetsAHint() {
         STRIPE.stubFor(post("/v1/transfers")
                 .willReturn(error(
                         400,
@@ -406,7 +406,7 @@ class StripeConnectorTest {
     }
 
     @Test
-    void whereARefundOrAPaymentStandsIsAskedFor() throws IOException {
+    void theStatusOfARefundOrAPaymentCanBeQueried() throws IOException {
         STRIPE.stubFor(
                 get("/v1/refunds/re_1")
                         .willReturn(
