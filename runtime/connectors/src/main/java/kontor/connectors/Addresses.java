@@ -60,7 +60,7 @@ final class Addresses {
         var address = given.getAddress();
         var at = address.lastIndexOf('@');
         if (at < 1 || address.startsWith("@") || given.isGroup()) {
-            throw new AddressException(given.isGroup() ? "it is a group" : "nothing stands before an @");
+            throw new AddressException(given.isGroup() ? "it is a group" : "there is nothing before an @");
         }
         var domain = address.substring(at + 1);
         try {

@@ -100,7 +100,7 @@ public final class MailConnector implements Connector {
         if (url != null && !ONE_CLICK.matcher(url).matches()) {
             throw new KontorException(
                     "KON-4012",
-                    "the address to unsubscribe at is '" + url + "'; expected something like"
+                    "the unsubscribe URL is '" + url + "'; expected something like"
                             + " https://acme.example/unsubscribe?who=c-1, without spaces and letters outside ASCII");
         }
     }

@@ -47,7 +47,7 @@ final class MailServer {
         try {
             recipients = Addresses.all(delivery.to());
         } catch (AddressException e) {
-            return Handed.refused("KON-4010 '" + delivery.to() + "' is no mail address (" + describe(e)
+            return Handed.refused("KON-4010 '" + delivery.to() + "' is not a mail address (" + describe(e)
                     + "); expected something like ada@example.com or Ada Lovelace <ada@example.com>");
         }
         var asked = outage.now();
@@ -105,7 +105,7 @@ final class MailServer {
             }
         }
         var reason = e instanceof AuthenticationFailedException
-                ? "the server does not let us in: " + describe(e)
+                ? "the server refuses the credentials: " + describe(e)
                 : describe(e);
         outage.away(reason, began);
         return Handed.later(reason);
@@ -137,7 +137,7 @@ final class MailServer {
         } catch (AddressException e) {
             throw new KontorException(
                     "KON-4003",
-                    "the sender of mails is '" + settings.from() + "', which is no address (" + describe(e)
+                    "the sender of mails is '" + settings.from() + "', which is not an address (" + describe(e)
                             + "); expected something like Acme <hello@acme.example>",
                     e);
         }

@@ -49,7 +49,7 @@ final class Outage {
         }
         away = new Ongoing(away == null ? now : away.since, now, tried, reason);
         LOG.warn(
-                "{} takes no deliveries since {}: {}. They stay queued, and each is tried for five days",
+                "{} has accepted no deliveries since {}: {}. They stay queued, and each is retried for five days",
                 server,
                 away.since,
                 reason);
@@ -67,7 +67,7 @@ final class Outage {
         }
         var took = Duration.between(away.since, now());
         away = null;
-        LOG.info("{} takes deliveries again, after {} s", server, took.toSeconds());
+        LOG.info("{} accepts deliveries again, after {} s", server, took.toSeconds());
         return took.compareTo(LONG_OUTAGE) >= 0;
     }
 }

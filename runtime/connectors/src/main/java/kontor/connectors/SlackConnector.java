@@ -150,7 +150,7 @@ public final class SlackConnector implements Connector {
     private Handed answerTo(ChatPostMessageResponse answer, Instant began) {
         var error = answer.getError() == null ? "no reason given" : answer.getError();
         if (!answer.isOk() && TOKEN_IS_WRONG.contains(error)) {
-            return away("Slack does not let us in: " + error, began);
+            return away("Slack refuses the token: " + error, began);
         }
         if (!answer.isOk() && TRANSIENT.contains(error)) {
             return Handed.later(error);

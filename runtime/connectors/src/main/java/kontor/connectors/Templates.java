@@ -93,7 +93,7 @@ public final class Templates implements Renderer {
             throw new KontorException(
                     "KON-4101",
                     "'" + template
-                            + "' is no name of a template; expected letters, digits, _ and -, as 'trial-ending'");
+                            + "' is not a template name; expected letters, digits, _ and -, as 'trial-ending'");
         }
         var text = template + ".txt";
         var markup = template + ".html";

@@ -207,7 +207,7 @@ class MailConnectorTest {
         var handed = deliver(mail, delivery("ada@example.com", null));
 
         assertThat(handed.outcome()).isEqualTo(Outcome.LATER);
-        assertThat(handed.detail()).startsWith("the server does not let us in");
+        assertThat(handed.detail()).startsWith("the server refuses the credentials");
         assertThat(settings(1, "kontor", "wrong").toString()).doesNotContain("wrong");
     }
 
@@ -258,7 +258,7 @@ class MailConnectorTest {
                 "127.0.0.1", 25, Security.NONE, null, null, "not an address", Duration.ofSeconds(1), 1);
 
         assertThatThrownBy(() -> new MailConnector(TEMPLATES, nameless))
-                .hasMessageContaining("'not an address', which is no address")
+                .hasMessageContaining("'not an address', which is not an address")
                 .extracting("code")
                 .isEqualTo("KON-4003");
         assertThatThrownBy(() -> new MailConnector(TEMPLATES, settings(25, "kontor", null)))

@@ -74,7 +74,7 @@ class SlackConnectorTest {
     @Test
     void aWrongTokenIsNotTheMessagesFault() {
         assertThat(deliverAnswered(okJson("{\"ok\":false,\"error\":\"token_revoked\"}")))
-                .isEqualTo(Handed.later("Slack does not let us in: token_revoked"));
+                .isEqualTo(Handed.later("Slack refuses the token: token_revoked"));
     }
 
     @Test

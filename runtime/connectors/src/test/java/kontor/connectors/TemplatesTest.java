@@ -71,7 +71,7 @@ class TemplatesTest {
     @Test
     void aPathIsRefusedAsAName() {
         assertThatThrownBy(() -> templates.render("../greeting", Map.of()))
-                .hasMessageContaining("is no name of a template")
+                .hasMessageContaining("is not a template name")
                 .extracting("code")
                 .isEqualTo("KON-4101");
     }

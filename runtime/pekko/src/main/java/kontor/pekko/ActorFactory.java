@@ -87,7 +87,7 @@ final class ActorFactory {
                     if (prepared.behavior() != null) {
                         return stash.unstashAll(prepared.behavior());
                     }
-                    LOG.warn("{} could not start; tried again with the next message", id, prepared.failure());
+                    LOG.warn("{} could not start; the next message retries it", id, prepared.failure());
                     return Behaviors.stopped();
                 })
                 .onMessage(Routed.Stop.class, _ -> Behaviors.stopped())

@@ -93,7 +93,7 @@ final class Membership {
                                 + " does not let this node in, because they do not fit together: its number of"
                                 + " shards, its store (this node's: " + settings.store()
                                 + ") or its split-brain resolver is"
-                                + " another one; the log names the setting. Configure this node like the others")
+                                + " different; the log names the setting. Configure this node like the others")
                 : new KontorException(
                         "KON-1205",
                         "this node stopped while it was joining the cluster at " + seeds + ": " + describe(reason));
@@ -102,7 +102,7 @@ final class Membership {
     /** Describes why the node has left the cluster. */
     static String describe(CoordinatedShutdown.Reason reason) {
         return reason instanceof CoordinatedShutdown.ClusterDowningReason$
-                ? "the other nodes took it for gone, or it found itself on the smaller side of a split"
+                ? "the other nodes considered it dead, or it found itself on the smaller side of a split"
                 : reason.getClass().getSimpleName().replace("Reason$", "");
     }
 
@@ -115,7 +115,7 @@ final class Membership {
                 .map(seed -> seed + " " + describeSeed(seed))
                 .collect(Collectors.joining("; "));
         return "Seeds asked: " + (found.isEmpty() ? "none but itself" : found) + ". Only the first seed (" + first
-                + ") may form a new cluster: see that it runs; that every node has the same seeds, and the same answer to whether"
+                + ") may form a new cluster: check that it is running; that all nodes have the same seeds, and agree on whether"
                 + " TLS is used; and that names and ports (KONTOR_CLUSTER_HOST, KONTOR_CLUSTER_PORT) are those in the seeds";
     }
 
@@ -126,7 +126,7 @@ final class Membership {
             socket.connect(new InetSocketAddress(host, Integer.parseInt(seed.substring(colon + 1))), CONNECT_MILLIS);
             return "can be connected to, but did not let this node in";
         } catch (UnknownHostException e) {
-            return "has a name that is not known here";
+            return "has a name that cannot be resolved";
         } catch (IOException e) {
             return "cannot be connected to (" + e.getMessage() + ")";
         }

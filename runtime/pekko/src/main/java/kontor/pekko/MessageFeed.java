@@ -92,7 +92,7 @@ final class MessageFeed {
     private void poll(OverlappingCursor log, long from) {
         store.messagesAfter(from, PAGE).whenComplete((messages, failure) -> {
             if (failure != null) {
-                LOG.warn("the message log could not be read for listeners; tried again", failure);
+                LOG.warn("the message log could not be read for listeners; retrying", failure);
             } else {
                 log.undelivered(messages).forEach(message -> listeners.forEach(listener -> deliver(listener, message)));
                 if (!messages.isEmpty()) {

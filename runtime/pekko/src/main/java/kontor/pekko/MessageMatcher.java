@@ -42,7 +42,7 @@ final class MessageMatcher {
         var model = node.model();
         new WaitQueries(model, node.store()).waiting(type).whenComplete((waits, failure) -> {
             if (failure != null) {
-                LOG.warn("waits for {} could not be read; tried again", type, failure);
+                LOG.warn("waits for {} could not be read; retrying", type, failure);
                 later(node, () -> findWaits(node, type, messages));
                 return;
             }
@@ -70,7 +70,7 @@ final class MessageMatcher {
         arrived.whenComplete((found, failure) -> {
             if (failure != null) {
                 try (var _ = MDC.putCloseable("run", wait.run())) {
-                    LOG.warn("messages for run {} could not be read; tried again", wait.run(), failure);
+                    LOG.warn("messages for run {} could not be read; retrying", wait.run(), failure);
                 }
                 later(node, () -> search(node, wait));
             } else {
@@ -105,7 +105,7 @@ final class MessageMatcher {
     private static void searchAll(NodeContext node, String type) {
         new WaitQueries(node.model(), node.store()).waiting(type).whenComplete((waits, failure) -> {
             if (failure != null) {
-                LOG.warn("waits for {} could not be read; tried again", type, failure);
+                LOG.warn("waits for {} could not be read; retrying", type, failure);
                 later(node, () -> searchAll(node, type));
             } else {
                 waits.forEach(wait -> search(node, wait));

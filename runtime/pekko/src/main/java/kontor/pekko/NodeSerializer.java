@@ -125,7 +125,7 @@ final class NodeSerializer extends SerializerWithStringManifest {
             return Objects.requireNonNull(mapper.readValue(bytes, type));
         } catch (IOException e) {
             throw new NotSerializableException(
-                    "what another node sent as '" + manifest + "' cannot be read: " + e.getMessage());
+                    "the '" + manifest + "' that another node sent cannot be read: " + e.getMessage());
         }
     }
 

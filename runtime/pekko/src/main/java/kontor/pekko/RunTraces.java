@@ -72,7 +72,7 @@ final class RunTraces {
     private static void logFailure(RunRecord run) {
         if (run.state() == RunState.FAILED && run.error() != null) {
             LOG.warn(
-                    "a run of {} has failed with {}; GET /runs/{} tells of it",
+                    "a run of {} has failed with {}; see GET /runs/{}",
                     run.rule(),
                     run.error().code(),
                     run.id());
@@ -128,28 +128,28 @@ final class RunTraces {
             case End.Returned _ -> over("returned", null);
             case End.Threw(var code, var _) -> {
                 LOG.warn(
-                        "a try has failed with {}; GET /runs/{} tells of it",
+                        "an attempt has failed with {}; see GET /runs/{}",
                         code,
                         trace.run().id());
                 over("threw", code);
             }
             case End.Stopped(var code, var _) -> {
                 LOG.info(
-                        "stopped with {}; GET /runs/{} tells of it",
+                        "stopped with {}; see GET /runs/{}",
                         code,
                         trace.run().id());
                 over("stopped", code);
             }
             case End.Blocked(var code, var _) -> {
                 LOG.warn(
-                        "blocked with {}; GET /runs/{} tells of it",
+                        "blocked with {}; see GET /runs/{}",
                         code,
                         trace.run().id());
                 over("blocked", code);
             }
             case End.Undone(var error) -> over("undone", error.code());
             case End.Unreachable _ -> {
-                LOG.warn("the store or an entity could not be reached; tried again");
+                LOG.warn("the store or an entity could not be reached; retrying");
                 over("unreachable", "KON-5003");
             }
         }

@@ -153,7 +153,7 @@ final class Scheduler extends AbstractActorWithTimers {
         // The range includes the old horizon and excludes the new one, which belongs to the next read.
         node.store().due(shard, horizon.minusNanos(1), until.minusNanos(1)).whenComplete((dues, failure) -> {
             if (failure != null) {
-                LOG.warn("shard {}: timers until {} could not be read; tried again", shard, until, failure);
+                LOG.warn("shard {}: timers until {} could not be read; retrying", shard, until, failure);
             }
             self.tell(failure == null ? new Refilled(dues, until) : new RefillFailed(), ActorRef.noSender());
         });

@@ -335,7 +335,7 @@ final class ShardActor {
         queries().load(run).whenComplete((loaded, failure) -> {
             if (failure != null) {
                 try (var _ = MDC.putCloseable("run", run)) {
-                    LOG.warn("run {} could not be read; it is looked for again", run, failure);
+                    LOG.warn("run {} could not be read; retrying", run, failure);
                 }
             }
             enqueue(failure == null ? loaded : new ShardCommand.NotLoaded(run, false));
@@ -362,7 +362,7 @@ final class ShardActor {
                 enqueue(command);
             } else {
                 LOG.warn(
-                        "shard {}: the store did not answer {}; it is asked again",
+                        "shard {}: the store did not answer {}; retrying",
                         shard,
                         effect.getClass().getSimpleName(),
                         failure);

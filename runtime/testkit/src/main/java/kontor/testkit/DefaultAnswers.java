@@ -44,7 +44,7 @@ final class DefaultAnswers {
         var name = call.connector() + "." + call.operation();
         return new KontorException(
                 "KON-4001",
-                "nobody answers " + name + " in this rehearsal; say what it answers: .answering(\"" + call.connector()
+                "there is no answer for " + name + " in this rehearsal; set one: .answering(\"" + call.connector()
                         + "\", \"" + call.operation() + "\", request -> ...)");
     }
 

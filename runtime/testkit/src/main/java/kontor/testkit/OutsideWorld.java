@@ -70,7 +70,7 @@ public final class OutsideWorld implements Outside {
             }
             return vector;
         } catch (Exception e) {
-            throw new AssertionError("what is given could not be embedded: " + e, e);
+            throw new AssertionError("a given entity could not be embedded: " + e, e);
         }
     }
 

@@ -32,7 +32,7 @@ final class ChatMessages {
         if (repair != null) {
             messages.add(AiMessage.from(text(repair.path("answer"))));
             messages.add(UserMessage.from("This answer does not fit:" + problems(repair.path("problems"))
-                    + "\nAnswer again, with the whole JSON value, mended."));
+                    + "\nAnswer again, with the whole JSON value, corrected."));
         }
         return messages;
     }

@@ -63,7 +63,7 @@ final class ModelErrors {
                         "KON-4405",
                         describeProvider() + " does not know the model '" + served.name() + "' (HTTP 404: "
                                 + errorMessage(failure)
-                                + "); mend its name in ai.models or ai.default, or the url of the provider");
+                                + "); fix its name in ai.models or ai.default, or the url of the provider");
             case TIMEOUT, TOO_MANY -> retryable("answers HTTP " + status + ": " + errorMessage(failure));
             default ->
                 status >= BAD_REQUEST && status < SERVER
@@ -77,7 +77,7 @@ final class ModelErrors {
                 "KON-4406",
                 describeProvider() + " refuses the request for the model '" + served.name() + "' (HTTP " + status + ": "
                         + errorMessage(failure)
-                        + "); shorten the prompt or mend the model's settings; a server that takes no"
+                        + "); shorten the prompt or fix the model's settings; a server that takes no"
                         + " JSON Schema needs ai.providers." + served.provider() + ".structured = prompt");
     }
 
@@ -87,7 +87,7 @@ final class ModelErrors {
                 "KON-4408",
                 "the model '" + served.name() + "' refuses to answer"
                         + (reason == null || reason.isBlank() ? "" : " (" + clean(reason) + ")")
-                        + "; change the prompt or take another model");
+                        + "; change the prompt or use another model");
     }
 
     /** The answer was truncated. */

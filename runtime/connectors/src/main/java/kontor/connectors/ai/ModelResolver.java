@@ -48,7 +48,7 @@ final class ModelResolver {
             if (name != null && warned.add(name)) {
                 LOG.warn(
                         "no configured provider serves the model '{}'; {} answers in its place. ai.models in"
-                                + " conf/kontor.conf says who serves what",
+                                + " conf/kontor.conf maps models to providers",
                         name,
                         fallback.name());
             }
@@ -91,7 +91,7 @@ final class ModelResolver {
         if (only == null) {
             throw new KontorException(
                     "KON-4401",
-                    "several providers are configured, and none of ai.models tells who serves the default model '"
+                    "several providers are configured, and ai.models does not say which one serves the default model '"
                             + settings.model() + "'; write it as provider/name, as "
                             + reachable.keySet().iterator().next() + "/"
                             + settings.model());

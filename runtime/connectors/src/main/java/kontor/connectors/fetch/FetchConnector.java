@@ -121,7 +121,7 @@ public final class FetchConnector implements Connector {
         throw new KontorException(
                 "KON-4124",
                 describe(validated.method(), validated.url()) + " was redirected more than " + MAX_REDIRECTS
-                        + " times, at last to " + SecretMasker.withoutQuery(url));
+                        + " times, finally to " + SecretMasker.withoutQuery(url));
     }
 
     private static Request request(ValidatedRequest validated, String key) {

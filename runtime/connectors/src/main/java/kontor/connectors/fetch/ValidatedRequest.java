@@ -63,7 +63,7 @@ record ValidatedRequest(
     private static HttpUrl url(String text) {
         var url = HttpUrl.parse(text);
         if (url == null) {
-            throw malformed("'" + text + "' is no address", "http://... or https://...");
+            throw malformed("'" + text + "' is not a URL", "http://... or https://...");
         }
         if (!url.username().isEmpty() || !url.password().isEmpty()) {
             throw malformed(
@@ -121,7 +121,7 @@ record ValidatedRequest(
         }
         throw malformed(
                 "the timeout is " + given.asText(),
-                "more than nothing and at most " + MAX_TIMEOUT.toMinutes() + " minutes");
+                "more than zero and at most " + MAX_TIMEOUT.toMinutes() + " minutes");
     }
 
     /** Whether the method may change something on the server. */

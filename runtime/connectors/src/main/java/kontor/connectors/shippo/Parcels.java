@@ -31,7 +31,7 @@ final class Parcels {
 
     private static JsonNode parcel(Parcel parcel, int number) {
         if (parcel.weight() == null || parcel.weight().signum() <= 0) {
-            throw malformed("parcel " + number + " weighs " + parcel.weight(), "kilograms, more than nothing");
+            throw malformed("parcel " + number + " weighs " + parcel.weight(), "kilograms, more than zero");
         }
         var dimensions = DIMENSIONS.matcher(String.valueOf(parcel.dimensions()));
         if (!dimensions.matches()) {

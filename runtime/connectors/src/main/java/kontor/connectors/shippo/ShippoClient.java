@@ -71,15 +71,15 @@ final class ShippoClient {
             try {
                 return Json.parse(text);
             } catch (KontorException e) {
-                throw new IOException("Shippo answered " + what + " with something that is no JSON");
+                throw new IOException("Shippo answered " + what + " with something that is not JSON");
             }
         }
         var said = excerpt(text);
         if (status == 401 || status == 403) {
             throw new KontorException(
                     "KON-4311",
-                    "Shippo does not let us in (HTTP " + status + "): " + said
-                            + "; mend KONTOR_SHIPPO_KEY or shippo.key-file");
+                    "Shippo refuses the key (HTTP " + status + "): " + said
+                            + "; fix KONTOR_SHIPPO_KEY or shippo.key-file");
         }
         if (status >= 400 && status < 500 && !TRANSIENT.contains(status)) {
             throw new KontorException("KON-4320", "Shippo refuses " + what + " (HTTP " + status + "): " + said);

@@ -22,7 +22,7 @@ final class Money {
     static long minor(BigDecimal amount, String currency) {
         var code = code(currency);
         if (amount.signum() <= 0) {
-            throw unfit(amount, code, "more than nothing");
+            throw unfit(amount, code, "more than zero");
         }
         // Stripe requires the third digit of three-digit currencies to be zero.
         int used = WHOLE_ONLY.contains(code) ? 0 : Math.min(digits(code), 2);

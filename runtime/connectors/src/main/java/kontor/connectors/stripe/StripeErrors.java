@@ -30,14 +30,14 @@ final class StripeErrors {
         if (status == 401 || status == 403) {
             return new KontorException(
                     "KON-4211",
-                    "Stripe does not let us in (HTTP " + status + "): " + describe(e)
-                            + "; mend KONTOR_STRIPE_KEY or stripe.key-file");
+                    "Stripe refuses the key (HTTP " + status + "): " + describe(e)
+                            + "; fix KONTOR_STRIPE_KEY or stripe.key-file");
         }
         if (e instanceof IdempotencyException) {
             return new KontorException(
                     "KON-4221",
                     "Stripe has seen another " + operation + " under the same idempotency key: " + describe(e)
-                            + "; look there what an earlier try did");
+                            + "; check at Stripe what an earlier attempt did");
         }
         return new KontorException(
                 "KON-4220", "Stripe refuses " + operation + code(e) + ": " + describe(e) + hint(operation, e));
@@ -45,7 +45,7 @@ final class StripeErrors {
 
     private static String hint(String operation, StripeException e) {
         return operation.equals("transfer") && "balance_insufficient".equals(e.getCode())
-                ? "; money of a new payment is available after days: name the payment in the transfer, and it need not be"
+                ? "; a new payment's money takes days to become available: name the payment in the transfer to avoid the wait"
                 : "";
     }
 

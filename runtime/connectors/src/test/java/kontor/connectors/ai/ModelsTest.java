@@ -121,7 +121,7 @@ class ModelsTest {
 
         assertThatThrownBy(() -> models("o3"))
                 .hasToString(
-                        "KON-4401 several providers are configured, and none of ai.models tells who serves the default"
+                        "KON-4401 several providers are configured, and ai.models does not say which one serves the default"
                                 + " model 'o3'; write it as provider/name, as anthropic/o3");
     }
 

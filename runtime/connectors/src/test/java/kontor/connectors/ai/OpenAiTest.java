@@ -267,7 +267,7 @@ class OpenAiTest {
                                         This answer does not fit:
                                         - /approved: expected true or false
                                         - score is missing
-                                        Answer again, with the whole JSON value, mended."""))));
+                                        Answer again, with the whole JSON value, corrected."""))));
     }
 
     @Test
@@ -293,7 +293,7 @@ class OpenAiTest {
         answers(okJson(completion("null", "\"I'm sorry, I cannot assist with that.\"", "stop")));
         assertThatThrownBy(() -> ask(REVIEW))
                 .hasToString("KON-4408 the model 'model-1' refuses to answer (I'm sorry, I cannot assist with that.);"
-                        + " change the prompt or take another model");
+                        + " change the prompt or use another model");
 
         answers("", "content_filter");
         assertThatThrownBy(() -> ask(REVIEW)).hasMessageContaining("the model 'model-1' refuses to answer;");

@@ -410,7 +410,7 @@ class ShippoConnectorTest {
 
         assertThatThrownBy(ShippoConnectorTest::ship)
                 .isExactlyInstanceOf(IOException.class)
-                .hasMessageContaining("no JSON");
+                .hasMessageContaining("not JSON");
     }
 
     @Test

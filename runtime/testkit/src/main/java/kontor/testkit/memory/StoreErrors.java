@@ -9,7 +9,7 @@ final class StoreErrors {
     static KontorException fenced(int shard, long epoch, long given) {
         return new KontorException(
                 "KON-3020",
-                "shard " + shard + " is owned in epoch " + epoch + " by somebody else; a write came from epoch "
+                "shard " + shard + " is owned in epoch " + epoch + " by another node; a write came from epoch "
                         + given);
     }
 

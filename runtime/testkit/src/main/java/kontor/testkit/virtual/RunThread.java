@@ -77,15 +77,15 @@ final class RunThread {
         go.release();
         back.acquireUninterruptibly();
         if (ask == null) {
-            throw new IllegalStateException("a run came back without a wish");
+            throw new IllegalStateException("a run yielded without a request");
         }
         return ask;
     }
 
     /** Called by the body: makes a request, and waits for the answer. */
     @Nullable
-    Object ask(Request wish) {
-        ask = wish;
+    Object ask(Request request) {
+        ask = request;
         back.release();
         go.acquireUninterruptibly();
         return answer;
