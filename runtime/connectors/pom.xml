@@ -11,7 +11,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>kontor-connectors</artifactId>
-  <description>Mail, Slack and the other connectors to the world outside.</description>
+  <description>Mail, Slack and the other connectors to the outside world.</description>
 
   <dependencies>
     <dependency>

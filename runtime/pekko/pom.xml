@@ -11,7 +11,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>kontor-pekko</artifactId>
-  <description>The actors: front, scheduler, entities; cluster and serialization.</description>
+  <description>The actors: shards, schedulers, entities; cluster and serialization.</description>
 
   <dependencies>
     <dependency>

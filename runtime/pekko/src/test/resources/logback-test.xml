@@ -1,5 +1,5 @@
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
-  <!-- What these tests make fail is logged, and none of it is news. -->
+  <!-- These tests cause failures on purpose, so their log entries are noise. -->
   <root level="OFF"/>
 </configuration>

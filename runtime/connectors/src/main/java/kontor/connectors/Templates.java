@@ -92,8 +92,7 @@ public final class Templates implements Renderer {
         if (!NAME.matcher(template).matches()) {
             throw new KontorException(
                     "KON-4101",
-                    "'" + template
-                            + "' is not a template name; expected letters, digits, _ and -, as 'trial-ending'");
+                    "'" + template + "' is not a template name; expected letters, digits, _ and -, as 'trial-ending'");
         }
         var text = template + ".txt";
         var markup = template + ".html";

@@ -134,17 +134,11 @@ final class RunTraces {
                 over("threw", code);
             }
             case End.Stopped(var code, var _) -> {
-                LOG.info(
-                        "stopped with {}; see GET /runs/{}",
-                        code,
-                        trace.run().id());
+                LOG.info("stopped with {}; see GET /runs/{}", code, trace.run().id());
                 over("stopped", code);
             }
             case End.Blocked(var code, var _) -> {
-                LOG.warn(
-                        "blocked with {}; see GET /runs/{}",
-                        code,
-                        trace.run().id());
+                LOG.warn("blocked with {}; see GET /runs/{}", code, trace.run().id());
                 over("blocked", code);
             }
             case End.Undone(var error) -> over("undone", error.code());

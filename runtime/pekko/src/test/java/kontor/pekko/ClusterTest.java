@@ -61,7 +61,7 @@ class ClusterTest {
             assertThat(cluster.sum(CUPS, Cup::echoes)).isEqualTo(160);
             assertThat(second.lost()).isNotDone();
             assertThat(cluster.store().fenced())
-                    .as("writes of who has a shard for the second time, and has not claimed it anew")
+                    .as("writes of who has a shard for the second time, and has not claimed it again")
                     .isZero();
         }
     }

@@ -1,3 +1,7 @@
+/**
+ * Tests for businesses: stories that run on the real kernel in virtual time, optionally with a crash at every step. Begin with
+ * {@link Rehearsal}.
+ */
 @NullMarked
 package kontor.testkit;
 

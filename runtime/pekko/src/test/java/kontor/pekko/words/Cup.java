@@ -37,7 +37,7 @@ public record Cup(String id, long fills, long echoes, long asked, long answers, 
     public record Ask(@Subject String cup) {}
 
     /**
-     * What a cup answers.
+     * A cup's answer.
      *
      * @param fills how often it was filled
      */
