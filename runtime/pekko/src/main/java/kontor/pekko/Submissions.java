@@ -128,12 +128,12 @@ final class Submissions {
                         .add(messages.get(i));
             }
         }
-        var batches = new ArrayList<Batch>();
+        var chunks = new ArrayList<Chunk>();
         byShard.forEach(
-                (shard, some) -> FrameBatches.ofMessages(some).forEach(batch -> batches.add(new Batch(shard, batch))));
+                (shard, some) -> FrameBatches.ofMessages(some).forEach(chunk -> chunks.add(new Chunk(shard, chunk))));
         // A whole batch gets one timestamp, whichever shard takes its part first.
         var stamp = messages.size() > 1 ? node.stamps().stamp(node.clock().instant()) : null;
-        var asked = AsyncOps.each(batches, batch -> submitToShard(batch.shard(), batch.messages(), stamp, wait));
+        var asked = AsyncOps.each(chunks, chunk -> submitToShard(chunk.shard(), chunk.messages(), stamp, wait));
         return asked.thenCompose(answers -> {
             var results = new HashMap<String, Result>();
             answers.forEach(
@@ -145,8 +145,8 @@ final class Submissions {
         });
     }
 
-    /** Messages that go to a shard in one request. */
-    private record Batch(int shard, List<Message> messages) {}
+    /** The part of a batch that goes to a shard in one request. */
+    private record Chunk(int shard, List<Message> messages) {}
 
     /** Converts a shard's result into the reply to the sender. */
     CompletionStage<Admitted> admitted(Result result, Duration wait) {

@@ -367,7 +367,7 @@ class FetchConnectorTest {
     @Test
     void anInvalidRequestIsRefused() {
         var get = FetchRequest.get(url("/it"));
-        assertRefused("KON-4125", () -> fetch(open(), FetchRequest.get("ftp://files.example/")), "no address");
+        assertRefused("KON-4125", () -> fetch(open(), FetchRequest.get("ftp://files.example/")), "not a URL");
         assertRefused("KON-4125", () -> fetch(open(), FetchRequest.get("http://ada:secret@x.example/")), "recorded");
         assertRefused("KON-4125", () -> fetch(open(), get.header("Host", "other")), "Host");
         assertRefused("KON-4125", () -> fetch(open(), get.header("X-A", "1\r\nX-B: 2")), "X-A");
