@@ -195,7 +195,7 @@ public final class MemoryStore implements Store {
             String noun, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
         return now(() -> {
             var order = new RowOrder(noun(noun), sort);
-            var from = cursor == null ? null : order.parse(cursor).orElseThrow(() -> Conflicts.cursor(cursor));
+            var from = cursor == null ? null : order.parse(cursor).orElseThrow(() -> StoreErrors.cursor(cursor));
             var found = matching(noun, where).stream()
                     .map(row -> Map.entry(order.place(row.id(), row.entity()), row))
                     .filter(entry -> from == null || order.comparator().compare(entry.getKey(), from) > 0)
