@@ -30,7 +30,7 @@ public class EntityBenchmark {
     private final NounModel noun = Fixtures.noun("Counter");
     private final EntityCommand increment = new EntityCommand.Update(
             List.of(new EntityCommand.FieldChange("usage", Change.Kind.ADD, Json.of(1))), true);
-    private final Cause cause = new Cause("m1", "Counter.track", "r1", "CounterBusiness.track", 0, null, null, null);
+    private final Cause cause = new Cause("m1", "Counter.track", "r1", "CounterBusiness.track", 0, null);
     private final Host host = new Host();
     private final EntityMachine machine = new EntityMachine(
             noun, "k17", EntityState.NONE, new EntityWrites(Fixtures.MODEL, new LogicalClock(), 0, 1), host);

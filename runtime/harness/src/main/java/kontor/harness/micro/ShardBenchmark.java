@@ -44,17 +44,7 @@ public class ShardBenchmark {
     }
 
     private Message next(Instant now) {
-        return new Message(
-                "m" + messages,
-                track.source(),
-                track.type(),
-                track.subject(),
-                now,
-                now,
-                track.data(),
-                track.hash(),
-                null,
-                0,
-                null);
+        return Message.of(
+                "m" + messages, track.source(), track.type(), track.subject(), now, track.data(), track.hash());
     }
 }

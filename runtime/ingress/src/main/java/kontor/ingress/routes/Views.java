@@ -33,8 +33,6 @@ public final class Views {
     /** The type that a cause shows for a write over HTTP, instead of the internal message that carried it. */
     static final String HTTP = "http";
 
-    private static final Cause UNKNOWN = new Cause(null, null, null, null, null, null);
-
     private Views() {}
 
     public static <T> ObjectNode page(Page<T> page, Function<T, ? extends JsonNode> view) {
@@ -80,7 +78,7 @@ public final class Views {
     }
 
     static JsonNode cause(@Nullable Cause cause) {
-        if (cause == null || cause.within(null).equals(UNKNOWN)) {
+        if (cause == null || cause.within(null).equals(Cause.UNKNOWN)) {
             return Json.of(null);
         }
         return Json.object()

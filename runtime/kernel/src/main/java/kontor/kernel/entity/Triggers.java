@@ -86,24 +86,13 @@ public final class Triggers {
     private static Caused message(
             String type, NounModel noun, String id, EntityEvent event, JsonNode data, boolean heard, int depth) {
         var key = event.key();
-        var cause = event.cause() == null ? new Cause(null, null, key.run(), null, key.step(), null) : event.cause();
+        var cause = event.cause() == null ? Cause.ofStep(key.run(), key.step()) : event.cause();
         // Other nouns may have the same id, and the same message.
         var what = type.equals(Meaning.TYPE) ? type + "/" + noun.name() : type;
         var identity = what + "/" + id + "/" + event.version();
-        return new Caused(
-                new Message(
-                        identity.length() <= 400 ? identity : what + "/" + Ids.hash(id) + "/" + event.version(),
-                        Message.DB,
-                        type,
-                        id,
-                        event.time(),
-                        event.time(),
-                        data,
-                        event.hash(),
-                        cause,
-                        depth,
-                        null),
-                heard);
+        var messageId = identity.length() <= 400 ? identity : what + "/" + Ids.hash(id) + "/" + event.version();
+        var message = Message.of(messageId, Message.DB, type, id, event.time(), data, event.hash());
+        return new Caused(message.causedBy(cause).atDepth(depth), heard);
     }
 
     /** Whether a write crosses the trigger's edge; a field without value is below every number. */

@@ -121,20 +121,11 @@ public final class Admission {
         var text = Json.text(data);
         refuseTooLarge(text, inbound.pointer(), "the data");
         var subject = inbound.subject() != null ? inbound.subject() : verb.subjectOf(data);
-        var cause = inbound.by() == null ? null : new Cause(null, null, null, null, null, inbound.by());
-        var message = new Message(
-                inbound.id(),
-                inbound.source(),
-                verb.name(),
-                subject == null ? inbound.id() : subject,
-                inbound.time(),
-                inbound.time(),
-                data,
-                Ids.hash(verb.name(), subject == null ? "" : subject, text),
-                cause,
-                0,
-                null);
-        return message.within(inbound.traceparent());
+        var hash = Ids.hash(verb.name(), subject == null ? "" : subject, text);
+        var about = subject == null ? inbound.id() : subject;
+        return Message.of(inbound.id(), inbound.source(), verb.name(), about, inbound.time(), data, hash)
+                .causedBy(inbound.by() == null ? null : Cause.ofCaller(inbound.by()))
+                .within(inbound.traceparent());
     }
 
     /**

@@ -29,6 +29,8 @@ public record Cause(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String traceparent,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String tracestate,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> persons) {
+    /** A cause of which nothing is known. */
+    public static final Cause UNKNOWN = ofCaller(null);
 
     public Cause {
         // The JSON omits an empty list.
@@ -68,6 +70,22 @@ public record Cause(
             @Nullable String by,
             @Nullable String traceparent) {
         this(event, type, run, rule, step, by, traceparent, null);
+    }
+
+    /** Returns the cause of something that a caller has requested; {@code by} is null for an unknown caller. */
+    public static Cause ofCaller(@Nullable String by) {
+        return new Cause(null, null, null, null, null, by);
+    }
+
+    /** Returns the cause that names only a step. */
+    public static Cause ofStep(String run, int step) {
+        return new Cause(null, null, run, null, step, null);
+    }
+
+    /** Returns the cause that names a step, and the message that started its run. That message's caller is passed on. */
+    public static Cause ofStep(Message message, String run, String rule, int step) {
+        var by = message.cause() == null ? null : message.cause().by();
+        return new Cause(message.id(), message.type(), run, rule, step, by);
     }
 
     /** Returns a copy with another {@code traceparent} and no {@code tracestate}. */

@@ -158,20 +158,9 @@ public final class HttpWrite {
         }
         var text = Json.text(data);
         Admission.refuseTooLarge(text, "", "the entity");
-        var cause = new Cause(null, null, null, null, null, asked.by() == null ? "anonymous" : asked.by());
-        var message = new Message(
-                asked.key(),
-                SOURCE,
-                TYPE,
-                id,
-                asked.now(),
-                asked.now(),
-                data,
-                Ids.hash(TYPE, id, text),
-                cause,
-                0,
-                null);
-        return message.within(asked.traceparent());
+        return Message.of(asked.key(), SOURCE, TYPE, id, asked.now(), data, Ids.hash(TYPE, id, text))
+                .causedBy(Cause.ofCaller(asked.by() == null ? "anonymous" : asked.by()))
+                .within(asked.traceparent());
     }
 
     /** Returns the entity command in the data of a message of this type. */

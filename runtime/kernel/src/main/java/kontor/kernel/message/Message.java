@@ -53,6 +53,27 @@ public record Message(
      */
     public record ReplyTo(int shard, String run, int step, List<String> chain) {}
 
+    /** Returns a message that is accepted at its own time. It has no cause, and no step waits for its answer. */
+    public static Message of(
+            String id, String source, String type, String subject, Instant time, JsonNode data, String hash) {
+        return new Message(id, source, type, subject, time, time, data, hash, null, 0, null);
+    }
+
+    /** Returns a copy with this cause. */
+    public Message causedBy(@Nullable Cause other) {
+        return new Message(id, source, type, subject, time, accepted, data, hash, other, depth, replyTo);
+    }
+
+    /** Returns a copy that this many sends have led to. */
+    public Message atDepth(int sends) {
+        return new Message(id, source, type, subject, time, accepted, data, hash, cause, sends, replyTo);
+    }
+
+    /** Returns a copy whose answer this step waits for. */
+    public Message replyingTo(@Nullable ReplyTo step) {
+        return new Message(id, source, type, subject, time, accepted, data, hash, cause, depth, step);
+    }
+
     /** Returns its source and id as one string, which is unique. */
     public String identity() {
         return source + "\u0000" + id;
@@ -64,9 +85,7 @@ public record Message(
         if (context == null) {
             return this;
         }
-        var from = cause == null ? new Cause(null, null, null, null, null, null) : cause;
-        var traced = from.at(context);
-        return new Message(id, source, type, subject, time, accepted, data, hash, traced, depth, replyTo);
+        return causedBy((cause == null ? Cause.UNKNOWN : cause).at(context));
     }
 
     /** Returns a copy with another content hash, which omits the parts that differ between attempts. */

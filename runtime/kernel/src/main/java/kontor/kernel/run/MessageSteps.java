@@ -113,19 +113,12 @@ final class MessageSteps {
         refuseTooLarge(verb, text);
         var id = steps.runId() + "." + step;
         var subject = model.subjectOf(data);
-        return host.model()
-                .translate(new Message(
-                        id,
-                        Message.RUNS,
-                        verb.name(),
-                        subject == null ? id : subject,
-                        steps.now(),
-                        steps.now(),
-                        data,
-                        Ids.hash(verb.name(), subject == null ? "" : subject, text),
-                        steps.personal().ofMessage(steps.cause(step), verb.name(), data),
-                        depth + 1,
-                        replyTo));
+        var hash = Ids.hash(verb.name(), subject == null ? "" : subject, text);
+        var message = Message.of(id, Message.RUNS, verb.name(), subject == null ? id : subject, steps.now(), data, hash)
+                .causedBy(steps.personal().ofMessage(steps.cause(step), verb.name(), data))
+                .atDepth(depth + 1)
+                .replyingTo(replyTo);
+        return host.model().translate(message);
     }
 
     private void requireReceiver(VerbModel verb, JsonNode data) {

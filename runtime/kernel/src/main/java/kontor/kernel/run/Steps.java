@@ -150,11 +150,9 @@ final class Steps {
     }
 
     Cause cause(int step) {
-        var message = message();
-        var by = message.cause() == null ? null : message.cause().by();
         var run = ticket.run().id();
         var place = trace().at(TraceContext.spanOfStep(run, step));
-        return new Cause(message.id(), message.type(), run, rule.name(), step, by).at(place);
+        return Cause.ofStep(message(), run, rule.name(), step).at(place);
     }
 
     /** Whether this is certainly the first attempt at any unrecorded step. */

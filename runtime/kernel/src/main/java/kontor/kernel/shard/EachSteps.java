@@ -126,18 +126,9 @@ final class EachSteps {
         var named = EachPage.naming(parent, step, page, ids);
         var data = isSmall(parent) ? named.carrying(parent, null) : named;
         var id = EachPage.id(run.id(), step, page);
-        return new Message(
-                id,
-                Message.RUNS,
-                EachPage.TYPE,
-                id,
-                now,
-                now,
-                runs.passes().withKeys(Wire.tree(data), parent),
-                Ids.hash(id),
-                null,
-                parent.message().depth() + 1,
-                null);
+        var tree = runs.passes().withKeys(Wire.tree(data), parent);
+        return Message.of(id, Message.RUNS, EachPage.TYPE, id, now, tree, Ids.hash(id))
+                .atDepth(parent.message().depth() + 1);
     }
 
     // Carrying a few bytes costs less than reading the parent for each page.

@@ -186,10 +186,11 @@ final class Inbox {
         var id = Ticks.id(rule, tick);
         // Other nodes have the same ticks at the same time: the random number keeps their traces distinct.
         var trace = TraceContext.root("tick", id, now.toString(), Double.toString(chance.getAsDouble()));
-        var cause = new Cause(null, null, null, null, null, by, trace.traceparent());
+        var cause = Cause.ofCaller(by).within(trace.traceparent());
         var data = Json.of(Map.of("rule", rule, "tick", tick.toString()));
-        return new Message(
-                id, Message.SCHEDULES, Ticks.TYPE, rule, tick, clock.stamp(now), data, Ids.hash(id), cause, 0, null);
+        return Message.of(id, Message.SCHEDULES, Ticks.TYPE, rule, tick, data, Ids.hash(id))
+                .causedBy(cause)
+                .acceptedAt(clock.stamp(now));
     }
 
     /** Runs a schedule's rule now; its tick is this instant. */

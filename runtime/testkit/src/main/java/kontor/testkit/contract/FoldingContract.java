@@ -27,7 +27,7 @@ public interface FoldingContract extends StoreUnderTest {
         var third = updated("x", second.after(), "{'views':3}", 3);
         var fourth = updated("x", third.after(), "{'views':4}", 4);
         var run = run("r-1", first.shard(), caused, RunState.RUNNING, null);
-        var ended = run.with(RunState.COMPLETED, at(4), null, null, null);
+        var ended = run.ended(RunState.COMPLETED, at(4), null, null);
 
         record(
                 first.shard(),

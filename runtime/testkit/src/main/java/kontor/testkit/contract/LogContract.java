@@ -79,8 +79,7 @@ public interface LogContract extends StoreUnderTest {
     @Test
     default void theSameIdFromTwoSourcesIsTwoMessages() {
         var first = message("m", "x", 1);
-        var second =
-                new Message("m", "/other", first.type(), "x", at(2), at(2), first.data(), first.hash(), null, 0, null);
+        var second = Message.of("m", "/other", first.type(), "x", at(2), first.data(), first.hash());
         record(2, 1, new ShardEvent.Accepted(first, List.of()), new ShardEvent.Accepted(second, List.of()));
         assertThat(got(store().message("/other", "m")).orElseThrow().message()).isEqualTo(second);
         assertThat(got(store().message("m")).orElseThrow().message()).isEqualTo(first);
@@ -234,18 +233,7 @@ public interface LogContract extends StoreUnderTest {
     default void aRunIsReadWithItsStepsAndItsCause() {
         var cause = new Cause("m-0", "Thing.asked", "r-0", "Rule.other", 4, null);
         var asked = message("m-1", "x", 1);
-        var message = new Message(
-                asked.id(),
-                asked.source(),
-                asked.type(),
-                asked.subject(),
-                asked.time(),
-                asked.accepted(),
-                asked.data(),
-                asked.hash(),
-                cause,
-                1,
-                null);
+        var message = asked.causedBy(cause).atDepth(1);
         record(2, 1, new ShardEvent.Accepted(message, List.of(run("r-1", 2, message, RunState.RUNNING, null))));
         record(2, 2, new ShardEvent.Stepped("r-1", List.of(step(0, 1), step(1, 2))));
         var read = got(store().run("r-1")).orElseThrow();

@@ -49,7 +49,7 @@ public interface OperationContract extends StoreUnderTest {
     @Test
     default void aRunThatNobodyHasInMemoryIsToBeCancelledUnlessItHasEnded() {
         var open = started(1, "r-open");
-        var over = started(2, "r-over").with(RunState.COMPLETED, at(2), null, null, null);
+        var over = started(2, "r-over").ended(RunState.COMPLETED, at(2), null, null);
         record(3, 3, new ShardEvent.Moved(over));
         var cancelled = new OperationRecord(Operation.CANCEL, "ada", at(3));
         record(

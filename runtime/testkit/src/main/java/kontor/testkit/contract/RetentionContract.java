@@ -60,7 +60,7 @@ public interface RetentionContract extends StoreUnderTest {
     default void aFailedRunThatWasDismissedGoesWithTheOthers() {
         ended(RunState.FAILED, at(500));
         var run = got(store().run("r-old")).orElseThrow().run();
-        record(2, 4, new ShardEvent.Moved(run.with(RunState.CANCELLED, at(700), null, null, null)));
+        record(2, 4, new ShardEvent.Moved(run.ended(RunState.CANCELLED, at(700), null, null)));
         assertThat(isGone(at(700))).isFalse();
         assertThat(isGone(at(701))).isTrue();
     }

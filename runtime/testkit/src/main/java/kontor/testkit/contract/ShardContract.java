@@ -350,15 +350,15 @@ public interface ShardContract extends StoreUnderTest {
         record(
                 3,
                 2,
-                new ShardEvent.Moved(runs.get(0).with(RunState.COMPLETED, at(2), null, null, null)),
+                new ShardEvent.Moved(runs.get(0).ended(RunState.COMPLETED, at(2), null, null)),
                 new ShardEvent.Moved(
                         runs.get(1).with(RunState.FAILED, at(2), null, new Outcome.Refused("a", "b"), null)));
         assertThat(shard().pages()).containsExactly(new ShardSnapshot.OpenPage(message, 2, 1, 1));
         record(
                 3,
                 3,
-                new ShardEvent.Moved(runs.get(2).with(RunState.COMPLETED, at(2), null, null, null)),
-                new ShardEvent.Moved(runs.get(3).with(RunState.CANCELLED, at(2), null, null, null)));
+                new ShardEvent.Moved(runs.get(2).ended(RunState.COMPLETED, at(2), null, null)),
+                new ShardEvent.Moved(runs.get(3).ended(RunState.CANCELLED, at(2), null, null)));
         assertThat(shard().pages()).isEmpty();
     }
 

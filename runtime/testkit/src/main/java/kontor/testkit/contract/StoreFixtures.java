@@ -105,18 +105,8 @@ public final class StoreFixtures {
 
     /** A message. */
     public static Message message(String id, String type, String subject, JsonNode data, long second) {
-        return new Message(
-                id,
-                Message.EVENTS,
-                type,
-                subject,
-                at(second),
-                at(second),
-                data,
-                Ids.hash(type, subject, Json.text(data)),
-                null,
-                0,
-                null);
+        return Message.of(
+                id, Message.EVENTS, type, subject, at(second), data, Ids.hash(type, subject, Json.text(data)));
     }
 
     /** A message about a subject. */

@@ -100,7 +100,7 @@ public final class WebhookRoutes {
         }
         var source = IncomingWebhook.SOURCE + name + ":content";
         var data = Json.object().put("name", name).put("id", verified.id());
-        var seen = new Message(hash, source, IncomingWebhook.SEEN, hash, now, now, data, hash, null, 0, null);
+        var seen = Message.of(hash, source, IncomingWebhook.SEEN, hash, now, data, hash);
         if (!context.submitter().submit(seen, Duration.ZERO, false).duplicate()) {
             return verified.id();
         }
