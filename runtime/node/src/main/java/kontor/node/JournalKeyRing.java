@@ -1,6 +1,6 @@
 package kontor.node;
 
-import static kontor.node.internal.Futures.await;
+import static kontor.kernel.port.Futures.await;
 
 import kontor.ingress.access.Keys;
 import kontor.kernel.access.KeyRing;

@@ -10,6 +10,7 @@ import kontor.kernel.message.Admission.Inbound;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Queries;
 import kontor.sdk.KontorException;
@@ -47,7 +48,7 @@ public record ApiContext(
 
     /** Returns the stored state of an entity; {@link EntityState#NONE} if there has never been one. */
     public EntityState entity(NounModel noun, String id) {
-        return Futures.join(store.entity(noun.name(), id)).orElse(EntityState.NONE);
+        return Futures.await(store.entity(noun.name(), id)).orElse(EntityState.NONE);
     }
 
     /** Returns the size limit, in bytes, of a request body that holds one message. */

@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import kontor.ingress.http.Call;
 import kontor.kernel.access.Requirements;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.run.RunRecord;
@@ -42,12 +43,12 @@ public final class RoleFilter {
         int limit = call.query().limit();
         var cursor = call.query().text("cursor");
         if (call.rights().hasAll(READ)) {
-            return Futures.join(pages.read(limit, cursor));
+            return Futures.await(pages.read(limit, cursor));
         }
         var items = new ArrayList<T>();
         for (int i = 0; i < MAX_READS; i++) {
             int wanted = limit - items.size();
-            var page = Futures.join(pages.read(wanted, cursor));
+            var page = Futures.await(pages.read(wanted, cursor));
             page.items().stream().filter(visible).forEach(items::add);
             cursor = page.cursor();
             // The store returns a short page if its items are large.

@@ -6,6 +6,7 @@ import java.util.concurrent.Semaphore;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Prefer;
 import kontor.kernel.message.Message;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Gateway.Admitted;
 import kontor.sdk.KontorException;
@@ -29,7 +30,7 @@ public final class Submitter {
      */
     public List<Admitted> submit(List<Message> messages, Duration wait, boolean fresh) {
         if (wait.isZero()) {
-            return Futures.join(gateway.submit(messages, wait, fresh));
+            return Futures.await(gateway.submit(messages, wait, fresh));
         }
         if (!free.tryAcquire()) {
             throw new KontorException(
@@ -38,7 +39,7 @@ public final class Submitter {
                             + " without Prefer: wait, or again later. Nothing was stored");
         }
         try {
-            return Futures.join(gateway.submit(messages, wait, fresh));
+            return Futures.await(gateway.submit(messages, wait, fresh));
         } finally {
             free.release();
         }

@@ -1,6 +1,6 @@
 package kontor.node.cli;
 
-import static kontor.node.internal.Futures.await;
+import static kontor.kernel.port.Futures.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import kontor.connectors.ai.MiniLm;

@@ -1,6 +1,6 @@
 package kontor.node.release;
 
-import static kontor.node.internal.Futures.await;
+import static kontor.kernel.port.Futures.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;

@@ -207,7 +207,7 @@ class ClusterChaosIT {
         assertThat(cluster.node(0).isAlive() && cluster.node(1).isAlive())
                 .as("the larger side stays")
                 .isTrue();
-        cluster.mend();
+        cluster.heal();
         cluster.node(2).restart();
         nothingIsLostOrDoubled(from);
     }

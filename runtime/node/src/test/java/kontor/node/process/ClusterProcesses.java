@@ -120,7 +120,7 @@ final class ClusterProcesses implements AutoCloseable {
     }
 
     /** Heals the partition; traffic that was held arrives now. */
-    void mend() {
+    void heal() {
         apart.clear();
     }
 
@@ -142,7 +142,7 @@ final class ClusterProcesses implements AutoCloseable {
 
     /** Restarts the nodes that have exited, and waits until all are ready. */
     void makeWhole() throws IOException {
-        mend();
+        heal();
         releaseAnswersOfStore();
         for (var node : nodes) {
             if (node.isAlive()) {

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.model.Model;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
 import kontor.kernel.shard.ShardRecord;
@@ -62,7 +63,7 @@ final class EncryptionState {
         var current = seals;
         var fields = current == null ? null : new PersonalFields(store, next, current);
         if (fields != null) {
-            Blocking.await(settled());
+            Futures.await(settled());
             fields.refuseUnmarked();
         }
         store.adopt(StoredNouns.of(next));

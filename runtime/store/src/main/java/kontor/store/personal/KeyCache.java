@@ -15,6 +15,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import kontor.kernel.port.Futures;
 import kontor.sdk.KontorException;
 import kontor.store.journal.PlainJournal;
 import org.jspecify.annotations.Nullable;
@@ -171,7 +172,7 @@ final class KeyCache implements AutoCloseable {
         destroy(name);
         finishDestroying();
         if (clustered) {
-            Blocking.await(
+            Futures.await(
                     new CompletableFuture<Boolean>().completeOnTimeout(true, LEASE.toMillis(), TimeUnit.MILLISECONDS));
         }
     }

@@ -1,6 +1,6 @@
 package kontor.store.personal;
 
-import static kontor.store.personal.Blocking.await;
+import static kontor.kernel.port.Futures.await;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;

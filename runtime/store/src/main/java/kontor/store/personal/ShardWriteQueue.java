@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
 import kontor.kernel.run.RunState;
@@ -36,7 +37,7 @@ final class ShardWriteQueue {
     }
 
     private void sealAndWrite(Write write, WriteSealer sealer) {
-        Blocking.await(store.write(sealer.seal(write)));
+        Futures.await(store.write(sealer.seal(write)));
         if (runs.size() > MAX_RUNS) {
             runs.clear();
         }

@@ -1,6 +1,6 @@
 package kontor.store.personal;
 
-import static kontor.store.personal.Blocking.await;
+import static kontor.kernel.port.Futures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;

@@ -13,7 +13,6 @@ import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.BuiltIns;
-import kontor.ingress.routes.Futures;
 import kontor.ingress.routes.Views;
 import kontor.kernel.access.Permission;
 import kontor.kernel.access.Permission.Scope;
@@ -22,6 +21,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.model.VerbModel;
+import kontor.kernel.port.Futures;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.sdk.KontorException;
@@ -67,7 +67,7 @@ public final class DbRoutes {
                 .toList();
         var items = new ArrayList<ObjectNode>();
         for (var noun : nouns) {
-            items.add(noun(noun, call).put("count", Futures.join(counts.get(items.size()))));
+            items.add(noun(noun, call).put("count", Futures.await(counts.get(items.size()))));
         }
         return Reply.json(200, Views.list(items, null, item -> item));
     }
@@ -106,7 +106,7 @@ public final class DbRoutes {
         var query = call.query();
         var sorts = Filters.sorts(query.text("sort"), noun);
         var cursors = new ShortCursors(sorts, (id, version) -> at(noun, id, version));
-        var page = Futures.join(context.store()
+        var page = Futures.await(context.store()
                 .rows(noun.name(), where(call, noun), sorts, query.limit(), cursors.expand(query.text("cursor"))));
         return Reply.json(
                 200, Views.list(page.items(), cursors.shorten(page), row -> Views.row(row.id(), row.entity())));
@@ -122,7 +122,7 @@ public final class DbRoutes {
 
     private Reply count(Call call) {
         var noun = context.noun(call.variable("noun"));
-        long count = Futures.join(context.store().count(noun.name(), where(call, noun)));
+        long count = Futures.await(context.store().count(noun.name(), where(call, noun)));
         return Reply.json(200, Json.object().put("count", count));
     }
 

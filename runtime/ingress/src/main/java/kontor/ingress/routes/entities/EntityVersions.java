@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import kontor.ingress.routes.Futures;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Queries;
 
 /** Reconstructs earlier versions of entities by folding their histories. */
@@ -58,6 +58,6 @@ public final class EntityVersions {
     }
 
     private List<EntityEvent> page(NounModel noun, String id, long after) {
-        return Futures.join(store.history(noun.name(), id, after, PAGE));
+        return Futures.await(store.history(noun.name(), id, after, PAGE));
     }
 }

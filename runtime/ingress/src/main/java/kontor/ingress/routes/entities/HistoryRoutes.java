@@ -17,13 +17,13 @@ import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
-import kontor.ingress.routes.Futures;
 import kontor.ingress.routes.Views;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Futures;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
@@ -71,13 +71,13 @@ public final class HistoryRoutes {
         var cursor = call.query().number("cursor", 0);
         long after = cursor == null ? 0 : cursor;
         int limit = call.query().limit();
-        long newest = Futures.join(context.store().entity(noun.name(), id))
+        long newest = Futures.await(context.store().entity(noun.name(), id))
                 .orElseThrow(() -> unknown(noun, id))
                 .version();
         if (acceptsNdjson(call)) {
             return lines(noun, id, after);
         }
-        var page = Futures.join(context.store().history(noun.name(), id, after, limit));
+        var page = Futures.await(context.store().history(noun.name(), id, after, limit));
         var next = page.isEmpty() || page.getLast().version() >= newest
                 ? null
                 : Long.toString(page.getLast().version());
@@ -127,7 +127,7 @@ public final class HistoryRoutes {
                 fold.next(event);
             }
         });
-        var live = Futures.join(context.gateway().live(noun.name(), id)).orElse(null);
+        var live = Futures.await(context.gateway().live(noun.name(), id)).orElse(null);
         return Reply.json(200, fold.report(stored, live));
     }
 

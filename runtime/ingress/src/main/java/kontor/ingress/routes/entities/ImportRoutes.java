@@ -14,12 +14,12 @@ import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
-import kontor.ingress.routes.Futures;
 import kontor.ingress.routes.Views;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Futures;
 import kontor.sdk.KontorException;
 
 /**
@@ -60,7 +60,7 @@ public final class ImportRoutes {
         for (var row : rows) {
             outcomes.add(CompletableFuture.supplyAsync(() -> outcome(noun, row, source), THREADS));
         }
-        return Reply.json(200, Views.list(outcomes, null, Futures::join));
+        return Reply.json(200, Views.list(outcomes, null, Futures::await));
     }
 
     private List<JsonNode> rows(JsonNode body) {

@@ -10,7 +10,6 @@ import kontor.ingress.http.Call;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
-import kontor.ingress.routes.Futures;
 import kontor.ingress.routes.Views;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Refusal;
@@ -20,6 +19,7 @@ import kontor.kernel.model.Nearest;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Problem;
 import kontor.kernel.port.Embedder;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Queries;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
@@ -68,7 +68,7 @@ public final class SearchRoutes {
         }
         var request = read(call.json(Admission.MAX_DATA), noun);
         var vector = request.vector != null ? request.vector : embedder.embed(String.valueOf(request.text));
-        var found = Futures.join(store.nearest(noun.name(), vector, request.where, request.limit));
+        var found = Futures.await(store.nearest(noun.name(), vector, request.where, request.limit));
         return Reply.json(
                 200,
                 Views.list(

@@ -6,8 +6,8 @@ import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
-import kontor.ingress.routes.Futures;
 import kontor.kernel.model.Json;
+import kontor.kernel.port.Futures;
 
 /** {@code /verify}: checks that the stored histories have not been altered. */
 public final class VerifyRoutes {
@@ -29,7 +29,7 @@ public final class VerifyRoutes {
 
     private Reply verify(Call call) {
         var name = call.query().text("noun");
-        var problems = Futures.join(context.store()
+        var problems = Futures.await(context.store()
                 .problems(name == null ? null : context.noun(name).name()));
         return Reply.json(200, Json.object().put("intact", problems.isEmpty()).set("problems", Json.of(problems)));
     }

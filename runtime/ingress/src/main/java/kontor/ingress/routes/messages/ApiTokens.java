@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import kontor.ingress.access.JwtVerifier;
 import kontor.ingress.access.Keys;
-import kontor.ingress.routes.Futures;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Queries;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ public final class ApiTokens {
         if (token.indexOf('.', dot + 1) >= 0) {
             return verifier == null ? null : verifier.account(token);
         }
-        var key = Futures.join(store.entity(KEYS, token.substring(0, dot))).orElse(null);
+        var key = Futures.await(store.entity(KEYS, token.substring(0, dot))).orElse(null);
         if (key == null || !key.exists() || key.state() == null) {
             return null;
         }

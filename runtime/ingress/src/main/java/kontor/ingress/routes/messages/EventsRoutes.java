@@ -14,7 +14,6 @@ import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
-import kontor.ingress.routes.Futures;
 import kontor.ingress.routes.RoleFilter;
 import kontor.ingress.routes.Views;
 import kontor.kernel.message.Admission;
@@ -23,6 +22,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.message.SameContent;
 import kontor.kernel.model.Json;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway.Admitted;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.sdk.KontorException;
@@ -138,7 +138,7 @@ public final class EventsRoutes {
         for (int i = 0; i < messages.size(); i++) {
             var message = messages.get(i);
             refusals.collect(i, () -> {
-                var before = Futures.join(context.store().message(message.source(), message.id()));
+                var before = Futures.await(context.store().message(message.source(), message.id()));
                 if (before.isPresent() && !SameContent.test(before.get().message(), message)) {
                     throw Refusal.at(
                             "KON-1409",
@@ -211,7 +211,7 @@ public final class EventsRoutes {
     private Reply one(Call call) {
         var id = call.variable("id");
         var source = call.query().text("source");
-        var found = source == null ? Futures.join(context.store().message(id)) : from(source, id);
+        var found = source == null ? Futures.await(context.store().message(id)) : from(source, id);
         var logged = found.orElseThrow(() -> new KontorException(
                 "KON-1404",
                 "there is no message '" + id + "'" + (source == null ? "" : " from " + source)
@@ -222,8 +222,8 @@ public final class EventsRoutes {
 
     // A message with an Idempotency-Key is stored under its caller's own source, below the route's source.
     private Optional<LoggedMessage> from(String source, String id) {
-        return Futures.join(context.store().message(source, id))
-                .or(() -> Futures.join(context.store().message(id))
+        return Futures.await(context.store().message(source, id))
+                .or(() -> Futures.await(context.store().message(id))
                         .filter(found -> found.message().source().startsWith(source + "/")));
     }
 }

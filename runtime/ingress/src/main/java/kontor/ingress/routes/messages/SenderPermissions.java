@@ -5,10 +5,10 @@ import static kontor.kernel.access.Permission.Operation.WRITE;
 
 import java.util.regex.Pattern;
 import kontor.ingress.http.Call;
-import kontor.ingress.routes.Futures;
 import kontor.kernel.access.Permission;
 import kontor.kernel.message.Admission.Inbound;
 import kontor.kernel.message.Message;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway.Admitted;
 import kontor.kernel.port.Gateway.RunView;
 import kontor.kernel.port.Queries;
@@ -51,7 +51,7 @@ final class SenderPermissions {
     }
 
     private static boolean wasSentBy(Call call, Queries store, Message message) {
-        return Futures.join(store.message(message.source(), message.id()))
+        return Futures.await(store.message(message.source(), message.id()))
                 .map(first -> first.message().cause())
                 .map(cause -> cause.by() != null && cause.by().equals(call.by()))
                 .orElse(false);

@@ -10,10 +10,10 @@ import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
-import kontor.ingress.routes.Futures;
 import kontor.ingress.routes.RoleFilter;
 import kontor.ingress.routes.Views;
 import kontor.kernel.message.Message;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
@@ -71,15 +71,15 @@ public final class StreamRoutes {
 
     private long from(@Nullable String last) {
         if (last == null || last.isEmpty()) {
-            return Futures.join(context.store().lastPosition());
+            return Futures.await(context.store().lastPosition());
         }
         var position = StreamEventIds.position(last);
         if (position != null) {
             // A log that was restored from a backup may end before this position.
-            return Math.min(position, Futures.join(context.store().lastPosition()));
+            return Math.min(position, Futures.await(context.store().lastPosition()));
         }
-        return Futures.join(context.store().message(Message.EVENTS, last))
-                .or(() -> Futures.join(context.store().message(last)))
+        return Futures.await(context.store().message(Message.EVENTS, last))
+                .or(() -> Futures.await(context.store().message(last)))
                 .map(LoggedMessage::position)
                 .orElseThrow(() -> new KontorException(
                         "KON-1404",
@@ -96,7 +96,7 @@ public final class StreamRoutes {
         listening(stream, () -> {
             long position = from;
             while (stream.open()) {
-                var page = Futures.join(context.store().messagesAfter(position, EventStream.PAGE));
+                var page = Futures.await(context.store().messagesAfter(position, EventStream.PAGE));
                 // After the read, so that nothing accepted after a revocation is sent.
                 if (!authenticator.isStillValid(call.bearerToken())) {
                     return;
@@ -124,7 +124,7 @@ public final class StreamRoutes {
         listening(stream, () -> {
             long position = from;
             while (stream.open()) {
-                var page = Futures.join(context.store().messages(type, null, newest, null));
+                var page = Futures.await(context.store().messages(type, null, newest, null));
                 if (!authenticator.isStillValid(call.bearerToken())) {
                     return;
                 }

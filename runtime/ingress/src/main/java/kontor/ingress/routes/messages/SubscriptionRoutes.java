@@ -16,7 +16,6 @@ import kontor.ingress.http.Reply;
 import kontor.ingress.http.Route;
 import kontor.ingress.http.UrlPaths;
 import kontor.ingress.routes.ApiContext;
-import kontor.ingress.routes.Futures;
 import kontor.ingress.routes.Views;
 import kontor.ingress.routes.messages.SubscriptionBodies.View;
 import kontor.kernel.message.Admission;
@@ -26,6 +25,7 @@ import kontor.kernel.model.Fit;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.model.Shapes;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store.Aggregation;
 import kontor.kernel.webhook.EventPatterns;
 import kontor.kernel.webhook.Subscribers;
@@ -114,14 +114,14 @@ public final class SubscriptionRoutes {
     private Reply list(Call call) {
         var query = call.query();
         var page =
-                Futures.join(context.store().rows(NOUN, Filter.EVERY, List.of(), query.limit(), query.text("cursor")));
+                Futures.await(context.store().rows(NOUN, Filter.EVERY, List.of(), query.limit(), query.text("cursor")));
         var backlog = backlog();
         return Reply.json(200, Views.page(page, row -> view(Json.of(row.entity().state()), backlog, null)));
     }
 
     private Reply one(Call call) {
         var id = call.variable("id");
-        var found = Futures.join(context.store().entity(NOUN, id))
+        var found = Futures.await(context.store().entity(NOUN, id))
                 .filter(entity -> entity.exists())
                 .orElseThrow(() -> new KontorException("KON-1404", noSubscription(id)));
         return Reply.json(200, view(Json.of(found.state()), backlog(), null));
@@ -149,7 +149,7 @@ public final class SubscriptionRoutes {
         var filter = Filters.of(context.noun(noun.name()), Do.where(condition));
         var aggregation = new Aggregation(function, field, "subscription");
         var totals = new HashMap<String, Long>();
-        for (var total : Futures.join(context.store().aggregate(noun.name(), filter, aggregation, MAX_GROUPS))) {
+        for (var total : Futures.await(context.store().aggregate(noun.name(), filter, aggregation, MAX_GROUPS))) {
             totals.put(
                     String.valueOf(total.group()),
                     total.value() == null ? 0 : total.value().longValue());
@@ -193,7 +193,7 @@ public final class SubscriptionRoutes {
     }
 
     private String newId(String source, @Nullable String key) {
-        if (Futures.join(context.store().count(NOUN, Filter.EVERY)) >= MAX_SUBSCRIPTIONS) {
+        if (Futures.await(context.store().count(NOUN, Filter.EVERY)) >= MAX_SUBSCRIPTIONS) {
             throw new KontorException(
                     "KON-1611", "there are " + MAX_SUBSCRIPTIONS + " subscriptions already; delete one first");
         }

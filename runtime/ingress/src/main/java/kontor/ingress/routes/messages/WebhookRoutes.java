@@ -10,7 +10,6 @@ import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
-import kontor.ingress.routes.Futures;
 import kontor.ingress.routes.Views;
 import kontor.kernel.Limits;
 import kontor.kernel.message.Admission;
@@ -19,6 +18,7 @@ import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.WebhookWords;
+import kontor.kernel.port.Futures;
 import kontor.kernel.webhook.IncomingWebhook;
 import kontor.kernel.webhook.IncomingWebhook.Verified;
 import kontor.sdk.KontorException;
@@ -104,7 +104,7 @@ public final class WebhookRoutes {
         if (!context.submitter().submit(seen, Duration.ZERO, false).duplicate()) {
             return verified.id();
         }
-        return Futures.join(context.store().message(source, hash))
+        return Futures.await(context.store().message(source, hash))
                 .map(first -> first.message().data().path("id").asText())
                 .orElse(verified.id());
     }

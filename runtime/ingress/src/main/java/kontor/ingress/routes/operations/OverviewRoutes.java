@@ -12,7 +12,6 @@ import kontor.ingress.http.Route;
 import kontor.ingress.metrics.Sampler;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.BuiltIns;
-import kontor.ingress.routes.Futures;
 import kontor.ingress.routes.RoleFilter;
 import kontor.ingress.routes.Views;
 import kontor.kernel.lint.Flow;
@@ -20,6 +19,7 @@ import kontor.kernel.lint.Flow.Does;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.RuleModel.Listens;
+import kontor.kernel.port.Futures;
 
 /** The console's overview: the rules and their effects, the last hour's metrics, and the nodes of the cluster. */
 public final class OverviewRoutes {
@@ -45,8 +45,8 @@ public final class OverviewRoutes {
 
     private Reply rules(Call call) {
         var filter = new RoleFilter(context, call);
-        var open = Futures.join(context.store().openRuns());
-        var flow = Futures.join(context.gateway().flow());
+        var open = Futures.await(context.store().openRuns());
+        var flow = Futures.await(context.gateway().flow());
         var items = new ArrayList<ObjectNode>();
         for (var rule : BuiltIns.rules(context.model())) {
             if (filter.seesRule(rule.name())) {

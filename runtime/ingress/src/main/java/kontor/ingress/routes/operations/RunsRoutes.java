@@ -8,12 +8,12 @@ import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
-import kontor.ingress.routes.Futures;
 import kontor.ingress.routes.RoleFilter;
 import kontor.ingress.routes.Views;
 import kontor.kernel.access.Permission;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store.Counted;
 import kontor.kernel.port.Store.LoggedMessage;
@@ -84,7 +84,7 @@ public final class RunsRoutes {
             new RoleFilter(context, call).requireOperating(requireRun(id).run().rule());
         }
         var newest = call.query().choice("newest", Flag.class) == Flag.TRUE;
-        var state = Futures.join(context.gateway().operate(id, newest ? Operation.NEWEST : operation, call.by()));
+        var state = Futures.await(context.gateway().operate(id, newest ? Operation.NEWEST : operation, call.by()));
         return Reply.json(200, Json.object().put("id", id).put("state", state.word()));
     }
 
@@ -112,7 +112,7 @@ public final class RunsRoutes {
                 .toList();
         return Reply.json(200, Views.list(List.of(RunState.values()), null, state -> {
             var counted =
-                    counts.get(state.ordinal()).stream().map(Futures::join).toList();
+                    counts.get(state.ordinal()).stream().map(Futures::await).toList();
             long count = counted.stream().mapToLong(Counted::count).sum();
             return Json.object()
                     .put("state", state.word())
@@ -135,7 +135,7 @@ public final class RunsRoutes {
     }
 
     private RunWithSteps requireRun(String id) {
-        return Futures.join(context.store().run(id))
+        return Futures.await(context.store().run(id))
                 .orElseThrow(
                         () -> new KontorException("KON-1404", "there is no run '" + id + "'; GET /runs lists them"));
     }
@@ -145,14 +145,14 @@ public final class RunsRoutes {
         var found = requireRun(id);
         var filter = new RoleFilter(context, call);
         filter.requireRule(found.run().rule());
-        var message = Futures.join(
+        var message = Futures.await(
                 context.store().message(found.run().source(), found.run().message()));
         var view = Views.run(found, message.map(LoggedMessage::message).orElse(null));
         if (!found.run().state().ended()) {
-            Futures.join(context.store().openEach(id)).ifPresent(each -> view.set("each", Views.each(each)));
+            Futures.await(context.store().openEach(id)).ifPresent(each -> view.set("each", Views.each(each)));
         }
         if (found.run().state() == RunState.WAITING && found.run().wakeAt() == null) {
-            var gate = Futures.join(context.gateway().placeOf(found.run().shard(), id))
+            var gate = Futures.await(context.gateway().placeOf(found.run().shard(), id))
                     .gate();
             if (gate != null) {
                 view.set(

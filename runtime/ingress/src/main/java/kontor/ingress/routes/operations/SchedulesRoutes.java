@@ -9,11 +9,11 @@ import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
-import kontor.ingress.routes.Futures;
 import kontor.ingress.routes.RoleFilter;
 import kontor.ingress.routes.Views;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.model.RuleModel.Listens;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway.ScheduleView;
 import kontor.kernel.port.Store.ScheduleRow;
 import kontor.sdk.KontorException;
@@ -65,7 +65,7 @@ public final class SchedulesRoutes {
     private Reply list(Call call) {
         var rows = rows();
         var filter = new RoleFilter(context, call);
-        var schedules = Futures.join(context.gateway().schedules()).stream()
+        var schedules = Futures.await(context.gateway().schedules()).stream()
                 .filter(one -> filter.seesRule(one.rule()))
                 .toList();
         return Reply.json(200, Views.list(schedules, null, one -> view(one, rows)));
@@ -73,7 +73,7 @@ public final class SchedulesRoutes {
 
     private Map<String, ScheduleRow> rows() {
         var rows = new HashMap<String, ScheduleRow>();
-        Futures.join(context.store().schedules()).forEach(row -> rows.put(row.rule(), row));
+        Futures.await(context.store().schedules()).forEach(row -> rows.put(row.rule(), row));
         return rows;
     }
 
@@ -92,19 +92,19 @@ public final class SchedulesRoutes {
 
     private Reply run(Call call) {
         var rule = requireSchedule(call).rule();
-        return Reply.json(202, Views.accepted(Futures.join(context.gateway().tickNow(rule, call.by()))));
+        return Reply.json(202, Views.accepted(Futures.await(context.gateway().tickNow(rule, call.by()))));
     }
 
     private Reply pause(Call call, boolean paused) {
         var rule = requireSchedule(call).rule();
-        Futures.join(context.gateway().pause(rule, paused, call.by()));
+        Futures.await(context.gateway().pause(rule, paused, call.by()));
         return Reply.json(200, view(requireSchedule(call), rows()));
     }
 
     private ScheduleView requireSchedule(Call call) {
         var rule = call.variable("rule");
         new RoleFilter(context, call).requireRule(rule);
-        var schedules = Futures.join(context.gateway().schedules());
+        var schedules = Futures.await(context.gateway().schedules());
         return schedules.stream()
                 .filter(one -> context.model().lineage().part(rule).names().contains(one.rule()))
                 .findFirst()

@@ -1,9 +1,9 @@
-package kontor.node.internal;
+package kontor.kernel.port;
 
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
-/** Blocks on asynchronous results. */
+/** For callers of the ports that may block: requests, commands and other virtual threads. Actors never call it. */
 public final class Futures {
     private Futures() {}
 
