@@ -7,6 +7,8 @@ import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Meaning;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Embedder;
+import kontor.node.cli.terminal.Progress;
+import kontor.node.cli.terminal.Text;
 import kontor.store.journal.JournalStore;
 import org.jspecify.annotations.Nullable;
 

@@ -3,6 +3,9 @@ package kontor.node.cli;
 import java.time.Duration;
 import java.util.Map;
 import kontor.kernel.model.Json;
+import kontor.node.cli.client.ApiPath;
+import kontor.node.cli.client.NodeClient;
+import kontor.node.cli.terminal.Text;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -2,6 +2,11 @@ package kontor.node.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import kontor.node.cli.client.ApiPath;
+import kontor.node.cli.client.NodeClient;
+import kontor.node.cli.terminal.Text;
+import kontor.node.cli.terminal.TextTable;
+import kontor.node.cli.terminal.TimeFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

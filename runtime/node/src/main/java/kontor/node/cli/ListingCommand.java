@@ -2,6 +2,11 @@ package kontor.node.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import kontor.node.cli.client.ApiPath;
+import kontor.node.cli.client.NodeClient;
+import kontor.node.cli.client.Paging;
+import kontor.node.cli.terminal.Text;
+import kontor.node.cli.terminal.TextTable;
 import picocli.CommandLine.Mixin;
 
 /** A command that prints a list, as JSON lines or as a table. */

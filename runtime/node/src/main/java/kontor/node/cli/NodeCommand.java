@@ -5,6 +5,10 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Locale;
 import kontor.kernel.model.Json;
+import kontor.node.cli.client.NodeClient;
+import kontor.node.cli.terminal.Screen;
+import kontor.node.cli.terminal.Text;
+import kontor.node.cli.terminal.TextTable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -8,6 +8,8 @@ import kontor.kernel.model.Json;
 import kontor.kernel.port.Meters;
 import kontor.node.Businesses;
 import kontor.node.OpenStore;
+import kontor.node.cli.terminal.Progress;
+import kontor.node.cli.terminal.Text;
 import kontor.node.release.Candidate;
 import kontor.store.personal.PersonalStore;
 import picocli.CommandLine.Command;

@@ -1,6 +1,10 @@
 package kontor.node.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import kontor.node.cli.client.ApiPath;
+import kontor.node.cli.client.NodeClient;
+import kontor.node.cli.terminal.Text;
+import kontor.node.cli.terminal.TextTable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

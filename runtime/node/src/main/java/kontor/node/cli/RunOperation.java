@@ -1,5 +1,8 @@
 package kontor.node.cli;
 
+import kontor.node.cli.client.ApiPath;
+import kontor.node.cli.client.NodeClient;
+import kontor.node.cli.terminal.Text;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

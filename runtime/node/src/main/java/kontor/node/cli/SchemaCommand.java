@@ -3,6 +3,7 @@ package kontor.node.cli;
 import java.util.List;
 import kontor.kernel.port.Meters;
 import kontor.node.Businesses;
+import kontor.node.cli.terminal.Text;
 import kontor.node.release.Candidate;
 import kontor.sdk.KontorException;
 import kontor.store.cassandra.CassandraStore;

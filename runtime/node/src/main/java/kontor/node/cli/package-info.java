@@ -1,5 +1,5 @@
 /**
- * The command line: commands that call a running node over HTTP, and some that work on its data folder. Begin with
+ * The commands of the command line, a class each; the packages inside support them, and are not an API. Begin with
  * {@link kontor.node.cli.Commands}.
  */
 @NullMarked

@@ -18,6 +18,8 @@ import java.util.Map;
 import kontor.examples.saas.AcmeAnalytics;
 import kontor.ingress.IngressSettings;
 import kontor.node.TestNode;
+import kontor.node.cli.doctor.Diagnosis;
+import kontor.node.cli.doctor.PortCheck;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -8,6 +8,10 @@ import java.io.StringWriter;
 import java.time.Duration;
 import java.time.Instant;
 import kontor.kernel.model.Json;
+import kontor.node.cli.client.ApiPath;
+import kontor.node.cli.terminal.Text;
+import kontor.node.cli.terminal.TextTable;
+import kontor.node.cli.terminal.TimeFormat;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.TypeConversionException;
 

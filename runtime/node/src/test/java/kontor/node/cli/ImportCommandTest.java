@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import kontor.kernel.model.Json;
 import kontor.node.TestNode;
+import kontor.node.cli.terminal.Prompt;
 import kontor.node.transfer.Clinic;
 import kontor.node.transfer.Patients;
 import kontor.node.transfer.Unclear;

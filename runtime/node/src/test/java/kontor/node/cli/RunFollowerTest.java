@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import kontor.kernel.model.Json;
 import kontor.node.TestNode;
+import kontor.node.cli.client.RunFollower;
 import kontor.node.language.Shelves;
 import kontor.node.language.World;
 import org.junit.jupiter.api.Tag;

@@ -1,0 +1,71 @@
+package kontor.node.cli.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import kontor.kernel.message.Wire;
+import kontor.kernel.port.Store.Page;
+import kontor.kernel.release.Catalog;
+import kontor.kernel.release.Inventory;
+import kontor.kernel.release.Manifest;
+import kontor.kernel.run.OpenRun;
+import org.jspecify.annotations.Nullable;
+
+/** The contents of a running node's store, read over HTTP. No code goes to the node. */
+public final class NodeInventory implements Inventory {
+    private final NodeClient client;
+    private final Overview overview;
+    private final Map<String, Manifest> manifests = new HashMap<>();
+
+    private record Overview(Catalog catalog, List<String> nouns, Map<String, Long> openRuns) {}
+
+    public NodeInventory(NodeClient client) {
+        this.client = client;
+        this.overview = Wire.of(client.get(ApiPath.of("inventory")), Overview.class);
+    }
+
+    @Override
+    public boolean isLive() {
+        return true;
+    }
+
+    @Override
+    public Catalog catalog() {
+        return overview.catalog();
+    }
+
+    @Override
+    public Manifest manifest(String release) {
+        return manifests.computeIfAbsent(
+                release, id -> Wire.of(client.get(ApiPath.of("inventory", "releases", id)), Manifest.class));
+    }
+
+    @Override
+    public Map<String, Long> openRuns() {
+        return overview.openRuns();
+    }
+
+    @Override
+    public Page<OpenRun> runs(String rule, @Nullable String cursor) {
+        return page(ApiPath.of("inventory", "runs", rule), cursor, item -> Wire.of(item, OpenRun.class));
+    }
+
+    @Override
+    public List<String> nouns() {
+        return overview.nouns();
+    }
+
+    @Override
+    public Page<JsonNode> rows(String noun, @Nullable String cursor) {
+        return page(ApiPath.of("inventory", "rows", noun), cursor, item -> item);
+    }
+
+    private <T> Page<T> page(ApiPath address, @Nullable String cursor, Function<JsonNode, T> item) {
+        var page = client.get(address.with("cursor", cursor));
+        return new Page<>(
+                page.path("items").valueStream().map(item).toList(),
+                page.path("cursor").textValue());
+    }
+}

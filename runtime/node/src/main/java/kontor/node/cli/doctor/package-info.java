@@ -1,0 +1,8 @@
+/**
+ * The checks of {@code kontor doctor}: the machine, the settings, the keys and the store. Begin with
+ * {@link kontor.node.cli.doctor.Doctor}.
+ */
+@NullMarked
+package kontor.node.cli.doctor;
+
+import org.jspecify.annotations.NullMarked;
