@@ -50,7 +50,7 @@
 
     <!-- The flags that the launcher gives a node; tests run with the same. -->
     <kontor.jvm.flags>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+UseCompactObjectHeaders -Djdk.trackAllThreads=false</kontor.jvm.flags>
-    <!-- Tests end before the JVM's second compiler has paid off, and two cores have no room for a collector's own threads.
+    <!-- Tests end before the C2 compiler pays off, and two cores have no room for a collector's own threads.
          Verifying the classes takes a tenth of their time; the nodes that they start as processes do verify. -->
     <kontor.test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</kontor.test.compiler>
 
@@ -87,7 +87,7 @@
     <pebble.version>4.1.1</pebble.version>
     <pekko.version>1.7.0</pekko.version>
     <picocli.version>4.7.7</picocli.version>
-    <!-- Later ones up to 10.28.0 take data for markup (CVE-2026-22028). -->
+    <!-- Later ones up to 10.28.0 mistake data for markup (CVE-2026-22028). -->
     <preact.version>10.26.4</preact.version>
     <protobuf.version>4.33.6</protobuf.version>
     <scala.binary>2.13</scala.binary>
@@ -657,7 +657,7 @@
       </modules>
     </profile>
     <profile>
-      <!-- What a build checks beyond the compiler. -Dquick leaves it out: for whoever only wants to run what is here. -->
+      <!-- Error Prone and NullAway. -Dquick leaves them out, for a build that is only run. -->
       <id>checks</id>
       <activation>
         <property>
@@ -701,7 +701,7 @@
                       <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
                       <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
                       <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-                      <!-- It is gone before the JVM's second compiler has paid off. -->
+                      <!-- The JVM exits before the C2 compiler pays off. -->
                       <arg>-J-XX:TieredStopAtLevel=1</arg>
                       <arg>-J-XX:+UseSerialGC</arg>
                     </compilerArgs>
@@ -714,7 +714,7 @@
       </build>
     </profile>
     <profile>
-      <!-- What only tests need: not even fetched by whoever leaves them out with -Dmaven.test.skip. -->
+      <!-- The dependencies of tests. With -Dmaven.test.skip they are not even fetched. -->
       <id>tests</id>
       <activation>
         <property>
@@ -725,7 +725,7 @@
         <pluginManagement>
           <plugins>
             <plugin>
-              <!-- Writes down where the jars of a Cassandra are that tests start as a process of its own. They are dependencies of
+              <!-- Writes the class path of the Cassandra that tests start as a separate process. Its jars are dependencies of
                    the plugin, so that they are on no class path of ours and have the versions that Cassandra was built with. -->
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-antrun-plugin</artifactId>

@@ -24,7 +24,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "The store of {{ $labels.instance }} accepts no more writes"
-          description: "GET /health/ready says why: usually a full or failing disk. Fix it and restart the node."
+          description: "GET /health/ready says why: usually a full or failing disk. After a full disk the node resumes once there is space; otherwise fix the cause and restart it."
 
       - alert: KontorRunsFailed
         expr: sum by (rule) (increase(kontor_runs_ended_total{state="failed"}[15m])) > 0

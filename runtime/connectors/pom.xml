@@ -27,7 +27,7 @@
       <groupId>org.eclipse.angus</groupId>
       <artifactId>angus-mail</artifactId>
     </dependency>
-    <!-- Domains outside ASCII, by the rules that are in force. -->
+    <!-- Domains outside ASCII, by the current IDNA rules. -->
     <dependency>
       <groupId>com.ibm.icu</groupId>
       <artifactId>icu4j</artifactId>

@@ -100,7 +100,7 @@
 
   <profiles>
     <profile>
-      <!-- The tests are written beside the node's. -->
+      <!-- The sources of these tests are in runtime/node. -->
       <id>tests</id>
       <activation>
         <property>

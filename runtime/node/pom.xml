@@ -284,7 +284,7 @@
           <artifactId>client-java-api</artifactId>
           <scope>test</scope>
         </dependency>
-        <!-- Reads the alerts of docker/prometheus, and the manifests beside it. -->
+        <!-- Reads the alerts of docker/prometheus, and the manifests next to it. -->
         <dependency>
           <groupId>org.yaml</groupId>
           <artifactId>snakeyaml</artifactId>

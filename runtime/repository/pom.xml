@@ -25,7 +25,7 @@
       <artifactId>kontor-business</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
-      <!-- It is copied for itself; what it depends on stands below. -->
+      <!-- Only its own jar is copied; its dependencies are listed below. -->
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -87,7 +87,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- What belongs to a local cache and not to a repository. -->
+        <!-- These files belong to a local cache, not to a repository. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>

@@ -1,3 +1,4 @@
+/** The businesses that the benchmarks run. Begin with {@link CounterBusiness}. */
 @NullMarked
 package kontor.bench;
 

@@ -1,4 +1,4 @@
-/** The command {@code ./kontor bench}. */
+/** The command {@code ./kontor bench}. Begin with {@link Bench}. */
 @NullMarked
 package kontor.harness;
 

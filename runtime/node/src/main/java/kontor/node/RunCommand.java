@@ -107,7 +107,7 @@ final class RunCommand implements Callable<Integer> {
                 url,
                 node.config().data().toAbsolutePath().normalize(),
                 (businesses.declares("Customer.signup") ? SIGN_UP : LOOK_AROUND).replace("URL", url),
-                madeUp.isEmpty() ? "" : "Made up:       " + madeUp + " (KONTOR_ENV=production refuses them)\n"));
+                madeUp.isEmpty() ? "" : "Simulated:     " + madeUp + " (KONTOR_ENV=production refuses them)\n"));
         System.out.flush();
     }
 }

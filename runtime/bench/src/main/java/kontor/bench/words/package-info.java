@@ -1,4 +1,4 @@
-/** The vocabulary of the benchmark business. */
+/** The vocabulary of the benchmarks' businesses. Begin with {@link Counter}. */
 @NullMarked
 @Vocabulary
 package kontor.bench.words;

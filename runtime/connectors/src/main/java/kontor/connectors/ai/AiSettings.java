@@ -28,7 +28,7 @@ public record AiSettings(
         Offline offline) {
     /** The behaviour while no provider is configured. */
     public enum Offline {
-        /** Answers are made up, and marked as such. */
+        /** Answers are simulated, and marked as such. */
         ANSWERS,
         /** Calls are refused with KON-4404. */
         REFUSED

@@ -1,4 +1,4 @@
-/** The programs that are measured: Kontor and its peers. */
+/** The programs that are measured: Kontor and its peers. Begin with {@link Contender}. */
 @NullMarked
 package kontor.harness.contender;
 

@@ -1,4 +1,4 @@
-/** JMH benchmarks of the kernel's hot pieces. */
+/** JMH benchmarks of the kernel's hot paths. Begin with {@link ShardBenchmark}. */
 @NullMarked
 package kontor.harness.micro;
 

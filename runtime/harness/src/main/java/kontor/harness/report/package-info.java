@@ -1,4 +1,4 @@
-/** Figures, tables and plots. */
+/** The results of a benchmark as tables and plots. Begin with {@link Report}. */
 @NullMarked
 package kontor.harness.report;
 

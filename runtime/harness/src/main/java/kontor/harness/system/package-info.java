@@ -1,4 +1,4 @@
-/** Processes, folders, and the operating system's counters. */
+/** Processes, folders, and the operating system's counters. Begin with {@link Child}. */
 @NullMarked
 package kontor.harness.system;
 

@@ -1,4 +1,4 @@
-/** The workloads, each with the check of its result. */
+/** The workloads, each with the check of its result. Begin with {@link Workload}. */
 @NullMarked
 package kontor.harness.workload;
 

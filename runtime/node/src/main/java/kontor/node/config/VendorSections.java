@@ -41,7 +41,7 @@ final class VendorSections {
         if (ships && madeUp) {
             throw new KontorException(
                     "KON-1232",
-                    "the key for Shippo is a live one, but payments are made up ("
+                    "the key for Shippo is a live one, but payments are simulated ("
                             + (stripe == null ? "there is no key for Stripe" : "the key for Stripe is a test key")
                             + "): unpaid parcels would be shipped; give KONTOR_STRIPE_KEY a live key, or"
                             + " KONTOR_SHIPPO_KEY a test key");

@@ -28,7 +28,7 @@ interface Table {
     /**
      * A row of the file.
      *
-     * @param line the line on which it begins; for JSON, its position in the list
+     * @param line the line on which it begins
      * @param cells a value for each column, JSON null if there is none
      * @param source the original object, if the file is JSON
      */

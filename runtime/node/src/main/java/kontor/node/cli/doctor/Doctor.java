@@ -144,7 +144,7 @@ public final class Doctor {
         var advice = "set KONTOR_OPENAI_KEY, KONTOR_ANTHROPIC_KEY or KONTOR_OLLAMA_URL, and KONTOR_AI_MODEL";
         return config.production()
                 ? Diagnosis.note("models", "no provider: ai.generate is refused", advice)
-                : Diagnosis.note("models", "no provider: answers of ai.generate are made up", advice);
+                : Diagnosis.note("models", "no provider: answers of ai.generate are simulated", advice);
     }
 
     private @Nullable Candidate businesses(NodeConfig config) {

@@ -29,6 +29,6 @@ final class RowCursors {
     private static KontorException invalid() {
         return new KontorException(
                 "KON-3422",
-                "the cursor does not belong to this list; pass back the 'cursor' of the page before, with the same sort");
+                "the cursor does not belong to this list; pass the 'cursor' of the previous page, with the same sort");
     }
 }
