@@ -6,6 +6,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the module dependencies and the pure core that ARCHITECTURE.md promises. */
 class ArchitectureTest {
@@ -121,6 +124,19 @@ class ArchitectureTest {
                 .resideInAPackage(module + "..")
                 .should()
                 .onlyDependOnClassesThat(not(resideInAPackage("kontor..")).or(resideInAnyPackage(allowed)))
+                .check(kontor);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kontor.store.embedded", "kontor.store.cassandra", "kontor.ingress", "kontor.node.cli"})
+    void innerPackagesFormNoCycleAndAreNotUsedFromOutside(String outer) {
+        slices().matching(outer + ".(**)").should().beFreeOfCycles().check(kontor);
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(outer + "..")
+                .should()
+                .dependOnClassesThat(
+                        resideInAPackage(outer + ".*..").and(not(resideInAPackage("kontor.ingress.access"))))
                 .check(kontor);
     }
 

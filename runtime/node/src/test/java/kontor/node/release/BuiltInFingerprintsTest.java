@@ -1,0 +1,40 @@
+package kontor.node.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import kontor.node.Businesses;
+import org.junit.jupiter.api.Test;
+
+/**
+ * No release retains the built-in rules, so an upgrade that changes one of them blocks its interrupted runs (KON-5103). Even a rename
+ * does. If the change is needed, say in the changelog what an operator must do, and update the fingerprint here.
+ */
+class BuiltInFingerprintsTest {
+    @Test
+    void noBuiltInRuleChangesUnnoticed() {
+        assertThat(Businesses.load(List.of()).code().model().rules())
+                .filteredOn(rule -> rule.name().startsWith("BuiltIn."))
+                .map(rule -> rule.name() + " " + rule.fingerprint())
+                .containsExactlyInAnyOrderElementsOf("""
+                            BuiltIn.Billing.charge f96a1f1fb596368bad21f96495c39fe6
+                            BuiltIn.Billing.invoice e9bb54592245a3c61a9d0802c5cc0209
+                            BuiltIn.Billing.payment 7b8acfccb248541eca1119076df959b2
+                            BuiltIn.Billing.pendingPayment 6554cf279d42d7fc23565f8884f4c1d0
+                            BuiltIn.Billing.pendingRefund 27aa4c12a03f6c840654931cd3f4cddd
+                            BuiltIn.Billing.refund c75bd2b4967b7906ea7076931d4a3940
+                            BuiltIn.Deliveries.deliver a1d8a01b9fbeffdc072c6821a308fe3c
+                            BuiltIn.Deliveries.release 3f6990f4f7f45ee33d75f1742f7694d8
+                            BuiltIn.Keys.generateKey a97797dac1275ffd39dd7c471e3e8e51
+                            BuiltIn.Mail.send d4b8bee7a3e081243f762c6254b09123
+                            BuiltIn.Notes.event 0797da3823b885ecff50229a1d6737ef
+                            BuiltIn.Notes.usage d468da8df48e26583e6ff704b45a6c0a
+                            BuiltIn.Slack.post 24ca484987c41f92893d3719e6d19042
+                            BuiltIn.Tasks.complete 3f5fc3871b6a806da8b5a9ac2976bb0e
+                            BuiltIn.Webhooks.deliver 14ac2c659ca674e911d4b70c5f424204
+                            BuiltIn.Webhooks.forward 1
+                            BuiltIn.Webhooks.manage 690609b9c78751aa7f0f77a3ef92c514
+                            BuiltIn.Webhooks.replay baee4a441402074e755824e6fedacfea
+                            """.lines().toList());
+    }
+}
