@@ -1,6 +1,7 @@
 package kontor.pekko;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -81,10 +82,16 @@ final class Duplicates {
      * {@code failure}.
      */
     CompletionStage<List<Result>> confirmFromStore(List<Message> messages, KontorException failure) {
-        return lookUp(messages)
-                .thenApply(found -> found.stream()
-                        .map(one -> one.map(logged -> (Result) taken(logged)).orElseThrow(() -> failure))
-                        .toList());
+        return lookUp(messages).thenApply(found -> {
+            var results = new ArrayList<Result>();
+            for (int i = 0; i < messages.size(); i++) {
+                var stored = found.get(i).orElseThrow(() -> failure);
+                // Another node may have accepted a different message under this id in the meantime.
+                refuseConflict(messages.get(i), stored);
+                results.add(taken(stored));
+            }
+            return results;
+        });
     }
 
     /**

@@ -87,6 +87,27 @@ class FullStoreTest {
     }
 
     @Test
+    void aLostMessageIsNotConfirmedByAnotherOneWithItsId() {
+        try (var node = FaultyNode.open(folder)) {
+            node.ran(touch("filled", "twice", "cup-1"));
+            node.awaitRunsEnded();
+            var elsewhere = CUPS.stream()
+                    .filter(cup -> node.shard(cup) != node.shard("cup-1"))
+                    .findFirst()
+                    .orElseThrow();
+            node.store().refuse(write -> write instanceof ShardRecord);
+
+            // As a fresh one it skips the look-up, like a message that has raced the first through another node.
+            var lost = node.gateway().submit(List.of(touch("filled", "twice", elsewhere)), Duration.ZERO, true);
+
+            assertThat(lost.handle((_, failure) -> FaultyNode.code(failure))
+                            .toCompletableFuture()
+                            .join())
+                    .isEqualTo("KON-1409");
+        }
+    }
+
+    @Test
     void aMessageAcceptedBeforeItsShardDiedIsConfirmedToItsCaller() {
         try (var node = FaultyNode.open(folder)) {
             var records = new AtomicInteger();
