@@ -205,6 +205,19 @@ class FlowPermitsTest {
     }
 
     @Test
+    void aRetriedRunThatQueuesAtAGateIsReportedAsWaiting() {
+        start(Hurried.Desk.class);
+        hits("a");
+        node.advance(Duration.ofSeconds(10));
+        hits("b");
+
+        var retried = node.operate(run(0).id(), Operation.RETRY);
+        node.awaitIdle();
+
+        assertThat(retried.state()).isEqualTo(run(0).state()).isEqualTo(RunState.WAITING);
+    }
+
+    @Test
     void aBlockedRunGivesUpItsTurn() {
         start(Exclusive.Desk.class);
         hits("a", "a");

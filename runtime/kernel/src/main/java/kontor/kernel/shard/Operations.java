@@ -110,8 +110,11 @@ final class Operations {
             return next;
         }
         var after = runs.find(run.id());
-        // A run that was not loaded has no rule to continue with.
-        return after == null ? RunState.BLOCKED : after.run.state();
+        if (after != null) {
+            return after.run.state();
+        }
+        // A run that was not loaded has no rule to continue with, or is queued at a gate.
+        return model.get().ruleOf(run) == null ? RunState.BLOCKED : RunState.WAITING;
     }
 
     private static @Nullable KontorException refusal(RunRecord run, Operation operation) {
