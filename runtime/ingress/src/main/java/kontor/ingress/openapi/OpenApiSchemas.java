@@ -337,7 +337,7 @@ final class OpenApiSchemas {
         own("NewKey", """
                 {"type":"object","required":["name","roles"],"properties":{"name":{"type":"string"},
                 "roles":{"type":"array","items":{"type":"string"}},"expiresAt":{"type":"string","format":"date-time"}}}""");
-        own("Rotation", """
+        own("KeyRotation", """
                 {"type":"object","properties":{
                 "graceSeconds":{"type":"integer","description":"How long the old secret still works"}}}""");
         own("Role", """

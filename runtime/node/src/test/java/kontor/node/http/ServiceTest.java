@@ -2,10 +2,12 @@ package kontor.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -54,6 +56,25 @@ class ServiceTest {
         assertThat(document.path("paths").has("/db/Account/{id}/history")).isTrue();
         assertThat(document.at("/components/schemas/Customer.signup/properties").has("email"))
                 .isTrue();
+    }
+
+    @Test
+    void theRotationOfAKeyAndOfASubscriptionHaveTheirOwnBodies() {
+        var document = node.get("/openapi.json").json();
+        Function<String, JsonNode> members = path -> document.at(document.path("paths")
+                        .path(path)
+                        .at("/post/requestBody")
+                        .findValue("$ref")
+                        .asText()
+                        .substring(1))
+                .path("properties");
+        assertThat(members.apply("/keys/{id}/rotate").has("graceSeconds")).isTrue();
+        assertThat(members.apply("/subscriptions/{id}/rotate").has("overlap")).isTrue();
+    }
+
+    @Test
+    void everyAnswerOfADevelopmentNodeNamesTheServicesThatItSimulates() {
+        assertThat(node.get("/nonsense").header("kontor-made-up")).contains("payments");
     }
 
     @Test

@@ -48,7 +48,7 @@ public final class KeysRoutes {
         return List.of(
                 Route.get("/keys", "Keys, and people who are signed in", "Keys", _ -> reply(200, admin.list())),
                 post("/keys", "Creates a key, and shows its secret once", "NewKey", 201, this::add),
-                post("/keys/{id}/rotate", "Gives a key a new secret", "Rotation", 200, this::rotate),
+                post("/keys/{id}/rotate", "Gives a key a new secret", "KeyRotation", 200, this::rotate),
                 Route.of(
                         "POST",
                         "/keys/{id}/revoke",
