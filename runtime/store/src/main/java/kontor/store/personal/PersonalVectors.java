@@ -23,6 +23,7 @@ import kontor.kernel.port.Vectors;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
 import kontor.sdk.words.Condition.Operator;
+import kontor.store.SearchSize;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
 import org.jspecify.annotations.Nullable;
@@ -99,6 +100,8 @@ final class PersonalVectors {
                             + " numbers; ./kontor rebuild " + noun.name() + " embeds them again");
         }
         keepBest(nearest, limit);
+        var size = new SearchSize(noun.name(), limit);
+        nearest.forEach(one -> size.add(one.row()));
         return nearest;
     }
 

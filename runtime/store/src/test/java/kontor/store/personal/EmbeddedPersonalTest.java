@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
+import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
 import kontor.store.embedded.EmbeddedStore;
 import kontor.store.embedded.Settings;
@@ -160,5 +161,20 @@ final class EmbeddedPersonalTest extends PersonalContract {
                         .filter(method ->
                                 method.getDeclaringClass().isInterface() && !Modifier.isStatic(method.getModifiers())))
                 .isEmpty();
+    }
+
+    @Test
+    void aSearchOfPersonalTextIsRefusedWhenItsRowsAreTooLarge() {
+        try (var store = node(empty())) {
+            for (int i = 0; i < 17; i++) {
+                arrive(store, "g" + i, "Guest " + i, "x".repeat(1_000_000));
+                await(store.embed("Guest", "g" + i, 1, new float[] {1, i}));
+            }
+            assertThat(await(store.nearest("Guest", new float[] {1, 0}, Filter.EVERY, 16)))
+                    .hasSize(16);
+            assertThatThrownBy(() -> await(store.nearest("Guest", new float[] {1, 0}, Filter.EVERY, 17)))
+                    .asString()
+                    .contains("KON-3471");
+        }
     }
 }
