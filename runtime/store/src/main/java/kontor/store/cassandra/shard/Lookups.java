@@ -152,9 +152,19 @@ final class Lookups {
                     undelayed.add(message);
                 }
             }
-            default -> {
-                // Nothing else needs rows.
-            }
+            // No default: a new kind of event must say here which rows RowChanges reads for it.
+            case ShardEvent.EntityWritten _,
+                    ShardEvent.Taken _,
+                    ShardEvent.Posted _,
+                    ShardEvent.Delivered _,
+                    ShardEvent.Delayed _,
+                    ShardEvent.AwaitingOver _,
+                    ShardEvent.EachMoved _,
+                    ShardEvent.FlowMoved _,
+                    ShardEvent.Ticked _,
+                    ShardEvent.Scheduled _,
+                    ShardEvent.Skipped _,
+                    ShardEvent.Paused _ -> {}
         }
     }
 
