@@ -3,6 +3,7 @@ package kontor.kernel.model;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 
 /** Suggests corrections for a misspelt name. */
 public final class Nearest {
@@ -13,7 +14,7 @@ public final class Nearest {
         var limit = Math.max(2, given.length() / 3);
         record Scored(String name, int distance) {}
         return known.stream()
-                .map(name -> new Scored(name, distance(given.toLowerCase(), name.toLowerCase())))
+                .map(name -> new Scored(name, distance(given.toLowerCase(Locale.ROOT), name.toLowerCase(Locale.ROOT))))
                 .filter(scored -> scored.distance <= limit)
                 .sorted(Comparator.comparingInt(Scored::distance).thenComparing(Scored::name))
                 .limit(3)
