@@ -13,11 +13,6 @@
   <artifactId>kontor-testkit</artifactId>
   <description>Rehearsals of businesses in virtual time, crash injection, contract suites of the ports.</description>
 
-  <properties>
-    <!-- The simulator's tests run long enough for the second compiler. -->
-    <kontor.test.compiler>-XX:TieredStopAtLevel=4</kontor.test.compiler>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>kontor</groupId>
