@@ -17,16 +17,16 @@ import kontor.sdk.KontorException;
 public final class IdempotentReplies {
     private static final int MAX_ENTRIES = 10_000;
 
-    private final Map<String, Entry> entries = new LinkedHashMap<>(16, 0.75f, true) {
+    private final Map<String, FirstRequest> entries = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Entry> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<String, FirstRequest> eldest) {
             return size() > MAX_ENTRIES;
         }
     };
 
-    private record Entry(String operation, CompletableFuture<Reply> reply) {}
+    private record FirstRequest(String operation, CompletableFuture<Reply> reply) {}
 
     /** Executes an operation once per key. Refused (KON-1409) if the key was already used for another operation. */
     Reply once(Call call, Route.Handler handler) throws Exception {
@@ -36,8 +36,8 @@ public final class IdempotentReplies {
         }
         var owned = Call.sourceOf("", call.by()) + "/" + key;
         var operation = String.join("/", call.path());
-        var mine = new Entry(operation, new CompletableFuture<>());
-        Entry first;
+        var mine = new FirstRequest(operation, new CompletableFuture<>());
+        FirstRequest first;
         synchronized (entries) {
             first = entries.putIfAbsent(owned, mine);
         }
@@ -51,7 +51,7 @@ public final class IdempotentReplies {
         return waitFor(first);
     }
 
-    private Reply execute(String key, Entry mine, Call call, Route.Handler handler) throws Exception {
+    private Reply execute(String key, FirstRequest mine, Call call, Route.Handler handler) throws Exception {
         try {
             var reply = handler.handle(call);
             mine.reply.complete(reply);
@@ -68,7 +68,7 @@ public final class IdempotentReplies {
         }
     }
 
-    private static Reply waitFor(Entry first) throws Exception {
+    private static Reply waitFor(FirstRequest first) throws Exception {
         try {
             return first.reply.join();
         } catch (CompletionException e) {
