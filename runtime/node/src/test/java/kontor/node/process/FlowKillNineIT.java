@@ -75,7 +75,7 @@ class FlowKillNineIT {
         var conf = Files.writeString(folder.resolve("kontor.conf"), "kontor.fetch.allow = [\"127.0.0.1/32\"]");
         try (var node = NodeProcess.start(
                 folder, List.of(shop, NodeProcess.saas().get(1)), Map.of("KONTOR_CONF", conf.toString()))) {
-            assertThat(node.log()).contains("KON-1750 rule Shop.careless looks");
+            assertThat(node.log()).contains("KON-1750 rule Shop.careless reads");
             for (int i = 0; i < RUNS; i++) {
                 assertThat(node.post("/events", SIGNUP.formatted(i)).statusCode())
                         .isEqualTo(202);
@@ -142,7 +142,7 @@ class FlowKillNineIT {
         long until = System.nanoTime() + Duration.ofSeconds(90).toNanos();
         while (!condition.call()) {
             assertThat(System.nanoTime())
-                    .as("what was waited for has not come within 90 s")
+                    .as("the condition was not met within 90 s")
                     .isLessThan(until);
             LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
         }
