@@ -77,7 +77,7 @@ class ArchiveIT {
     }
 
     @Test
-    void whoIsNotRootRunsItWhereOnlyTheDataFolderCanBeWritten() throws Exception {
+    void aUserOtherThanRootRunsItWhereOnlyTheDataFolderIsWritable() throws Exception {
         run(List.of("chmod", "-R", "a+rX", temporary.toString()), Map.of());
         run(List.of("chmod", "-R", "a-w", home.toString()), Map.of());
         var data = Files.createDirectory(temporary.resolve("data"));

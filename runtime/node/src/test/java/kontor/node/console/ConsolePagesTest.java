@@ -128,7 +128,7 @@ class ConsolePagesTest {
     }
 
     @Test
-    void whatIsBuiltInComesAfterWhatTheBusinessesBrought() {
+    void builtInItemsComeAfterThoseOfTheBusinesses() {
         try (var window = console.open()) {
             var page = window.go("rules");
             assertThat(page.locator(".picture + .scroll tbody tr").first()).containsText("AcmeAnalytics.");

@@ -68,7 +68,7 @@ class ConsoleStoryTest {
     }
 
     @Test
-    void whatHappensAppearsWhileOneWatches() {
+    void newEventsAppearOnAnOpenPage() {
         try (var window = console.open()) {
             var page = window.go("events");
             assertThat(page.locator(".filters .state")).hasText("live");

@@ -36,7 +36,7 @@ class ImageTest {
     }
 
     @Test
-    void whatIsCopiedIsThereAndNotIgnored() {
+    void everyCopiedFileExistsAndIsNotIgnored() {
         var copied = COPY.matcher(Repository.read(DOCKERFILE))
                 .results()
                 .flatMap(copy -> Arrays.stream(copy.group(1).split(" ")))

@@ -47,7 +47,7 @@ class SnippetsTest {
     }
 
     @Test
-    void whatCannotBeReplayedIsRefused() {
+    void codeThatCannotBeReplayedIsRefused() {
         var page = Document.parse("page.md", List.of("```java body", "System.nanoTime();", "```"));
         assertThatThrownBy(() -> check(page)).hasMessageContaining("nanoTime");
     }

@@ -125,7 +125,7 @@ class CallersTest {
     }
 
     @Test
-    void whatIsPostedComesBack() {
+    void aPostedBodyComesBack() {
         var key = keyOf(fresh("a")).header();
         var called = node.post("/api/v1/echo", "{\"n\":[1,2]}", key);
         assertThat(called.text()).isEqualTo("{\"n\":[1,2]}");

@@ -310,7 +310,7 @@ class EventsTest {
     }
 
     @Test
-    void whatAnEntitysWriteCausedNamesTheMessageThatLedToIt() {
+    void aMessageCausedByAWriteNamesTheMessageThatLedToIt() {
         var email = node.signedUp();
         var created = Client.eventually(
                 () -> node.get("/events?type=Account.created&limit=1000"),

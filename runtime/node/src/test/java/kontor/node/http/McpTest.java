@@ -76,7 +76,7 @@ class McpTest {
     }
 
     @Test
-    void whatIsSentHappensOnceAndIsRead() {
+    void aSentMessageTakesEffectOnceAndCanBeRead() {
         var id = fresh("c");
         var account = id + "@example.com";
         var sent = done("send_Customer_signup", signup(id, id));

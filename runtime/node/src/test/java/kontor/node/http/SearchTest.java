@@ -53,7 +53,7 @@ class SearchTest {
     }
 
     @Test
-    void whatMeansTheSameIsFoundFirstAlthoughItSharesNoWord() {
+    void aTextWithTheSameMeaningIsFoundFirstAlthoughItSharesNoWord() {
         var category = fresh("category");
         var where = "{\"category\":\"" + category + "\"}";
         var bread = content(category, "How to bake sourdough at home");

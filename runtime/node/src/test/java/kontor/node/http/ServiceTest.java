@@ -152,7 +152,7 @@ class ServiceTest {
     }
 
     @Test
-    void whatCannotBeReadIsAProblemToo() throws Exception {
+    void anUnreadableRequestIsAProblemToo() throws Exception {
         assertThat(raw("GET /db/%zz HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"))
                 .startsWith("HTTP/1.1 400")
                 .contains("application/problem+json");

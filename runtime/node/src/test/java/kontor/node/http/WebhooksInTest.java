@@ -154,7 +154,7 @@ class WebhooksInTest {
     }
 
     @Test
-    void whatIsAlteredLateOrUnsignedIsRefusedAndStoredNowhere() throws Exception {
+    void anAlteredLateOrUnsignedWebhookIsRefusedAndNotStored() throws Exception {
         var body = invoicePaid("evt_refused");
         var altered = node.post("/webhooks/stripe", body.replace("2990", "1"), stripeSignature(body, 0));
         var late = node.post("/webhooks/stripe", body, stripeSignature(body, 3600));

@@ -32,7 +32,7 @@ class EntitiesTest {
     }
 
     @Test
-    void whatIsMissingIsRefusedButFoundAsNothing() {
+    void aMissingEntityIsRefusedByGetAndEmptyForFind() {
         assertThat(lodge.operate(lamp, "get")).isEqualTo("KON-2404");
         assertThat(lodge.operate(lamp, "update")).isEqualTo("KON-2404");
         assertThat(lodge.operate(lamp, "delete")).isEqualTo("KON-2404");

@@ -80,7 +80,7 @@ class MessagesTest {
     }
 
     @Test
-    void whatNoRuleCarriesOutIsRefusedAtOnce() {
+    void aMessageThatNoRuleCarriesOutIsRefusedAtOnce() {
         lodge.touched("abandoned", lamp);
         assertThat(lodge.notes(lamp, 2))
                 .hasSize(2)

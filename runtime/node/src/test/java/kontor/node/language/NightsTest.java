@@ -34,7 +34,7 @@ class NightsTest {
     }
 
     @Test
-    void whatWasDueWhileTheNodeWasDownIsDoneOnceWhenItIsBack() {
+    void workThatWasDueWhileTheNodeWasDownIsDoneOnceWhenItIsBack() {
         var sleeper = fresh("sleeper");
         var letter = fresh("letter");
         var listener = fresh("listener");

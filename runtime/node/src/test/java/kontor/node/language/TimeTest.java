@@ -44,7 +44,7 @@ class TimeTest {
     }
 
     @Test
-    void whatIsSentForLaterComesThenAndTheSenderDoesNotWait() {
+    void aDelayedMessageArrivesOnTimeAndTheSenderDoesNotWait() {
         try (var house = House.open(folder)) {
             var customer = fresh("c");
             var run = house.run(house.ask("later", customer), "completed");

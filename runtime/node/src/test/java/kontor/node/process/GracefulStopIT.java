@@ -18,7 +18,7 @@ class GracefulStopIT {
     Path folder;
 
     @Test
-    void whatWasAnsweredBeforeTheStopIsThereAfterTheNextStart() throws Exception {
+    void messagesAcknowledgedBeforeTheStopAreThereAfterTheNextStart() throws Exception {
         try (var node = NodeProcess.start(folder, NodeProcess.saas(), Map.of())) {
             var answered = ConcurrentHashMap.<Integer>newKeySet();
             var next = new AtomicInteger();

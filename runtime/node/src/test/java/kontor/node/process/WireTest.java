@@ -60,7 +60,7 @@ class WireTest {
     }
 
     @Test
-    void whatIsHeldInEitherDirectionComesWhenTheGateOpens() throws IOException {
+    void bytesHeldInEitherDirectionArriveWhenTheGateOpens() throws IOException {
         for (var gate : new AtomicBoolean[] {forth, back}) {
             gate.set(false);
             client.setSoTimeout(100);
