@@ -142,6 +142,8 @@
               <dependenciesToScan>
                 <dependency>kontor:kontor-node:test-jar</dependency>
               </dependenciesToScan>
+              <!-- One test alone leaves a core idle while its node starts or stops. -->
+              <forkCount>2</forkCount>
               <!-- kontor-cluster-tests runs these. -->
               <excludedGroups>cluster</excludedGroups>
               <systemPropertyVariables>

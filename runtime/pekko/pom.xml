@@ -84,7 +84,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Its tests mostly wait for timers and heartbeats, and the node waits for them. -->
-          <forkCount>3</forkCount>
+          <forkCount>4</forkCount>
         </configuration>
       </plugin>
       <plugin>
