@@ -73,18 +73,25 @@ class ClinicYearIT {
         var jar = year.firstJar();
         // Ten hand-overs of 128 shards would take most of the time.
         Files.writeString(folder.resolve("kontor.conf"), "kontor.shards = 12");
-        int cassandra = CassandraServer.shared().address().getPort();
-        try (var cluster = ClusterProcesses.start(folder, cassandra, 3, List.of(jar), "clinic")) {
-            var site = new Restarts(new ArrayDeque<>(List.of(cluster.node(0), cluster.node(1), cluster.node(2))), jar);
-            try {
-                if (ClusterChaosIT.IS_LONG) {
-                    year.pass(site);
-                } else {
-                    year.passInThreeReleases(site);
-                }
-            } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError(e + cluster.logs(), e);
+        try (var cassandra = CassandraServer.create(folder.resolve("cassandra"))) {
+            cassandra.start();
+            try (var cluster =
+                    ClusterProcesses.start(folder, cassandra.address().getPort(), 3, List.of(jar), "clinic")) {
+                pass(year, cluster, jar);
             }
+        }
+    }
+
+    private static void pass(ClinicYear year, ClusterProcesses cluster, Path jar) throws IOException {
+        var site = new Restarts(new ArrayDeque<>(List.of(cluster.node(0), cluster.node(1), cluster.node(2))), jar);
+        try {
+            if (ClusterChaosIT.IS_LONG) {
+                year.pass(site);
+            } else {
+                year.passInThreeReleases(site);
+            }
+        } catch (AssertionError | RuntimeException e) {
+            throw new AssertionError(e + cluster.logs(), e);
         }
     }
 }
