@@ -50,9 +50,9 @@
 
     <!-- The flags that the launcher gives a node; tests run with the same. -->
     <kontor.jvm.flags>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+UseCompactObjectHeaders -Djdk.trackAllThreads=false</kontor.jvm.flags>
-    <!-- Tests end before the C2 compiler pays off, and two cores have no room for a collector's own threads.
+    <!-- Tests end before the C2 compiler pays off, and two cores have no room for a collector's own threads. The sizes save full collections.
          Verifying the classes takes a tenth of their time; the nodes that they start as processes do verify. -->
-    <kontor.test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</kontor.test.compiler>
+    <kontor.test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</kontor.test.compiler>
 
     <angus-mail.version>2.0.5</angus-mail.version>
     <archunit.version>1.5.1</archunit.version>

@@ -127,7 +127,7 @@ class ArchiveIT {
                 "bash",
                 "-c",
                 "until curl -sf http://127.0.0.1:" + port + "/health/ready; do kill -0 " + node.pid()
-                        + " || exit 1; sleep 0.1; done");
+                        + " || exit 1; sleep 0.3; done");
         run(ready, Map.of());
         return node;
     }

@@ -96,11 +96,11 @@ public final class LoadDriver {
     public boolean send(Entry entry) {
         sent.put(entry, false);
         var until = System.nanoTime() + GIVES_UP.toNanos();
-        while (System.nanoTime() < until) {
+        for (int tries = 1; System.nanoTime() < until; tries++) {
             var answer = attempt(entry);
             if (answer == null) {
-                LockSupport.parkNanos(
-                        Duration.ofMillis(50 + random.nextInt(100)).toNanos());
+                LockSupport.parkNanos(Duration.ofMillis(Math.min(50L * tries, 500) + random.nextInt(100))
+                        .toNanos());
             } else if (answer.statusCode() == 202) {
                 sent.put(entry, true);
                 rates.acknowledged();

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A mail to all readers continues after the node is killed halfway: nobody gets it twice, and nobody is left out. */
 class AudienceKillNineIT {
-    private static final int PAID = 1_000;
-    private static final int FREE = 500;
+    private static final int PAID = Chaos.size(400, 1_000);
+    private static final int FREE = PAID / 2;
     private static final int ALL = PAID + FREE;
     private static final List<String> ARTICLES = List.of("first", "second");
     private static final int CONNECTIONS = 16;
@@ -154,7 +154,7 @@ class AudienceKillNineIT {
             assertThat(System.nanoTime())
                     .as("what was waited for has not come; the node says:\n" + node.log())
                     .isLessThan(until);
-            LockSupport.parkNanos(Duration.ofMillis(2).toNanos());
+            LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
         }
     }
 }

@@ -85,7 +85,7 @@ class ClinicYearIT {
     private static void pass(ClinicYear year, ClusterProcesses cluster, Path jar) throws IOException {
         var site = new Restarts(new ArrayDeque<>(List.of(cluster.node(0), cluster.node(1), cluster.node(2))), jar);
         try {
-            if (ClusterChaosIT.IS_LONG) {
+            if (Chaos.IS_LONG) {
                 year.pass(site);
             } else {
                 year.passInThreeReleases(site);

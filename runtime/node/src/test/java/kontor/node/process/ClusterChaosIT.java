@@ -41,21 +41,22 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterChaosIT {
-    /** {@code -Dkontor.chaos=long} does what would make every build six minutes longer, too. */
-    private static final String LONG = "kontor.chaos";
-
-    static final boolean IS_LONG = "long".equals(System.getProperty(LONG));
-    /** The seconds that a node is paused: longer than a takeover. */
-    private static final int STILL = IS_LONG ? 90 : 30;
+    /** The least seconds that a node is paused. It is always paused until the others have taken over. */
+    private static final int STILL = Chaos.size(0, 90);
     /** Seconds without Cassandra: longer than any time-out. */
-    private static final int AWAY = IS_LONG ? 60 : 20;
+    private static final int AWAY = Chaos.size(20, 60);
+    /** The seconds of load before and after a fault. */
+    private static final int CALM = Chaos.size(2, 5);
 
     private static final int NODES = 3;
+    /** How many nodes are killed or restarted in turn. Each is the oldest when its turn comes, so the case repeats. */
+    private static final int TURNS = Chaos.size(1, NODES);
+
     private static final int CLIENTS = 12;
     /** Low enough for two cores to keep up, next to everything else that runs on them. */
-    private static final double PER_SECOND = 12;
+    private static final double PER_SECOND = Chaos.size(6, 12);
     /** Each shard costs a claim and a recovery at each takeover, and adds no other case. */
-    private static final int SHARDS = IS_LONG ? 128 : 18;
+    private static final int SHARDS = Chaos.size(18, 128);
     /** Enough subjects to reach shards on every node. */
     private static final int SUBJECTS = 48;
 
@@ -131,11 +132,11 @@ class ClusterChaosIT {
 
     @Test
     @Order(1)
-    void eachNodeInTurnIsKilled() throws IOException {
+    void nodesAreKilledInTurn() throws IOException {
         load("kill");
-        pass(5);
+        pass(CALM);
         var from = load.rates().second();
-        for (int i = 0; i < NODES; i++) {
+        for (int i = 0; i < TURNS; i++) {
             cluster.node(i).kill();
             takeover("node " + i + " was killed");
             cluster.node(i).restart();
@@ -145,10 +146,10 @@ class ClusterChaosIT {
 
     @Test
     @Order(2)
-    @EnabledIfSystemProperty(named = LONG, matches = "long")
+    @EnabledIfSystemProperty(named = Chaos.PROPERTY, matches = Chaos.LONG)
     void aNodeStandsStillForLongerThanTheTakeover() throws IOException {
         load("still");
-        pass(3);
+        pass(CALM);
         var from = load.rates().second();
         cluster.node(0).pause();
         takeover("node 0 was stopped");
@@ -163,7 +164,7 @@ class ClusterChaosIT {
     @Order(3)
     void aNodeStandsStillBetweenAWriteAndItsAcknowledgement() throws IOException {
         load("between");
-        pass(3);
+        pass(CALM);
         var from = load.rates().second();
         // The node is paused when its writes are in Cassandra but the responses are still in transit.
         cluster.holdAnswersOfStore(1);
@@ -180,10 +181,10 @@ class ClusterChaosIT {
 
     @Test
     @Order(4)
-    @EnabledIfSystemProperty(named = LONG, matches = "long")
+    @EnabledIfSystemProperty(named = Chaos.PROPERTY, matches = Chaos.LONG)
     void nodesStandStillForMoments() throws IOException {
         load("moments");
-        pass(2);
+        pass(CALM);
         var from = load.rates().second();
         for (int i = 0; i < 15; i++) {
             var node = cluster.node(random.nextInt(NODES));
@@ -199,7 +200,7 @@ class ClusterChaosIT {
     @Order(5)
     void aNodeIsCutOffFromTheOthersButNotFromTheStore() throws IOException {
         load("cut");
-        pass(3);
+        pass(CALM);
         var from = load.rates().second();
         cluster.cutOff(2);
         takeover("node 2 was cut off");
@@ -216,7 +217,7 @@ class ClusterChaosIT {
     @Order(6)
     void theStoreIsGoneForAWhile() throws IOException {
         load("store");
-        pass(3);
+        pass(CALM);
         var from = load.rates().second();
         cassandra.kill();
         pass(AWAY);
@@ -227,10 +228,10 @@ class ClusterChaosIT {
 
     @Test
     @Order(7)
-    @EnabledIfSystemProperty(named = LONG, matches = "long")
+    @EnabledIfSystemProperty(named = Chaos.PROPERTY, matches = Chaos.LONG)
     void theStoreStandsStill() throws IOException {
         load("frozen");
-        pass(3);
+        pass(CALM);
         var from = load.rates().second();
         cassandra.freeze();
         pass(15);
@@ -241,11 +242,11 @@ class ClusterChaosIT {
 
     @Test
     @Order(8)
-    void everyNodeIsRestartedInTurn() throws IOException {
+    void nodesAreRestartedInTurn() throws IOException {
         load("rolling");
-        pass(3);
+        pass(CALM);
         var from = load.rates().second();
-        for (int i = 0; i < NODES; i++) {
+        for (int i = 0; i < TURNS; i++) {
             assertThat(cluster.node(i).stop()).isIn(0, 143);
             cluster.node(i).restart();
         }
@@ -257,7 +258,7 @@ class ClusterChaosIT {
     @Order(9)
     void allOfItIsStillThereOnceAtTheEnd() throws IOException {
         load("last");
-        pass(2);
+        pass(CALM);
         load.stop();
         all.addAll(load.sent());
         assertThat(reader.check(all, "", ready)).as(cluster.logs()).isEmpty();
@@ -281,7 +282,7 @@ class ClusterChaosIT {
 
     private void nothingIsLostOrDoubled(int from) throws IOException {
         var to = load.rates().second();
-        pass(5);
+        pass(CALM);
         load.stop();
         say("%s: %d entries; %s; sent again %s"
                 .formatted(load.era(), load.sent().size(), load.rates().table(from, to), load.again()));

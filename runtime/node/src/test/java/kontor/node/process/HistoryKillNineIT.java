@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The embedded node passes the cluster's history checker although it is killed under load. */
 class HistoryKillNineIT {
     private static final int KILLS = 2;
+    private static final int BETWEEN_KILLS = Chaos.size(250, 600);
 
     @TempDir
     Path folder;
@@ -30,11 +31,11 @@ class HistoryKillNineIT {
                 var nodes = new Nodes(List.of(node.url()))) {
             var load = new LoadDriver(nodes, "one", Double.POSITIVE_INFINITY, seed).start(16);
             for (int kill = 1; kill <= KILLS; kill++) {
-                awaitAcknowledged(load, kill * 600);
+                awaitAcknowledged(load, kill * BETWEEN_KILLS);
                 node.kill();
                 node.restart();
             }
-            awaitAcknowledged(load, (KILLS + 1) * 600);
+            awaitAcknowledged(load, (KILLS + 1) * BETWEEN_KILLS);
             load.stop();
             System.err.println("HistoryKillNineIT: " + load.sent().size() + " entries, sent again " + load.again());
             assertThat(load.surprises()).isEmpty();

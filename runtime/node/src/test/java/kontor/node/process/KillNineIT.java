@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nothing is lost or duplicated when the node is killed under load and the client retries unanswered requests. */
 class KillNineIT {
-    private static final int SIGNUPS = 3_000;
+    private static final int SIGNUPS = Chaos.size(800, 3_000);
     private static final int CONNECTIONS = 32;
     private static final int KILLS = 3;
 

@@ -24,7 +24,8 @@ final class NodeProcess implements AutoCloseable {
     static final Path JAR = ROOT.resolve("runtime/node/target/kontor-node.jar");
 
     /** These processes are gone before the JVM's second compiler has paid off. */
-    static final List<String> FLAGS = List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+    static final List<String> FLAGS =
+            List.of("-Xmx512m", "-XX:MetaspaceSize=128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
     private static final Duration START = Duration.ofMinutes(3);
     private static final Duration STOP = Duration.ofSeconds(60);
@@ -129,7 +130,7 @@ final class NodeProcess implements AutoCloseable {
             if (!process.isAlive() || System.nanoTime() > until) {
                 throw new IllegalStateException("the node is not ready; its log:\n" + log());
             }
-            LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+            LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
         }
     }
 

@@ -62,7 +62,7 @@ class WebhooksKillNineIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "kontor.chaos", matches = "long")
+    @EnabledIfSystemProperty(named = Chaos.PROPERTY, matches = Chaos.LONG)
     void inACluster() throws IOException {
         configuration();
         try (var cassandra = CassandraServer.create(folder.resolve("cassandra"))) {

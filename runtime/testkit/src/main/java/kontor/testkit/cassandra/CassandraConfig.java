@@ -139,6 +139,7 @@ final class CassandraConfig {
         options.addAll(List.of(
                 "-Xms512m",
                 "-Xmx512m",
+                "-XX:MetaspaceSize=128m",
                 "-XX:+UseSerialGC",
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:-BytecodeVerificationRemote",
