@@ -25,15 +25,19 @@ public final class EventStreams {
         void run(EventStream stream) throws IOException;
     }
 
-    /** Reserves a slot, which {@link #run} releases when it ends. Refused (KON-1504) if none is free. */
-    void reserve() {
-        if (!free.tryAcquire()) {
+    /** Refused (KON-1504) if no slot is free. It takes none, because the connection may fail before {@link #run}. */
+    void requireRoom() {
+        if (free.availablePermits() == 0) {
             throw new KontorException(
                     "KON-1504", max + " event streams are open already (http.limits.streams); close one");
         }
     }
 
+    /** Runs a stream in a slot. If another one has just taken the last slot, it ends at once, and its client reconnects. */
     void run(OutputStream out, Body body) throws IOException {
+        if (!free.tryAcquire()) {
+            return;
+        }
         var stream = new EventStream(out);
         open.add(stream);
         try {

@@ -60,7 +60,7 @@ public final class StreamRoutes {
         if (call.method().equals("HEAD")) {
             return Reply.text(200, "text/event-stream", "");
         }
-        streams.reserve();
+        streams.requireRoom();
         EventStreams.Body body = newest == null
                 ? stream -> follow(call, stream, from, type)
                 : stream -> watch(call, stream, from, type, newest.intValue());
