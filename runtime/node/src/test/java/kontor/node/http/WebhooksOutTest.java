@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
@@ -77,6 +78,23 @@ class WebhooksOutTest {
                 Client.eventually(() -> node.get(path), one -> one.at(pointer).equals(wanted));
         assertThat(answer.at(pointer)).as(answer.text()).isEqualTo(wanted);
         return answer;
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "kontor.chaos", matches = "long", disabledReason = "a thousand take 20 s")
+    void theLastSubscriptionThatFitsCanBeRetriedAndAnotherIsRefused() {
+        try (var full = TestNode.start()) {
+            var client = new Client(full.url());
+            var body = "{\"url\":\"https://partner.example/\",\"events\":[\"Customer.signup\"]}";
+            IntStream.range(1, 1_000).parallel().forEach(_ -> client.post("/subscriptions", body));
+            var last = client.post("/subscriptions", body, "Idempotency-Key: last");
+
+            assertThat(last.status()).as(last.text()).isEqualTo(201);
+            assertThat(client.post("/subscriptions", body, "Idempotency-Key: last")
+                            .text())
+                    .isEqualTo(last.text());
+            assertThat(client.post("/subscriptions", body).at("/code")).isEqualTo("KON-1611");
+        }
     }
 
     @Test

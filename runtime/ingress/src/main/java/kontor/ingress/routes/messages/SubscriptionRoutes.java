@@ -193,11 +193,14 @@ public final class SubscriptionRoutes {
     }
 
     private String newId(String source, @Nullable String key) {
-        if (Futures.await(context.store().count(NOUN, Filter.EVERY)) >= MAX_SUBSCRIPTIONS) {
+        var id = context.ids().forEntity(source, key);
+        // A retry is not refused: it may have created the last subscription itself.
+        if (Futures.await(context.store().count(NOUN, Filter.EVERY)) >= MAX_SUBSCRIPTIONS
+                && Futures.await(context.store().entity(NOUN, id)).isEmpty()) {
             throw new KontorException(
                     "KON-1611", "there are " + MAX_SUBSCRIPTIONS + " subscriptions already; delete one first");
         }
-        return context.ids().forEntity(source, key);
+        return id;
     }
 
     private Reply done(Call call, Operation operation, JsonNode state, int status) {
