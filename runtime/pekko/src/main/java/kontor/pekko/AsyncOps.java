@@ -3,7 +3,6 @@ package kontor.pekko;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -31,10 +30,5 @@ final class AsyncOps {
         return CompletableFuture.supplyAsync(
                         action, CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS))
                 .thenCompose(stage -> stage);
-    }
-
-    /** Unwraps the failure of a stage. */
-    static Throwable cause(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 }

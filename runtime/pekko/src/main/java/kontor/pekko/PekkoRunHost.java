@@ -18,6 +18,7 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Connector;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Meters.Called;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Tracing;
@@ -301,8 +302,7 @@ final class PekkoRunHost implements RunHost {
         try {
             return stage.toCompletableFuture().join();
         } catch (CompletionException e) {
-            var cause = e.getCause() == null ? e : e.getCause();
-            finish(NOTHING, new End.Unreachable(String.valueOf(cause)));
+            finish(NOTHING, new End.Unreachable(Futures.cause(e).toString()));
             throw e;
         }
     }

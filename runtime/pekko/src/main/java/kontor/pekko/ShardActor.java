@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
+import kontor.kernel.port.Futures;
 import kontor.kernel.rate.Buckets;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Incarnation;
@@ -232,7 +233,7 @@ final class ShardActor {
     }
 
     private void refused(ShardRecord record, Throwable failure) {
-        var cause = AsyncOps.cause(failure);
+        var cause = Futures.cause(failure);
         if (!driver.isFull()) {
             LOG.warn("{}; record {} of shard {} is refused", cause.getMessage(), record.sequence(), shard);
         }

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import kontor.kernel.port.Futures;
 import kontor.sdk.KontorException;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
@@ -43,7 +44,7 @@ final class ShardClient {
         return AskPattern.<Routed, Object>ask(
                         route, message::apply, timeout, node.system().scheduler())
                 .exceptionallyCompose(failure -> CompletableFuture.failedStage(
-                        AsyncOps.cause(failure) instanceof TimeoutException ? new OutcomeUnknown() : failure))
+                        Futures.cause(failure) instanceof TimeoutException ? new OutcomeUnknown() : failure))
                 .thenCompose(answer -> answer instanceof ShardActor.ShardStopped
                         ? CompletableFuture.failedStage(new OutcomeUnknown())
                         : CompletableFuture.completedStage((T) answer));

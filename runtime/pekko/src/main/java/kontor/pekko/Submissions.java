@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kontor.kernel.message.Message;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway.Admitted;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.shard.Effect;
@@ -171,7 +172,7 @@ final class Submissions {
             int shard, List<Message> messages, @Nullable Instant stamp, Duration wait) {
         var submission = new Submission(shard, messages, stamp, System.nanoTime() + wait.toNanos());
         return (node.settings().clustered() ? submitWithRetry(submission) : attempt(submission, ShardClient.TIMEOUT))
-                .exceptionallyCompose(failure -> AsyncOps.cause(failure) instanceof ShardClient.OutcomeUnknown lost
+                .exceptionallyCompose(failure -> Futures.cause(failure) instanceof ShardClient.OutcomeUnknown lost
                         ? duplicates.confirmFromStore(messages, lost)
                         : CompletableFuture.failedStage(failure));
     }
@@ -232,7 +233,7 @@ final class Submissions {
         var next = trigger.thenCompose(_ -> retryWhenUp(submission));
         return attempt(submission, ATTEMPT_TIMEOUT)
                 .exceptionallyCompose(failure -> {
-                    if (!(AsyncOps.cause(failure) instanceof ShardClient.OutcomeUnknown)) {
+                    if (!(Futures.cause(failure) instanceof ShardClient.OutcomeUnknown)) {
                         return CompletableFuture.failedStage(failure);
                     }
                     trigger.complete(null);

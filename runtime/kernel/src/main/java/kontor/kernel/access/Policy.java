@@ -13,7 +13,6 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
-import kontor.kernel.model.Shape;
 import kontor.kernel.model.VerbModel;
 import org.jspecify.annotations.Nullable;
 
@@ -107,7 +106,7 @@ public final class Policy {
         for (var effect : does.apply(rule)) {
             if (effect.kind().equals("writes")) {
                 var noun = model.noun(effect.target().split("\\.", 2)[0]);
-                addNoun(operation, noun == null || isBuiltIn(noun.shape()) ? null : noun, all);
+                addNoun(operation, noun == null || noun.shape().isBuiltIn() ? null : noun, all);
             } else if (effect.kind().equals("waits")
                     || (effect.kind().equals("sends") && operation == Operation.READ)) {
                 addVerb(operation, ownVerb(effect.target()), all);
@@ -117,11 +116,7 @@ public final class Policy {
 
     private @Nullable VerbModel ownVerb(String type) {
         var verb = model.verb(type);
-        return verb == null || isBuiltIn(verb.shape()) ? null : verb;
-    }
-
-    private static boolean isBuiltIn(Shape.Struct shape) {
-        return shape.type().getPackageName().startsWith("kontor.sdk.");
+        return verb == null || verb.shape().isBuiltIn() ? null : verb;
     }
 
     /** Returns why a permission grants nothing in this release, or null if its target exists. */

@@ -60,6 +60,11 @@ public sealed interface Shape {
      * @param open whether other members are dropped instead of refused
      */
     record Struct(Class<?> type, List<FieldShape> fields, boolean open) implements Shape {
+        /** Whether the record is one of Kontor's own words. */
+        public boolean isBuiltIn() {
+            return type.getPackageName().startsWith("kontor.sdk.");
+        }
+
         /** Returns the field that has this name in this release or another, or null if there is none. */
         public @Nullable FieldShape field(String name) {
             for (var field : fields) {

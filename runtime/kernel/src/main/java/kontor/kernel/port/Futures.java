@@ -3,11 +3,16 @@ package kontor.kernel.port;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
-/** For callers of the ports that may block: requests, commands and other virtual threads. Actors never call it. */
+/** The results of the ports' stages. */
 public final class Futures {
     private Futures() {}
 
-    /** Waits for the stage's value. An unchecked failure is thrown unwrapped. */
+    /** Returns the failure of a stage without its {@link CompletionException}. */
+    public static Throwable cause(Throwable failure) {
+        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+    }
+
+    /** Waits for the stage's value, which an actor must not do. An unchecked failure is thrown unwrapped. */
     public static <T> T await(CompletionStage<T> stage) {
         try {
             return stage.toCompletableFuture().join();

@@ -97,7 +97,7 @@ public final class DataCheck {
                     name,
                     "has a table in addition to that of its earlier name: remove the @Was, and move the rows with export and import",
                     true);
-        } else if (!Manifest.isBuiltIn(noun.shape()) && (types == null || hasChanged(noun, types))) {
+        } else if (!noun.shape().isBuiltIn() && (types == null || hasChanged(noun, types))) {
             scan(name, noun, types);
         }
     }

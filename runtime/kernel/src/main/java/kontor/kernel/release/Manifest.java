@@ -65,10 +65,10 @@ public record Manifest(
                 new TreeMap<>(),
                 List.copyOf(model.deployment().awaited()));
         model.nouns().stream()
-                .filter(noun -> !isBuiltIn(noun.shape()))
+                .filter(noun -> !noun.shape().isBuiltIn())
                 .forEach(noun -> manifest.nouns.put(noun.name(), types(noun.shape())));
         model.verbs().stream()
-                .filter(verb -> verb.external() && !isBuiltIn(verb.shape()))
+                .filter(verb -> verb.external() && !verb.shape().isBuiltIn())
                 .forEach(verb -> manifest.verbs.put(verb.name(), types(verb.shape())));
         for (var rule : model.rules()) {
             if (!isBuiltIn(rule.name())) {
@@ -89,10 +89,6 @@ public record Manifest(
         return rule.startsWith(BuiltIn.class.getSimpleName() + ".")
                 || rule.equals(WriteRule.NAME)
                 || rule.equals(EmbedRule.NAME);
-    }
-
-    static boolean isBuiltIn(Shape.Struct record) {
-        return record.type().getPackageName().startsWith("kontor.sdk.");
     }
 
     private static Map<String, String> types(Shape.Struct record) {

@@ -20,6 +20,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Translation;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store.Aggregation;
 import kontor.kernel.port.Store.Figure;
 import kontor.kernel.port.Store.Scored;
@@ -188,8 +189,7 @@ final class QuerySteps {
             if (failure == null) {
                 return made.apply(value);
             }
-            var cause =
-                    failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+            var cause = Futures.cause(failure);
             if (cause instanceof KontorException refused && REFUSALS.contains(refused.code())) {
                 return new Refused(refused.code(), String.valueOf(refused.getMessage()));
             }

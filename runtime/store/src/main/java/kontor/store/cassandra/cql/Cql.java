@@ -24,13 +24,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import kontor.kernel.port.Futures;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
@@ -212,7 +212,7 @@ public final class Cql {
 
     /** Translates a failure of the driver into a {@link KontorException}. */
     public static KontorException failure(Throwable failure) {
-        var cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        var cause = Futures.cause(failure);
         if (cause instanceof KontorException refused) {
             return refused;
         }
