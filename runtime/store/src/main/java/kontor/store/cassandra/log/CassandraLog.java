@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
 import kontor.sdk.KontorException;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.log.LogStorage.Checkpoint;
@@ -252,8 +253,10 @@ public final class CassandraLog implements LogStorage {
     }
 
     @Override
-    public CompletionStage<Void> saveCheckpoint(int shard, Checkpoint checkpoint) {
-        long bucket = bucket(checkpoint.sequence() + 1);
+    public CompletionStage<Void> saveCheckpoint(int shard, Checkpoint checkpoint, long previous) {
+        var buckets = LongStream.range(Math.max(0, bucket(previous + 1) - 1), bucket(checkpoint.sequence() + 1))
+                .boxed()
+                .toList();
         // Not tracked: the owner does not retry a failure, and nothing waits for the result.
         return cql.run(
                         "INSERT INTO k_mark (shard, sequence, stamp) VALUES (?, ?, ?) USING TIMESTAMP ?",
@@ -261,8 +264,8 @@ public final class CassandraLog implements LogStorage {
                         checkpoint.sequence(),
                         checkpoint.writeTimestamp(),
                         checkpoint.sequence())
-                .thenCompose(_ -> bucket == 0
+                .thenCompose(_ -> buckets.isEmpty()
                         ? CompletableFuture.completedStage(null)
-                        : cql.run("DELETE FROM k_log WHERE shard = ? AND bucket = ?", shard, bucket - 1));
+                        : cql.run("DELETE FROM k_log WHERE shard = ? AND bucket IN ?", shard, buckets));
     }
 }

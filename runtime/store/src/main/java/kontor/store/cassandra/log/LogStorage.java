@@ -39,8 +39,12 @@ interface LogStorage {
     /** Returns the checkpoint: at least the entries up to it have been applied. */
     CompletionStage<Checkpoint> checkpoint(int shard);
 
-    /** Stores a checkpoint. A checkpoint older than the stored one has no effect. */
-    CompletionStage<Void> saveCheckpoint(int shard, Checkpoint checkpoint);
+    /**
+     * Stores a checkpoint, and then deletes entries before it. A checkpoint older than the stored one has no effect.
+     *
+     * @param previous the sequence of the checkpoint before it, whose deletion is repeated: a crash may have prevented that
+     */
+    CompletionStage<Void> saveCheckpoint(int shard, Checkpoint checkpoint, long previous);
 
     /**
      * The owner record of a shard.

@@ -7,9 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Write;
 import kontor.sdk.KontorException;
 import kontor.store.cassandra.cql.Cql;
@@ -138,11 +138,12 @@ public final class ShardLog {
         var epochStarts = relevantStarts(owner.epochStarts(), checkpoint.sequence());
         epochStarts.put(owner.epoch(), end.sequence() + 1);
         return retry(() -> storage.open(shard, owner.epoch(), epochStarts))
-                .thenCompose(ours ->
-                        ours ? applyAll(entries, 0).thenApply(_ -> becomeOwner(owner.epoch(), end)) : own());
+                .thenCompose(ours -> ours
+                        ? applyAll(entries, 0).thenApply(_ -> becomeOwner(owner.epoch(), checkpoint, end))
+                        : own());
     }
 
-    private long becomeOwner(long epoch, Checkpoint end) {
+    private long becomeOwner(long epoch, Checkpoint previous, Checkpoint end) {
         synchronized (this) {
             if (closed) {
                 throw closed();
@@ -150,7 +151,7 @@ public final class ShardLog {
             ownership = new Ownership(epoch, planners.get(), end);
         }
         // Saves the next owner work; nothing waits for it.
-        storage.saveCheckpoint(shard, end).exceptionally(_ -> null);
+        storage.saveCheckpoint(shard, end, previous.sequence()).exceptionally(_ -> null);
         return epoch;
     }
 
@@ -340,7 +341,7 @@ public final class ShardLog {
         if (owner.sequence - before >= limits.checkpointInterval()) {
             owner.checkpointed = owner.sequence;
             var checkpoint = new Checkpoint(owner.sequence, owner.writeTimestamp);
-            storage.saveCheckpoint(shard, checkpoint).exceptionally(_ -> {
+            storage.saveCheckpoint(shard, checkpoint, before).exceptionally(_ -> {
                 owner.checkpointed = before;
                 return null;
             });
@@ -430,7 +431,7 @@ public final class ShardLog {
     }
 
     private static KontorException cause(Throwable failure) {
-        var cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        var cause = Futures.cause(failure);
         return cause instanceof KontorException known
                 ? known
                 : new KontorException("KON-3501", "the store failed: " + cause, cause);

@@ -117,10 +117,10 @@ final class CassandraLogTest {
     @Test
     void anOlderCheckpointChangesNothing() {
         assertThat(await(log.checkpoint(SHARD))).isEqualTo(Checkpoint.START);
-        await(log.saveCheckpoint(SHARD, Checkpoint.START));
+        await(log.saveCheckpoint(SHARD, Checkpoint.START, 0));
         assertThat(await(log.checkpoint(SHARD))).isEqualTo(Checkpoint.START);
-        await(log.saveCheckpoint(SHARD, new Checkpoint(70, 7)));
-        await(log.saveCheckpoint(SHARD, new Checkpoint(60, 8)));
+        await(log.saveCheckpoint(SHARD, new Checkpoint(70, 7), 0));
+        await(log.saveCheckpoint(SHARD, new Checkpoint(60, 8), 0));
         assertThat(await(log.checkpoint(SHARD))).isEqualTo(new Checkpoint(70, 7));
     }
 
@@ -129,12 +129,24 @@ final class CassandraLogTest {
         for (long sequence = 1; sequence <= CassandraLog.BUCKET + 1; sequence++) {
             await(log.append(entry(sequence, 1)));
         }
-        await(log.saveCheckpoint(SHARD, new Checkpoint(CassandraLog.BUCKET - 2, 7)));
+        await(log.saveCheckpoint(SHARD, new Checkpoint(CassandraLog.BUCKET - 2, 7), 0));
         assertThat(await(log.tail(SHARD, 0))).hasSize(CassandraLog.BUCKET + 1);
-        await(log.saveCheckpoint(SHARD, new Checkpoint(CassandraLog.BUCKET, 7)));
+        await(log.saveCheckpoint(SHARD, new Checkpoint(CassandraLog.BUCKET, 7), 0));
         assertThat(await(log.tail(SHARD, CassandraLog.BUCKET))).containsExactly(entry(CassandraLog.BUCKET + 1, 1));
         assertThat(await(cql.all("SELECT sequence FROM k_log WHERE shard = ? AND bucket = 0", SHARD)))
                 .isEmpty();
+    }
+
+    @Test
+    void aCheckpointDeletesTheBucketsThatACrashHasLeft() {
+        int bucket = CassandraLog.BUCKET;
+        for (long sequence : List.of(1, bucket, 2 * bucket, 3 * bucket)) {
+            await(log.append(entry(sequence, 1)));
+        }
+        await(log.saveCheckpoint(SHARD, new Checkpoint(3 * bucket, 7), bucket));
+        assertThat(await(cql.all("SELECT bucket FROM k_log WHERE shard = ? AND bucket IN (0, 1, 2, 3)", SHARD)))
+                .map(row -> row.getLong(0))
+                .containsExactly(3L);
     }
 
     @Test

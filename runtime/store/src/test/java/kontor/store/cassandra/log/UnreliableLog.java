@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import kontor.sdk.KontorException;
 import kontor.store.cassandra.cql.Cql;
 
@@ -217,14 +218,15 @@ final class UnreliableLog {
         }
 
         @Override
-        public CompletionStage<Void> saveCheckpoint(int shard, Checkpoint at) {
+        public CompletionStage<Void> saveCheckpoint(int shard, Checkpoint at, long previous) {
             return this.<Void>send(() -> {
                         checkpoint = at.sequence() > checkpoint.sequence() ? at : checkpoint;
                         return null;
                     })
                     .thenCompose(_ -> send(() -> {
                         // Only marked as deleted, because all entries are checked at the end.
-                        deleted.add((at.sequence() + 1) / BUCKET - 1);
+                        LongStream.range((previous + 1) / BUCKET - 1, (at.sequence() + 1) / BUCKET)
+                                .forEach(deleted::add);
                         return null;
                     }));
         }
