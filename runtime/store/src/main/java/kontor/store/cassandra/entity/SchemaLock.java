@@ -36,7 +36,8 @@ public final class SchemaLock {
     }
 
     private <T> CompletionStage<T> runHolding(Supplier<CompletionStage<T>> action) {
-        var done = action.get();
+        // As a stage, so that an exception of the action releases the lock too.
+        var done = CompletableFuture.completedStage(action).thenCompose(Supplier::get);
         renewUntil(done.toCompletableFuture());
         return done;
     }
