@@ -73,8 +73,8 @@ public final class KontorJournal extends AsyncWriteJournal {
 
     @Override
     public Future<Long> doAsyncReadHighestSequenceNr(String persistenceId, long fromSequenceNr) {
-        // The entity has recovered from a snapshot. That is its row, which has the last version.
-        if (fromSequenceNr > 0) {
+        // The entity has recovered from a snapshot. That is its row, which has the last version. Or it has no row.
+        if (fromSequenceNr > 0 || extension.withoutRow.remove(persistenceId)) {
             return Future.successful(fromSequenceNr);
         }
         var entity = Pid.parseEntity(persistenceId);

@@ -2,6 +2,7 @@ package kontor.store.journal;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import kontor.kernel.entity.EntityState;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
@@ -21,9 +22,11 @@ public final class KontorSnapshots extends SnapshotStore {
     @Override
     public Future<Optional<SelectedSnapshot>> doLoadAsync(String persistenceId, SnapshotSelectionCriteria criteria) {
         var entity = Pid.parseEntity(persistenceId);
+        extension.withoutRow.remove(persistenceId);
         return FutureConverters.asScala(extension
                 .store()
                 .entity(entity.noun(), entity.id())
+                .thenApply(found -> noteAbsence(persistenceId, found))
                 .thenApply(found -> found.filter(row ->
                                 row.version() >= criteria.minSequenceNr() && row.version() <= criteria.maxSequenceNr())
                         .map(row -> SelectedSnapshot.create(
@@ -34,6 +37,13 @@ public final class KontorSnapshots extends SnapshotStore {
                                                 ? 0
                                                 : row.updatedAt().toEpochMilli()),
                                 row))));
+    }
+
+    private Optional<EntityState> noteAbsence(String persistenceId, Optional<EntityState> row) {
+        if (row.isEmpty()) {
+            extension.withoutRow.add(persistenceId);
+        }
+        return row;
     }
 
     @Override

@@ -1,6 +1,8 @@
 package kontor.store.journal;
 
 import java.time.InstantSource;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 public final class StoreExtension implements Extension {
     private static final Id ID = new Id();
     private final AtomicReference<@Nullable JournalStore> installed = new AtomicReference<>();
+
+    /** The entities in recovery for which the snapshot store has found no row. The journal then need not look again. */
+    final Set<String> withoutRow = ConcurrentHashMap.newKeySet();
 
     private StoreExtension() {}
 

@@ -128,6 +128,18 @@ final class PluginTest {
     }
 
     @Test
+    void aNewEntityRecoversWithOneReadAndItsLaterRowIsFound() {
+        long before = store.figures().get("store_reads_total").longValue();
+        persistingActor(Recovery.create());
+        expect("recovered 0");
+        assertThat(store.figures().get("store_reads_total").longValue()).isEqualTo(before + 1);
+
+        store.write(FIRST).toCompletableFuture().join();
+        persistingActor(Recovery.create());
+        expect(FIRST.after(), "recovered 1");
+    }
+
+    @Test
     void aRecoveryMayTakeAsLongAsItsSnapshot() {
         var config = system.settings().config();
         assertThat(config.getDuration("kontor.journal.recovery-event-timeout"))
