@@ -169,6 +169,17 @@ public final class Kontor implements Contender {
                 && metrics().count("kontor_steps_total", "kind=\"sleep\"") >= customers;
     }
 
+    /** Signups with the work of the peers' programs. As there, the response waits until the account is stored. */
+    public Job smallSignup() {
+        var member = "{\"id\":\"c" + SLOT + "\",\"email\":\"c" + SLOT + "@example.com\",\"plan\":\"pro\"}";
+        var request = Template.post("/events", event("Member.signup", member), WAIT);
+        return new Job(
+                new Traffic(request::with, 200),
+                () -> count("Member", "{}"),
+                "accounts",
+                members -> metrics().count("kontor_runs_ended_total", "rule=\"MemberBusiness.mail\"") >= members);
+    }
+
     /** Calls of the API-first business, with the keys of accounts that this creates. */
     public Job api() {
         var requests = IntStream.range(0, API_ACCOUNTS)

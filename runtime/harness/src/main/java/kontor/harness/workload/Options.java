@@ -199,7 +199,7 @@ public final class Options {
                         unless(
                                 peers.isEmpty() || workloads.stream().anyMatch(Workload::hasPeers),
                                 "the peers have no program for " + workloads
-                                        + ", only for track, hot, signup and growth"),
+                                        + ", only for track, hot, signup, small-signup and growth"),
                         unless(nodes.isEmpty() || onlyTrack, "--nodes is for track and hot, not for " + workloads),
                         unless(nodes.isEmpty() || peers.isEmpty(), "--nodes and --peer need a call each"),
                         unless(url == null || onlyTrack, "--url is for track and hot, not for " + workloads),

@@ -79,6 +79,18 @@ final class Requests {
         }
     }
 
+    static void smallSignup(Session session, Table table) {
+        try (var lineup = new Lineup(session)) {
+            session.builds().forEach(lineup::kontor);
+            lineup.peers();
+            var drivers = lineup.all().stream()
+                    .map(one -> new Driver(
+                            session, one, one instanceof Kontor kontor ? kontor.smallSignup() : one.signup()))
+                    .toList();
+            measure(session, table, "", drivers);
+        }
+    }
+
     static void api(Session session, Table table) {
         try (var lineup = new Lineup(session)) {
             var drivers = session.builds().stream()

@@ -10,6 +10,7 @@ public enum Workload {
     TRACK(Requests::track),
     HOT(Requests::hot),
     SIGNUP(Requests::signup),
+    SMALL_SIGNUP(Requests::smallSignup),
     API(Requests::api),
     SLEEP_1M(Sleepers::run),
     EACH_1M(Sweep::run),
@@ -27,7 +28,7 @@ public enum Workload {
     }
 
     boolean hasPeers() {
-        return isTrack() || this == SIGNUP || this == GROWTH;
+        return isTrack() || this == SIGNUP || this == SMALL_SIGNUP || this == GROWTH;
     }
 
     boolean isTrack() {
