@@ -107,9 +107,10 @@ public final class EmbeddingIndex {
         }
         return vectorsOf(table)
                 .thenCompose(vectors -> pool.readInTransaction(db -> {
-                    var found = vectors.scores(vector);
+                    var search = new NearestSearch(db, table, where, limit);
+                    var found = vectors.scores(vector, search.fewMatching());
                     reportSkipped(table, found.size());
-                    return NearestSearch.find(db, table, where, limit, found.scores());
+                    return search.find(found.scores());
                 }));
     }
 

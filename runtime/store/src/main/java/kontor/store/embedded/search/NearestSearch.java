@@ -4,6 +4,8 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SplittableRandom;
+import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.port.Store.Scored;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Matching;
@@ -14,14 +16,16 @@ import kontor.store.embedded.query.WhereSql;
 import kontor.store.embedded.schema.SqliteNounTable;
 import kontor.store.embedded.search.ScoreHeap.Candidate;
 import kontor.store.embedded.sqlite.SqlConnection;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the nearest rows that match a filter. Candidates are checked best first. If few of them match, one query finds all matching rows,
- * and only those remain candidates.
+ * Finds the nearest rows that match a filter. Candidates are checked best first. If few rows match, in a sample or among the candidates,
+ * one query finds all matching rows, and only those are candidates.
  */
 final class NearestSearch {
     private static final int MIN_CANDIDATES = 64;
     private static final int ROWS_PER_READ = 16;
+    private static final int SAMPLE = 64;
 
     /** After this many candidates beyond the limit, the filter is assumed to match few rows. */
     private static final int SELECTIVE_AFTER = 256;
@@ -30,48 +34,60 @@ final class NearestSearch {
     private final SqliteNounTable table;
     private final Filter where;
     private final int limit;
-    private final ScoreHeap scores;
     private final SearchSize size;
     private final List<Scored> found = new ArrayList<>();
 
-    private NearestSearch(SqlConnection db, SqliteNounTable table, Filter where, int limit, ScoreHeap scores) {
+    NearestSearch(SqlConnection db, SqliteNounTable table, Filter where, int limit) {
         this.db = db;
         this.table = table;
         this.where = where;
         this.limit = limit;
-        this.scores = scores;
         this.size = new SearchSize(table.noun().name(), limit);
     }
 
-    static List<Scored> find(SqlConnection db, SqliteNounTable table, Filter where, int limit, ScoreHeap scores)
-            throws SQLException {
-        return new NearestSearch(db, table, where, limit, scores).find();
+    /** Returns the matching rows, sorted, if a sample has none of them, so that only they need a score. Otherwise returns null. */
+    long @Nullable [] fewMatching() throws SQLException {
+        if (where.equals(Filter.EVERY)) {
+            return null;
+        }
+        long last = db.number("SELECT coalesce(max(_row), 1) FROM " + table.relation());
+        var random = new SplittableRandom(last);
+        for (int read = 0; read < SAMPLE; read += ROWS_PER_READ) {
+            var sample = random.longs(ROWS_PER_READ, 1, last + 1).boxed().toList();
+            if (EntityQueries.rows(db, table, sample).values().stream().anyMatch(this::matches)) {
+                return null;
+            }
+        }
+        return matching();
     }
 
-    private List<Scored> find() throws SQLException {
+    List<Scored> find(ScoreHeap scores) throws SQLException {
         int checked = 0;
         int piece = Math.max(MIN_CANDIDATES, limit);
         while (found.size() < limit && !scores.isEmpty() && checked <= SELECTIVE_AFTER + limit) {
-            check(candidates(piece));
+            check(candidates(scores, piece));
             checked += piece;
             piece *= 2;
         }
         if (found.size() < limit && !scores.isEmpty()) {
-            var matching = matching();
-            scores.retain(row -> Arrays.binarySearch(matching, row) >= 0);
+            scores.retain(matching());
             while (found.size() < limit && !scores.isEmpty()) {
-                check(candidates(Math.max(MIN_CANDIDATES, limit)));
+                check(candidates(scores, Math.max(MIN_CANDIDATES, limit)));
             }
         }
         return List.copyOf(found);
     }
 
-    private List<Candidate> candidates(int max) {
+    private static List<Candidate> candidates(ScoreHeap scores, int max) {
         var candidates = new ArrayList<Candidate>();
         while (candidates.size() < max && !scores.isEmpty()) {
             candidates.add(scores.next());
         }
         return candidates;
+    }
+
+    private boolean matches(EntityRow row) {
+        return Matching.test(where, table.noun(), row.id(), row.entity());
     }
 
     private void check(List<Candidate> candidates) throws SQLException {
@@ -81,7 +97,7 @@ final class NearestSearch {
                     db, table, piece.stream().map(Candidate::row).toList());
             for (var candidate : piece) {
                 var row = rows.get(candidate.row());
-                if (row != null && found.size() < limit && Matching.test(where, table.noun(), row.id(), row.entity())) {
+                if (row != null && found.size() < limit && matches(row)) {
                     size.add(row);
                     found.add(new Scored(row, Math.clamp(candidate.score(), -1, 1)));
                 }

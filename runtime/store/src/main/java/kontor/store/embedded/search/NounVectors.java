@@ -90,8 +90,12 @@ final class NounVectors {
     /** How many vectors there are, and how many of them have another length. */
     record Size(int all, int others) {}
 
-    /** Scores all rows whose vector has this length, and counts the others. Refused with KON-3012 if there are only others. */
-    Result scores(float[] vector) {
+    /**
+     * Scores the rows whose vector has this length, and counts the others. Refused with KON-3012 if there are only others.
+     *
+     * @param only the sorted rows to score; null for all
+     */
+    Result scores(float[] vector, long @Nullable [] only) {
         VectorMatrix matrix;
         lock.writeLock().lock();
         try {
@@ -106,7 +110,9 @@ final class NounVectors {
             if (matrix.size() == 0 && all > 0) {
                 throw wrongModel(all, vector.length);
             }
-            return new Result(matrix.scores(Vectors.unit(vector)), new Size(all, all - matrix.size()));
+            var unit = Vectors.unit(vector);
+            var scores = only == null ? matrix.scores(unit) : matrix.scores(unit, only);
+            return new Result(scores, new Size(all, all - matrix.size()));
         } finally {
             lock.readLock().unlock();
         }

@@ -1,6 +1,6 @@
 package kontor.store.embedded.search;
 
-import java.util.function.LongPredicate;
+import java.util.Arrays;
 
 /** Rows with their scores, removed best first. It is a heap, because usually only a few of many rows are needed. */
 final class ScoreHeap {
@@ -21,11 +21,11 @@ final class ScoreHeap {
         }
     }
 
-    /** Removes the remaining rows that are not wanted. */
-    void retain(LongPredicate wanted) {
+    /** Removes the remaining rows that are not among these, which are sorted. */
+    void retain(long[] wanted) {
         int kept = 0;
         for (int i = 0; i < size; i++) {
-            if (wanted.test(rows[i])) {
+            if (Arrays.binarySearch(wanted, rows[i]) >= 0) {
                 rows[kept] = rows[i];
                 scores[kept++] = scores[i];
             }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Unit vectors with the same number of dimensions, so that the cosine of two is their dot product. A block has one array for each
@@ -13,6 +14,9 @@ import java.util.Map;
 final class VectorMatrix {
     /** The number of vectors in a block: 6 MiB at 384 dimensions. */
     private static final int BLOCK = 4096;
+
+    /** One vector alone costs as much as a hundred in a block, because each of its numbers is in another array. */
+    private static final int MAX_SCORED_ALONE = 1_000;
 
     private final int length;
     private final List<float[][]> blocks = new ArrayList<>();
@@ -79,6 +83,25 @@ final class VectorMatrix {
             System.arraycopy(sums, 0, scores, first, count);
         }
         return new ScoreHeap(Arrays.copyOf(rows, size), scores);
+    }
+
+    /** Returns the cosine similarity of those of these rows that have a vector. The rows are sorted. */
+    ScoreHeap scores(float[] unit, long[] only) {
+        if (only.length > MAX_SCORED_ALONE) {
+            var all = scores(unit);
+            all.retain(only);
+            return all;
+        }
+        var present = Arrays.stream(only).filter(places::containsKey).toArray();
+        var scores = new float[present.length];
+        for (int i = 0; i < present.length; i++) {
+            int place = Objects.requireNonNull(places.get(present[i]));
+            var block = blocks.get(place / BLOCK);
+            for (int dimension = 0; dimension < length; dimension++) {
+                scores[i] += unit[dimension] * block[dimension][place % BLOCK];
+            }
+        }
+        return new ScoreHeap(present, scores);
     }
 
     private static void sum(float[][] block, float[] unit, float[] sums, int count) {

@@ -15,11 +15,13 @@ import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.LongStream;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.Stored;
@@ -33,6 +35,8 @@ import kontor.testkit.contract.StoreFixtures;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The vectors in memory match those in the store, whatever is written while they are loaded and searched. */
 final class EmbeddingIndexTest {
@@ -175,6 +179,30 @@ final class EmbeddingIndexTest {
             matrix.remove(row);
         }
         assertThat(matrix.scores(wanted).isEmpty()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 30, 3_000})
+    void chosenRowsHaveTheScoresThatTheyHaveAmongAll(int count) {
+        var random = new Random(count);
+        var matrix = new VectorMatrix(5);
+        LongStream.range(0, 5_000).forEach(row -> matrix.put(2 * row, Vectors.unit(randomVector(random, 5))));
+        var wanted = Vectors.unit(randomVector(random, 5));
+        // Every other one has no vector.
+        var chosen = LongStream.range(0, count).map(i -> 9_999 - 3 * i).sorted().toArray();
+
+        assertThat(drained(matrix.scores(wanted, chosen)))
+                .hasSize(count / 2)
+                .allMatch(one -> Arrays.binarySearch(chosen, one.row()) >= 0)
+                .isSubsetOf(drained(matrix.scores(wanted)));
+    }
+
+    private static List<ScoreHeap.Candidate> drained(ScoreHeap scores) {
+        var all = new ArrayList<ScoreHeap.Candidate>();
+        while (!scores.isEmpty()) {
+            all.add(scores.next());
+        }
+        return all;
     }
 
     /** Writes, refused writes and deletes continue during the first search, which loads the vectors, and during later ones. */
