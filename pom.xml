@@ -24,6 +24,7 @@
     <module>runtime/kernel</module>
     <module>runtime/store</module>
     <module>runtime/pekko</module>
+    <module>runtime/store-tests</module>
     <module>runtime/ingress</module>
     <module>runtime/connectors</module>
     <module>runtime/testkit</module>

@@ -60,14 +60,21 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Its tests mostly wait for Cassandra, and all that is built later waits for them. -->
-          <forkCount>2</forkCount>
+          <!-- kontor-store-tests runs these. -->
+          <excludedGroups>slow</excludedGroups>
         </configuration>
       </plugin>
     </plugins>

@@ -18,6 +18,8 @@ import java.util.Map;
  */
 final class StartUpCache {
     private static final Duration RECORDING = Duration.ofMinutes(3);
+    private static final String SIGNUP = """
+            {"type":"Customer.signup","data":{"id":"c-1","email":"ada@example.com"}}""";
     private static final Path FILE = made();
 
     private StartUpCache() {}
@@ -49,6 +51,9 @@ final class StartUpCache {
         recording.add("-XX:AOTCacheOutput=" + file);
         try (var node = NodeProcess.launchPlain(folder, NodeProcess.saas(), Map.of(), recording)) {
             node.awaitReady();
+            // The classes of a message and of a query belong in it too.
+            node.post("/events", SIGNUP, "Prefer", "wait=60");
+            node.get("/runs?state=completed");
             // Written while the JVM ends.
             node.stop(RECORDING);
             if (!Files.exists(file)) {
