@@ -11,11 +11,13 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Records are edited in a running node. */
+@Tag("slow")
 class ChangedDataTest extends OnStage {
     private JsonNode ada() {
         assertThat(operator.write("POST", "/db/Singer/ada/replay", "").get("diff"))

@@ -12,9 +12,11 @@ import kontor.node.Businesses;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.Email.Mail;
 import kontor.testkit.Rehearsal;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rules are edited in a running node. */
+@Tag("slow")
 class ChangedRulesTest extends OnStage {
     @Test
     void aRunThatStaysIsListedByItsReleaseUntilSomebodyInsists() throws Exception {

@@ -21,10 +21,12 @@ import kontor.node.change.Stage;
 import kontor.node.personal.Practice.Person;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node, on which each test has clients of its own. */
+@Tag("slow")
 final class ForgettingTest {
     @TempDir
     static Path folder;

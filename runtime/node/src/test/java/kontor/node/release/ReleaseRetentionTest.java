@@ -23,10 +23,12 @@ import kontor.node.change.Operator;
 import kontor.node.change.Stage;
 import kontor.store.embedded.EmbeddedStore;
 import kontor.store.embedded.Settings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How long a release is in the store, and in memory. */
+@Tag("slow")
 class ReleaseRetentionTest {
     @TempDir
     Path folder;

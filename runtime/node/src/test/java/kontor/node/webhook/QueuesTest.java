@@ -27,9 +27,11 @@ import kontor.sdk.builtin.WebhookSubscription.Operation;
 import kontor.sdk.builtin.WebhookSubscription.Request;
 import kontor.testkit.Rehearsal;
 import kontor.testkit.Rehearsed;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The queues of a subscription in virtual time. A replay fills them. */
+@Tag("slow")
 class QueuesTest {
     private static final Attempt SENT = new Attempt(Result.SENT, 200, null, null);
     private static final Attempt DOWN = new Attempt(Result.FAILED, 503, "the partner answered 503", null);
