@@ -33,6 +33,11 @@ public interface Contender extends AutoCloseable {
     /** Signups, each of a new customer. */
     Job signup();
 
+    /** Signups of an account, one mail now and one in 14 days. A peer has no larger one. */
+    default Job smallSignup() {
+        return signup();
+    }
+
     @Override
     void close();
 }

@@ -169,7 +169,8 @@ public final class Kontor implements Contender {
                 && metrics().count("kontor_steps_total", "kind=\"sleep\"") >= customers;
     }
 
-    /** Signups with the work of the peers' programs. As there, the response waits until the account is stored. */
+    // As in the peers' programs, the response waits until the account is stored.
+    @Override
     public Job smallSignup() {
         var member = "{\"id\":\"c" + SLOT + "\",\"email\":\"c" + SLOT + "@example.com\",\"plan\":\"pro\"}";
         var request = Template.post("/events", event("Member.signup", member), WAIT);

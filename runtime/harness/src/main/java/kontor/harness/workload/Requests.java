@@ -2,9 +2,14 @@ package kontor.harness.workload;
 
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.DoubleStream;
+import kontor.harness.contender.Build;
 import kontor.harness.contender.Cassandra;
+import kontor.harness.contender.Contender;
+import kontor.harness.contender.Job;
 import kontor.harness.contender.Kontor;
 import kontor.harness.load.Load;
 import kontor.harness.load.Traffic;
@@ -69,23 +74,20 @@ final class Requests {
     }
 
     static void signup(Session session, Table table) {
-        try (var lineup = new Lineup(session)) {
-            session.builds().forEach(build -> lineup.example(build, "saas"));
-            lineup.peers();
-            var drivers = lineup.all().stream()
-                    .map(contender -> new Driver(session, contender, contender.signup()))
-                    .toList();
-            measure(session, table, "", drivers);
-        }
+        signUp(session, table, (lineup, build) -> lineup.example(build, "saas"), Contender::signup);
     }
 
     static void smallSignup(Session session, Table table) {
+        signUp(session, table, Lineup::kontor, Contender::smallSignup);
+    }
+
+    private static void signUp(
+            Session session, Table table, BiConsumer<Lineup, Build> start, Function<Contender, Job> job) {
         try (var lineup = new Lineup(session)) {
-            session.builds().forEach(lineup::kontor);
+            session.builds().forEach(build -> start.accept(lineup, build));
             lineup.peers();
             var drivers = lineup.all().stream()
-                    .map(one -> new Driver(
-                            session, one, one instanceof Kontor kontor ? kontor.smallSignup() : one.signup()))
+                    .map(contender -> new Driver(session, contender, job.apply(contender)))
                     .toList();
             measure(session, table, "", drivers);
         }
