@@ -1,6 +1,6 @@
 package kontor.node.process;
 
-/** The extent of the tests of processes. Every build causes each kind of fault; {@code -Dkontor.chaos=long} repeats it under more load. */
+/** The extent of the tests of processes. {@code -Dkontor.chaos=long} adds load, repetitions and the long faults. */
 final class Chaos {
     static final String PROPERTY = "kontor.chaos";
     static final String LONG = "long";
