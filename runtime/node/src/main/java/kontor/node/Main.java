@@ -48,11 +48,11 @@ public final class Main {
         UnsafeWarning.silence();
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
-        System.exit(commandLine().execute(args));
+        System.exit(commandLine(args).execute(args));
     }
 
-    /** The command line, ready to execute. */
-    static CommandLine commandLine() {
-        return Commands.addTo(new CommandLine(new Main()));
+    /** The command line, ready to execute these arguments. */
+    static CommandLine commandLine(String... arguments) {
+        return Commands.addTo(new CommandLine(new Main()), arguments);
     }
 }

@@ -12,7 +12,8 @@ class RunHelpTest {
     void runListsItsOptions() {
         var said = new StringWriter();
 
-        var code = Main.commandLine().setOut(new PrintWriter(said)).execute("run", "--help");
+        var code =
+                Main.commandLine("run", "--help").setOut(new PrintWriter(said)).execute("run", "--help");
 
         assertThat(code).isZero();
         assertThat(said.toString()).contains("--conf", "--data", "--business", "--port", "--allow-lost-rules");

@@ -7,7 +7,9 @@ import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 
 /**
  * All commands except {@code run}: those that call a running node, and those that work on its data folder.
@@ -15,6 +17,9 @@ import picocli.CommandLine;
  * <p>Exit codes: 0 done, 1 refused or a check failed, 2 wrong usage, 3 the node is unreachable.
  */
 public final class Commands {
+    /** The commands that describe the others. */
+    private static final Set<String> ABOUT_ALL = Set.of("help", "completion");
+
     private Commands() {}
 
     /** Returns a new instance of every command. */
@@ -51,7 +56,25 @@ public final class Commands {
      * UTF-8.
      */
     public static CommandLine addTo(CommandLine line) {
-        all().forEach(line::addSubcommand);
+        return add(line, all());
+    }
+
+    /**
+     * Adds only the commands that these arguments need: reading the options of all of them takes longer than most
+     * commands run.
+     */
+    public static CommandLine addTo(CommandLine line, String[] arguments) {
+        var name = arguments.length == 0 ? "help" : arguments[0];
+        var named = all().stream()
+                .filter(command ->
+                        command.getClass().getAnnotation(Command.class).name().equals(name))
+                .toList();
+        var isKnown = !named.isEmpty() || line.getSubcommands().containsKey(name);
+        return add(line, isKnown && !ABOUT_ALL.contains(name) ? named : all());
+    }
+
+    private static CommandLine add(CommandLine line, List<Object> commands) {
+        commands.forEach(line::addSubcommand);
         NumberConverters.addTo(line);
         line.getSubcommands()
                 .values()

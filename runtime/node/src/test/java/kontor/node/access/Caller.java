@@ -103,7 +103,7 @@ public record Caller(String url, String key) {
     public static Answer run(String... arguments) {
         var out = new StringWriter();
         var err = new StringWriter();
-        int exit = Commands.addTo(new CommandLine(new Root()))
+        int exit = Commands.addTo(new CommandLine(new Root()), arguments)
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments);

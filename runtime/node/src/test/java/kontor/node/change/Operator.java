@@ -123,7 +123,7 @@ public record Operator(String url) {
     public static Printed kontor(String... arguments) {
         var out = new StringWriter();
         var err = new StringWriter();
-        int exit = Commands.addTo(new CommandLine(CommandSpec.create()))
+        int exit = Commands.addTo(new CommandLine(CommandSpec.create()), arguments)
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments);

@@ -42,7 +42,7 @@ final class CommandRunner {
     static Outcome run(String... arguments) {
         var out = new StringWriter();
         var err = new StringWriter();
-        int exit = Commands.addTo(new CommandLine(new Root()))
+        int exit = Commands.addTo(new CommandLine(new Root()), arguments)
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments);
