@@ -1,6 +1,5 @@
 package kontor.kernel.lint;
 
-import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.MethodModel;
@@ -9,7 +8,6 @@ import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.NewObjectInstruction;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +19,8 @@ import org.jspecify.annotations.Nullable;
  * methods that it calls in its own package and subpackages.
  */
 final class ReachableCode {
-    private final Function<String, byte @Nullable []> classes;
+    private final Function<String, @Nullable ClassModel> classes;
     private final String home;
-    private final Map<String, @Nullable ClassModel> parsed = new HashMap<>();
     private final Map<Key, Method> methods = new LinkedHashMap<>();
     private final List<Method> waiting = new ArrayList<>();
 
@@ -33,7 +30,7 @@ final class ReachableCode {
     /** A method with its class. */
     record Method(Key key, ClassModel owner, MethodModel model) {}
 
-    ReachableCode(Function<String, byte @Nullable []> classes, String owner, String name, String descriptor) {
+    ReachableCode(Function<String, @Nullable ClassModel> classes, String owner, String name, String descriptor) {
         this.classes = classes;
         this.home = owner.substring(0, owner.lastIndexOf('/') + 1);
         visit(new Key(owner, name, descriptor));
@@ -57,12 +54,7 @@ final class ReachableCode {
     ClassModel own(String name) {
         // The unnamed package has no subpackages: its empty prefix would match every class.
         var here = home.isEmpty() ? name.indexOf('/') < 0 : name.startsWith(home);
-        return here ? parsed.computeIfAbsent(name, this::parse) : null;
-    }
-
-    private @Nullable ClassModel parse(String name) {
-        var bytes = classes.apply(name);
-        return bytes == null ? null : ClassFile.of().parse(bytes);
+        return here ? classes.apply(name) : null;
     }
 
     private void visit(Key key) {

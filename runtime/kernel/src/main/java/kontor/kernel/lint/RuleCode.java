@@ -1,7 +1,11 @@
 package kontor.kernel.lint;
 
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
 import java.lang.invoke.SerializedLambda;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import kontor.kernel.message.Ids;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads the code of a rule's lambda, and of the methods of its own business that it calls. */
 public final class RuleCode {
     private final Function<String, byte @Nullable []> classes;
+    // The rules of a business share its class.
+    private final Map<String, @Nullable ClassModel> parsed = new HashMap<>();
 
     /**
      * Reads code from class files.
@@ -27,7 +33,15 @@ public final class RuleCode {
     public Reading read(Object lambda) {
         var body = body(lambda);
         return new Reading(
-                lambda, body == null ? null : new ReachableCode(classes, body.owner(), body.name(), body.descriptor()));
+                lambda,
+                body == null ? null : new ReachableCode(this::parsed, body.owner(), body.name(), body.descriptor()));
+    }
+
+    private @Nullable ClassModel parsed(String name) {
+        return parsed.computeIfAbsent(name, _ -> {
+            var bytes = classes.apply(name);
+            return bytes == null ? null : ClassFile.of().parse(bytes);
+        });
     }
 
     /** The code of one lambda. */

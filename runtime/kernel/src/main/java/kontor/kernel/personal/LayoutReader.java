@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
@@ -36,6 +37,17 @@ final class LayoutReader {
 
     private static final List<String> ID = List.of("id");
 
+    // Reflection builds a record's components anew at each call, and parses their annotations again.
+    private static final ClassValue<Map<String, RecordComponent>> COMPONENTS = new ClassValue<>() {
+        @Override
+        protected Map<String, RecordComponent> computeValue(Class<?> type) {
+            return type.isRecord()
+                    ? Arrays.stream(type.getRecordComponents())
+                            .collect(Collectors.toUnmodifiableMap(RecordComponent::getName, component -> component))
+                    : Map.of();
+        }
+    };
+
     private final Model model;
 
     LayoutReader(Model model) {
@@ -47,7 +59,7 @@ final class LayoutReader {
         var struct = structIn(shape);
         return struct != null
                 && struct.type().isRecord()
-                && (Arrays.stream(struct.type().getRecordComponents())
+                && (COMPONENTS.get(struct.type()).values().stream()
                                 .anyMatch(component -> component.isAnnotationPresent(Personal.class))
                         || struct.fields().stream().anyMatch(field -> hasPersonal(field.shape())));
     }
@@ -234,11 +246,6 @@ final class LayoutReader {
     }
 
     private static @Nullable RecordComponent component(Shape.Struct struct, FieldShape field) {
-        return !struct.type().isRecord()
-                ? null
-                : Arrays.stream(struct.type().getRecordComponents())
-                        .filter(component -> component.getName().equals(field.name()))
-                        .findFirst()
-                        .orElse(null);
+        return COMPONENTS.get(struct.type()).get(field.name());
     }
 }
