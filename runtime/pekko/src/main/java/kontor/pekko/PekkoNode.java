@@ -172,7 +172,7 @@ public final class PekkoNode implements AutoCloseable {
         // The region and the context refer to each other. No actor is created before the first message.
         var context = new CompletableFuture<NodeContext>();
         var entity = Entity.of(KEY, entityContext -> ActorFactory.create(entityContext, context.join()))
-                .withMessageExtractor(new Routed.Extractor(settings.shards()))
+                .withMessageExtractor(new Routed.Extractor(settings))
                 .withStopMessage(new Routed.Stop());
         var region = ClusterSharding.get(system).init(entity);
         var all = new TreeMap<>(connectors);

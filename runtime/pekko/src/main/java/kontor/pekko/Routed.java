@@ -126,9 +126,15 @@ public sealed interface Routed {
         private static final String SHARD_ACTOR = "front|";
         private static final String ENTITY = "entity|";
         private final int shards;
+        private final int groups;
 
-        Extractor(int shards) {
-            this.shards = shards;
+        /**
+         * In a cluster, each shard is one of Pekko's, so that it moves alone. On a single node nothing moves, and the shards share
+         * one of Pekko's for each core: Pekko allocates its shards one after another, which is slow at startup.
+         */
+        Extractor(NodeSettings settings) {
+            this.shards = settings.shards();
+            this.groups = settings.clustered() ? shards : Runtime.getRuntime().availableProcessors();
         }
 
         @Override
@@ -142,11 +148,8 @@ public sealed interface Routed {
 
         @Override
         public String shardId(String entityId) {
-            if (entityId.startsWith(SHARD_ACTOR)) {
-                return entityId.substring(SHARD_ACTOR.length());
-            }
-            var id = entityId.substring(entityId.indexOf('|', ENTITY.length()) + 1);
-            return Integer.toString(Ids.shard(id, shards));
+            var shard = isShardActor(entityId) ? shardOf(entityId) : Ids.shard(idOf(entityId), shards);
+            return Integer.toString(shard % groups);
         }
 
         @Override
