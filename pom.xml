@@ -54,6 +54,15 @@
     <!-- Tests end before the C2 compiler pays off, and two cores have no room for a collector's own threads. The sizes save full collections.
          Verifying the classes takes a tenth of their time; the nodes that they start as processes do verify. -->
     <kontor.test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</kontor.test.compiler>
+    <!-- How many test classes of a module run at a time. They share one JVM, which loads and compiles each class once. -->
+    <kontor.test.classes>1</kontor.test.classes>
+    <kontor.test.junit>
+      junit.jupiter.execution.parallel.enabled = true
+      junit.jupiter.execution.parallel.mode.classes.default = concurrent
+      junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
+      junit.jupiter.execution.parallel.config.strategy = fixed
+      junit.jupiter.execution.parallel.config.fixed.parallelism = ${kontor.test.classes}
+    </kontor.test.junit>
 
     <angus-mail.version>2.0.5</angus-mail.version>
     <archunit.version>1.5.1</archunit.version>
@@ -557,6 +566,9 @@
           <version>3.6.0</version>
           <configuration>
             <argLine>${kontor.jvm.flags} ${kontor.test.compiler}</argLine>
+            <properties>
+              <configurationParameters>${kontor.test.junit}</configurationParameters>
+            </properties>
           </configuration>
         </plugin>
         <plugin>
@@ -565,6 +577,9 @@
           <version>3.6.0</version>
           <configuration>
             <argLine>${kontor.jvm.flags} ${kontor.test.compiler}</argLine>
+            <properties>
+              <configurationParameters>${kontor.test.junit}</configurationParameters>
+            </properties>
           </configuration>
         </plugin>
         <plugin>

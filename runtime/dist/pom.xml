@@ -18,6 +18,8 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <folder>${project.build.directory}/kontor-${project.version}</folder>
     <root>${project.basedir}/../..</root>
+    <!-- One test alone leaves a core idle while its node starts or stops. -->
+    <kontor.test.classes>2</kontor.test.classes>
   </properties>
 
   <!-- Named so that they are built first: their files are copied from their target folders. -->
@@ -142,8 +144,6 @@
               <dependenciesToScan>
                 <dependency>kontor:kontor-node:test-jar</dependency>
               </dependenciesToScan>
-              <!-- One test alone leaves a core idle while its node starts or stops. -->
-              <forkCount>2</forkCount>
               <!-- kontor-cluster-tests runs these. -->
               <excludedGroups>cluster</excludedGroups>
               <systemPropertyVariables>

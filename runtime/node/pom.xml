@@ -13,6 +13,11 @@
   <artifactId>kontor-node</artifactId>
   <description>Main, wiring, configuration and CLI of a node; the tests of the architecture.</description>
 
+  <properties>
+    <!-- No other module is left to build at the same time, and many tests wait for a browser or a timer. -->
+    <kontor.test.classes>3</kontor.test.classes>
+  </properties>
+
   <dependencies>
     <!-- The JavaScript libraries of the console. -->
     <dependency>
@@ -143,8 +148,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- No other module is left to build at the same time, and many tests wait for a browser or a timer. -->
-          <forkCount>3</forkCount>
           <!-- StyleTest formats with the compiler's own parser, whose packages the formatter needs. -->
           <argLine>${kontor.jvm.flags} ${kontor.test.compiler} --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argLine>
         </configuration>

@@ -13,6 +13,11 @@
   <artifactId>kontor-pekko</artifactId>
   <description>The actors: shards, schedulers, entities; cluster and serialization.</description>
 
+  <properties>
+    <!-- Its tests mostly wait for timers and heartbeats, and the node waits for them. -->
+    <kontor.test.classes>4</kontor.test.classes>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kontor</groupId>
@@ -79,14 +84,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Its tests mostly wait for timers and heartbeats, and the node waits for them. -->
-          <forkCount>4</forkCount>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>

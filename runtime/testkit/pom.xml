@@ -13,6 +13,11 @@
   <artifactId>kontor-testkit</artifactId>
   <description>Rehearsals of businesses in virtual time, crash injection, contract suites of the ports.</description>
 
+  <properties>
+    <!-- A rehearsal uses one core, and every other module waits for these tests. -->
+    <kontor.test.classes>2</kontor.test.classes>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kontor</groupId>
@@ -69,14 +74,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- A rehearsal uses one core, and every other module waits for these tests. -->
-          <forkCount>2</forkCount>
-        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -3,8 +3,6 @@ package kontor.node.dev;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -12,15 +10,11 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * Points this process at an installation: the one that the system property {@code kontor.archive} names, or else that
  * of the last build.
  */
-final class Built implements BeforeAllCallback, AfterAllCallback {
-    private static final String HOME = "kontor.home";
-
-    private @Nullable String before;
-
+final class Built implements BeforeAllCallback {
+    // Never reset: other classes that need it may be running.
     @Override
     public void beforeAll(ExtensionContext context) throws IOException {
-        before = System.getProperty(HOME);
-        System.setProperty(HOME, folder().toString());
+        System.setProperty("kontor.home", folder().toString());
     }
 
     /** The folder of the installation. */
@@ -40,14 +34,5 @@ final class Built implements BeforeAllCallback, AfterAllCallback {
             }
         }
         throw new AssertionError("build runtime/dist first: mvn -DskipTests -DskipITs package");
-    }
-
-    @Override
-    public void afterAll(ExtensionContext context) {
-        if (before == null) {
-            System.clearProperty(HOME);
-        } else {
-            System.setProperty(HOME, before);
-        }
     }
 }

@@ -11,12 +11,11 @@ import java.util.regex.Pattern;
 import kontor.node.http.Client.Answer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The console's files, and the routes that its pages read. */
-@ExtendWith(SharedNode.class)
+@OnSharedNode
 @Tag("slow")
 class ConsoleTest {
     private static final Pattern IMPORT = Pattern.compile("import ?[\\w{},* ]+?from ?\"([^\"]+)\"");

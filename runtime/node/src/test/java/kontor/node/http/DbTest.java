@@ -9,9 +9,8 @@ import java.util.List;
 import kontor.kernel.model.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
-@ExtendWith(SharedNode.class)
+@OnSharedNode
 @Tag("slow")
 class DbTest {
     private static final String TRIAL = "\"status\":\"trial\"";

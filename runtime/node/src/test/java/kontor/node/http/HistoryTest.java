@@ -7,9 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import kontor.kernel.model.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
-@ExtendWith(SharedNode.class)
+@OnSharedNode
 @Tag("slow")
 class HistoryTest {
     private final Client node;

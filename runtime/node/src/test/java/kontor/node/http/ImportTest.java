@@ -7,10 +7,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** {@code POST /import}: many rows in one request, each with an outcome of its own. */
-@ExtendWith(SharedNode.class)
+@OnSharedNode
 @Tag("slow")
 class ImportTest {
     private final Client node;

@@ -11,10 +11,9 @@ import kontor.kernel.model.Json;
 import kontor.node.TestNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The businesses as tools of the Model Context Protocol. */
-@ExtendWith(SharedNode.class)
+@OnSharedNode
 @Tag("slow")
 class McpTest {
     private static final String VERSION = "Mcp-Protocol-Version: 2025-11-25";

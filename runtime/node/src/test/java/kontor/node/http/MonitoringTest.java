@@ -18,13 +18,12 @@ import kontor.kernel.model.Json;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /** The dashboard, the alerts and the documentation refer only to metrics that a node exports. */
-@ExtendWith(SharedNode.class)
+@OnSharedNode
 @Tag("slow")
 class MonitoringTest {
     private static final Pattern SAMPLE = Pattern.compile("([a-z_][a-z0-9_]*)(?:\\{(.*)})? \\S+");

@@ -7,10 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A permanent refusal is reported to the caller at once, and on every repetition. */
-@ExtendWith(SharedNode.class)
+@OnSharedNode
 @Tag("slow")
 class RefusedTest {
     private static final String APPROVED = "{\"outcome\":\"approved\"}";

@@ -8,9 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
-@ExtendWith(SharedNode.class)
+@OnSharedNode
 @Tag("slow")
 class RunsTest {
     private static final String TRIAL_OVER = "AcmeAnalytics.Lifecycle.trialOver";

@@ -9,10 +9,9 @@ import java.util.List;
 import kontor.kernel.model.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Semantic search over HTTP, with the model that is built into every node. */
-@ExtendWith(SharedNode.class)
+@OnSharedNode
 @Tag("slow")
 class SearchTest {
     private final Client node;

@@ -10,9 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
-@ExtendWith(SharedNode.class)
+@OnSharedNode
 @Tag("slow")
 class ServiceTest {
     private final Client node;

@@ -16,9 +16,8 @@ import kontor.kernel.model.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 
-@ExtendWith(SharedNode.class)
+@OnSharedNode
 @Timeout(60)
 @Tag("slow")
 class StreamTest {

@@ -7,12 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The trace contexts that the API accepts and reports, on a node that exports no traces. */
-@ExtendWith(SharedNode.class)
+@OnSharedNode
 @Tag("slow")
 class TracesTest {
     private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";

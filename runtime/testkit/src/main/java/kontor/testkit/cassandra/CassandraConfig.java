@@ -164,6 +164,9 @@ final class CassandraConfig {
                 // kill.
                 "-Dcassandra.unsafesystem=true",
                 "-Dcassandra.test.flush_local_schema_changes=false",
+                // Otherwise a clock wakes 500 times a second, and each task renames its thread twice.
+                "-Dcassandra.approximate_time_precision_ms=20",
+                "-Dcassandra.set_sep_thread_name=false",
                 // On loopback only.
                 "-Dcassandra.jmx.local.port=" + jmxPort));
         return options;
