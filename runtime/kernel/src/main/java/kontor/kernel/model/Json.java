@@ -34,6 +34,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import kontor.kernel.message.Refusal;
 import kontor.sdk.KontorException;
 import kontor.sdk.Ref;
@@ -46,6 +47,13 @@ import org.jspecify.annotations.Nullable;
 public final class Json {
     /** The maximum nesting depth; deeper JSON is refused. */
     public static final int MAX_DEPTH = 64;
+
+    /** A place in Jackson's messages. */
+    private static final Pattern PLACE = Pattern.compile("\\[Source: [^]]*line: (\\d+), column: (\\d+)]");
+
+    /** The parts of Jackson's messages that name its settings, which a sender cannot change. */
+    private static final Pattern SETTING = Pattern.compile(": enable `[^`]*` to allow|, from `[^`]*`"
+            + "| \\(not recognized as one since [^)]*\\)| \\(bound as `[^`]*`\\): not allowed as per `[^`]*`");
 
     // By default Jackson pools its buffers per thread, and each run has a new thread.
     static final JsonMapper MAPPER = AddedComponents.omitWhenNull(JsonMapper.builder(JsonFactory.builder()
@@ -167,7 +175,9 @@ public final class Json {
     private static KontorException malformed(JsonProcessingException e) {
         var at = e.getLocation();
         var where = at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
-        return new KontorException("KON-1400", "not JSON" + where + ": " + e.getOriginalMessage());
+        var problem = PLACE.matcher(e.getOriginalMessage()).replaceAll("line $1, column $2");
+        return new KontorException(
+                "KON-1400", "not JSON" + where + ": " + SETTING.matcher(problem).replaceAll(""));
     }
 
     /** Writes compact text. */
