@@ -62,6 +62,7 @@
       junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
       junit.jupiter.execution.parallel.config.strategy = fixed
       junit.jupiter.execution.parallel.config.fixed.parallelism = ${kontor.test.classes}
+      junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
     </kontor.test.junit>
 
     <angus-mail.version>2.0.5</angus-mail.version>
@@ -737,6 +738,9 @@
           <name>!maven.test.skip</name>
         </property>
       </activation>
+      <modules>
+        <module>runtime/style</module>
+      </modules>
       <build>
         <pluginManagement>
           <plugins>

@@ -13,6 +13,11 @@
   <artifactId>kontor-kernel</artifactId>
   <description>Pure state machines and ports: messages, runs, steps, entities, triggers, schedules.</description>
 
+  <properties>
+    <!-- Every other module waits for these tests. -->
+    <kontor.test.classes>2</kontor.test.classes>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kontor</groupId>

@@ -144,14 +144,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- StyleTest formats with the compiler's own parser, whose packages the formatter needs. -->
-          <argLine>${kontor.jvm.flags} ${kontor.test.compiler} --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argLine>
-        </configuration>
-      </plugin>
       <!-- One jar with everything that a node needs. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -262,11 +254,6 @@
         <dependency>
           <groupId>com.tngtech.archunit</groupId>
           <artifactId>archunit-junit6</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>com.palantir.javaformat</groupId>
-          <artifactId>palantir-java-format</artifactId>
           <scope>test</scope>
         </dependency>
         <!-- Drives Debian's chromium through the console's pages. -->

@@ -13,6 +13,11 @@
   <artifactId>kontor-sdk</artifactId>
   <description>The API for authors of businesses.</description>
 
+  <properties>
+    <!-- Every other module waits for these tests. -->
+    <kontor.test.classes>2</kontor.test.classes>
+  </properties>
+
   <dependencies>
     <!-- The processor itself; named here so that it is built first. -->
     <dependency>

@@ -37,7 +37,7 @@ final class LayoutReader {
 
     private static final List<String> ID = List.of("id");
 
-    // Reflection builds a record's components anew at each call, and parses their annotations again.
+    // Reflection creates a record's components at each call, and parses their annotations again.
     private static final ClassValue<Map<String, RecordComponent>> COMPONENTS = new ClassValue<>() {
         @Override
         protected Map<String, RecordComponent> computeValue(Class<?> type) {

@@ -12,10 +12,9 @@ import kontor.node.access.Caller.Answer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Every way of bypassing a role is closed. */
-@ExtendWith(Office.Shared.class)
+@UsesOffice
 @Tag("slow")
 class RoleLeaksTest {
     private static final String ADA = "ada@example.com";

@@ -13,11 +13,10 @@ import kontor.node.access.Caller.Answer;
 import kontor.node.access.Office.Cell;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The table of roles and calls in docs/security.md. The console's cells are in {@code ConsoleRolesTest}. */
-@ExtendWith(Office.Shared.class)
+@UsesOffice
 @Tag("slow")
 class RoleTableTest {
     private static final String ACCOUNT = "{'account':'ada@example.com'}";

@@ -10,10 +10,9 @@ import java.util.Map;
 import kontor.node.access.Caller.Answer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Callers whom an identity provider vouches for: people, and programs with tokens. */
-@ExtendWith(Office.Shared.class)
+@UsesOffice
 @Tag("slow")
 class SignInTest {
     private static final Map<String, Object> WRITER = Map.of("roles", List.of("writer"));

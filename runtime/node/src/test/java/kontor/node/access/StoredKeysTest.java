@@ -12,11 +12,10 @@ import kontor.node.TestNode;
 import kontor.node.config.NodeConfig;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code kontor keys}, and the roles of the configuration. */
-@ExtendWith(Office.Shared.class)
+@UsesOffice
 @Tag("slow")
 class StoredKeysTest {
     @TempDir

@@ -4,11 +4,10 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The runs that flow control holds back, in the console. */
 @Tag("slow")
-@ExtendWith(Console.Shared.class)
+@UsesConsole
 class ConsoleFlowTest {
     @Test
     void theOverviewLeadsToTheQueueAndTheQueueToItsRuns(Console console) {

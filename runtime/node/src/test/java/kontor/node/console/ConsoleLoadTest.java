@@ -15,10 +15,9 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The console's requests when responses are slow, when the user navigates away, and when the page is hidden. */
-@ExtendWith(Console.Shared.class)
+@UsesConsole
 @Tag("slow")
 class ConsoleLoadTest {
     /** Delays some requests, and records how each ended and how many were in flight at once. */

@@ -13,10 +13,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Numbers pass between the console and the node unchanged, in both directions. */
-@ExtendWith(Console.Shared.class)
+@UsesConsole
 @Tag("slow")
 class ConsoleNumbersTest {
     /** More digits than a browser's numbers have. */

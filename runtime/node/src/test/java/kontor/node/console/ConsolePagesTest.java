@@ -13,10 +13,9 @@ import com.microsoft.playwright.options.SelectOption;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The remaining pages of the console, in a real browser. */
-@ExtendWith(Console.Shared.class)
+@UsesConsole
 @Tag("slow")
 class ConsolePagesTest {
     private final Console console;

@@ -15,13 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The console on a phone, by keyboard, in dark mode, and with hostile data. */
-@ExtendWith(Console.Shared.class)
+@UsesConsole
 @Tag("slow")
 class ConsoleReachTest {
     private static final String MARKUP = "<b>bold</b><img src=x onerror=alert(1)>";

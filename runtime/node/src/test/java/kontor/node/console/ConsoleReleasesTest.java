@@ -8,12 +8,11 @@ import kontor.node.change.Choir;
 import kontor.node.change.Stage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Releases in the console, which stays open while they are swapped. */
 @Tag("slow")
-@ExtendWith(Console.Shared.class)
+@UsesConsole
 class ConsoleReleasesTest {
     @Test
     void itShowsWhichRunsFollowWhichReleaseAndWhatIsWrongWithAnEdit(Console console, @TempDir Path folder)

@@ -12,13 +12,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import kontor.node.access.Office;
 import kontor.node.access.Office.Cell;
+import kontor.node.access.UsesOffice;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Sign-in, and the table of roles and calls of docs/security.md, in a real browser. */
-@ExtendWith({Console.Shared.class, Office.Shared.class})
+@UsesConsole
+@UsesOffice
 @Tag("slow")
 class ConsoleRolesTest {
     private static final String REFUSAL = "main .failure:has-text('KON-1650')";

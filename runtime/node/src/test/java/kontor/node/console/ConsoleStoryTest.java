@@ -13,10 +13,9 @@ import com.microsoft.playwright.options.AriaRole;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A user's work with a running business, page by page, in a real browser. */
-@ExtendWith(Console.Shared.class)
+@UsesConsole
 @Tag("slow")
 class ConsoleStoryTest {
     private final Console console;

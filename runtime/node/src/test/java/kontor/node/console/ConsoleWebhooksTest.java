@@ -15,10 +15,9 @@ import kontor.node.webhook.Partner;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-@ExtendWith(Console.Shared.class)
+@UsesConsole
 @Tag("slow")
 class ConsoleWebhooksTest {
     private final Console console;

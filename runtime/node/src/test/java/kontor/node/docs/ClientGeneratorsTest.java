@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import kontor.node.TestNode;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,9 +17,16 @@ import org.junit.jupiter.api.io.TempDir;
  * generator and the TypeScript compiler if they are not installed yet.
  */
 @Tag("slow")
+@Order(0) // The longest test of the module.
 class ClientGeneratorsTest {
     private static final String GENERATOR = "org.openapitools:openapi-generator-cli:7.17.0";
     private static final String TYPESCRIPT = "typescript@5.9.3";
+    /** Maven, the generator and the compiler end before the C2 compiler pays off. */
+    private static final Map<String, String> VARIABLES = Map.of(
+            "JAVA_HOME",
+            System.getProperty("java.home"),
+            "JAVA_TOOL_OPTIONS",
+            "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms1g -XX:MetaspaceSize=256m");
     /** Every client's source, without tests and documents. */
     private static final String CONFIGURATION = """
             {"generatorName":"%s","inputSpec":"openapi.json","outputDir":"%s","additionalProperties":{%s},
@@ -36,7 +44,7 @@ class ClientGeneratorsTest {
     @Test
     void clientsInJavaTypeScriptPythonAndGoAreMadeAndCompile() throws IOException {
         try (var node = TestNode.start();
-                var shell = Shell.start(folder, Map.of("JAVA_HOME", System.getProperty("java.home")))) {
+                var shell = Shell.start(folder, VARIABLES)) {
             for (var client : CLIENTS.entrySet()) {
                 Files.writeString(
                         folder.resolve(client.getKey() + ".json"),
@@ -45,22 +53,21 @@ class ClientGeneratorsTest {
             shell.run("curl -s %s/openapi.json -o openapi.json".formatted(node.url()));
             shell.run("mvn -q -B %s dependency:copy -Dartifact=%s -DoutputDirectory=. -Dmdep.stripVersion=true"
                     .formatted(local(), GENERATOR));
-            shell.run(
-                    "$JAVA_HOME/bin/java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar openapi-generator-cli.jar batch --fail-fast "
-                            + String.join(
-                                    " ",
-                                    CLIENTS.keySet().stream()
-                                            .map(name -> name + ".json")
-                                            .toList()));
+            shell.run("$JAVA_HOME/bin/java -jar openapi-generator-cli.jar batch --fail-fast "
+                    + String.join(
+                            " ",
+                            CLIENTS.keySet().stream()
+                                    .map(name -> name + ".json")
+                                    .toList()));
         }
-        try (var shell = Shell.start(folder, Map.of("JAVA_HOME", System.getProperty("java.home")))) {
+        try (var shell = Shell.start(folder, VARIABLES)) {
             // The generator's own jar has the libraries that its clients use, except for this annotation.
             shell.run("""
                     mkdir -p java/src/main/java/javax/annotation classes
                     echo 'package javax.annotation; public @interface Generated { String value(); String date() default ""; String comments() default ""; }' \\
                         > java/src/main/java/javax/annotation/Generated.java
                     find java/src/main/java -name '*.java' > sources
-                    $JAVA_HOME/bin/javac -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -nowarn -proc:none -cp openapi-generator-cli.jar -d classes @sources""");
+                    $JAVA_HOME/bin/javac -nowarn -proc:none -cp openapi-generator-cli.jar -d classes @sources""");
             shell.run("""
                     npm install --prefer-offline --no-audit --no-fund --no-save --silent %s
                     npx --no-install tsc --skipLibCheck --noEmit --strict --target es2022 --module nodenext --lib es2022,dom typescript-fetch/index.ts""".formatted(TYPESCRIPT));

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@OnSharedNode
+@UsesSharedNode
 @Tag("slow")
 class ApiTest {
     private final Client node;

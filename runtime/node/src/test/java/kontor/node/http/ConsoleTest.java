@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The console's files, and the routes that its pages read. */
-@OnSharedNode
+@UsesSharedNode
 @Tag("slow")
 class ConsoleTest {
     private static final Pattern IMPORT = Pattern.compile("import ?[\\w{},* ]+?from ?\"([^\"]+)\"");

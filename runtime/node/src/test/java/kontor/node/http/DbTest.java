@@ -10,7 +10,7 @@ import kontor.kernel.model.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@OnSharedNode
+@UsesSharedNode
 @Tag("slow")
 class DbTest {
     private static final String TRIAL = "\"status\":\"trial\"";

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@OnSharedNode
+@UsesSharedNode
 @Tag("slow")
 class EventsTest {
     private final Client node;

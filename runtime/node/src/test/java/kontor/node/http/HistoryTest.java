@@ -8,7 +8,7 @@ import kontor.kernel.model.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@OnSharedNode
+@UsesSharedNode
 @Tag("slow")
 class HistoryTest {
     private final Client node;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code POST /import}: many rows in one request, each with an outcome of its own. */
-@OnSharedNode
+@UsesSharedNode
 @Tag("slow")
 class ImportTest {
     private final Client node;

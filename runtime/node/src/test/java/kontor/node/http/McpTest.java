@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The businesses as tools of the Model Context Protocol. */
-@OnSharedNode
+@UsesSharedNode
 @Tag("slow")
 class McpTest {
     private static final String VERSION = "Mcp-Protocol-Version: 2025-11-25";

@@ -23,7 +23,7 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /** The dashboard, the alerts and the documentation refer only to metrics that a node exports. */
-@OnSharedNode
+@UsesSharedNode
 @Tag("slow")
 class MonitoringTest {
     private static final Pattern SAMPLE = Pattern.compile("([a-z_][a-z0-9_]*)(?:\\{(.*)})? \\S+");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A permanent refusal is reported to the caller at once, and on every repetition. */
-@OnSharedNode
+@UsesSharedNode
 @Tag("slow")
 class RefusedTest {
     private static final String APPROVED = "{\"outcome\":\"approved\"}";

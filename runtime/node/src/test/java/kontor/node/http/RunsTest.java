@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@OnSharedNode
+@UsesSharedNode
 @Tag("slow")
 class RunsTest {
     private static final String TRIAL_OVER = "AcmeAnalytics.Lifecycle.trialOver";

@@ -9,7 +9,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@OnSharedNode
+@UsesSharedNode
 @Tag("slow")
 class SchedulesTest {
     private static final String DAILY = "AcmeAnalytics.Lifecycle.trialEnding";

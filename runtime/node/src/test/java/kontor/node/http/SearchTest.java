@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Semantic search over HTTP, with the model that is built into every node. */
-@OnSharedNode
+@UsesSharedNode
 @Tag("slow")
 class SearchTest {
     private final Client node;

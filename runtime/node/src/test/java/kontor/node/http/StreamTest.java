@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@OnSharedNode
+@UsesSharedNode
 @Timeout(60)
 @Tag("slow")
 class StreamTest {

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The trace contexts that the API accepts and reports, on a node that exports no traces. */
-@OnSharedNode
+@UsesSharedNode
 @Tag("slow")
 class TracesTest {
     private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";

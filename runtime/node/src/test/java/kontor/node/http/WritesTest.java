@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@OnSharedNode
+@UsesSharedNode
 @Tag("slow")
 class WritesTest {
     private static final String TRIAL = "\"status\":\"trial\"";

@@ -1,4 +1,4 @@
-package kontor.node.http;
+package kontor.node.access;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -7,9 +7,9 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Marks a class whose tests use the {@link SharedNode}. Such classes take turns, because they read its whole log and its metrics. */
+/** Marks a class whose tests use the shared {@link Office}. Such classes take turns, because they read its whole log. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-@ExtendWith(SharedNode.class)
-@ResourceLock("the shared node")
-@interface OnSharedNode {}
+@ExtendWith(Office.Shared.class)
+@ResourceLock("the office")
+public @interface UsesOffice {}

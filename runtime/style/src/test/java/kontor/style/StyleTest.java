@@ -1,4 +1,4 @@
-package kontor.node;
+package kontor.style;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -86,7 +86,7 @@ class StyleTest {
                 .extracting(Source::path)
                 .anyMatch(path -> path.startsWith("runtime/sdk/src/main/"))
                 .anyMatch(path -> path.startsWith("business-examples/"))
-                .anyMatch(path -> path.endsWith("kontor/node/StyleTest.java"));
+                .anyMatch(path -> path.endsWith("kontor/style/StyleTest.java"));
     }
 
     @Test
