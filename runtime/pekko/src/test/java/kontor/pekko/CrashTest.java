@@ -45,14 +45,14 @@ class CrashTest {
     void aShardWhoseRecordIsRefusedRestartsAndEveryRunEndsOnce() {
         try (var node = FaultyNode.open(folder)) {
             node.store().delay(Duration.ofMillis(20), "write");
-            node.submitUntilAccepted(messages("filled", MESSAGES));
-            node.submitUntilAccepted(messages("wondered", 40));
             var refusals = new AtomicInteger();
             var records = new AtomicInteger();
             node.store()
                     .refuse(write -> write instanceof ShardRecord
                             && records.incrementAndGet() % 5 == 0
                             && refusals.incrementAndGet() <= 40);
+            node.submitUntilAccepted(messages("filled", MESSAGES));
+            node.submitUntilAccepted(messages("wondered", 40));
             FaultyNode.await("every run ended", () -> node.openRuns() == 0);
             assertThat(refusals).hasValueGreaterThanOrEqualTo(10);
             node.store().heal();
