@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /** Debian's chromium in headless mode, driven by Playwright. */
 final class Browser implements AutoCloseable {
-    private static final List<String> NAMES = List.of("chromium", "chromium-browser", "google-chrome");
+    private static final List<String> NAMES =
+            List.of("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome");
     private static final int PATIENCE_MILLIS = 30_000;
     private static final Map<String, String> ENVIRONMENT = Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1");
 
@@ -25,11 +26,19 @@ final class Browser implements AutoCloseable {
     private final com.microsoft.playwright.Browser browser;
 
     Browser() {
+        awaitInstallation();
         var program = find(System.getenv().getOrDefault("PATH", ""));
         PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
         playwright = Playwright.create(new Playwright.CreateOptions().setEnv(ENVIRONMENT));
         var options = new LaunchOptions().setExecutablePath(program).setArgs(arguments());
         browser = playwright.chromium().launch(options);
+    }
+
+    // ./kontor test may still be installing the browser.
+    private static void awaitInstallation() {
+        Optional.ofNullable(System.getenv("KONTOR_BROWSER_INSTALLER"))
+                .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)))
+                .ifPresent(installer -> installer.onExit().join());
     }
 
     /** Returns the program, or fails with the command that installs it. */
