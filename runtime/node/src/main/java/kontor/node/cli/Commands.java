@@ -59,10 +59,7 @@ public final class Commands {
         return add(line, all());
     }
 
-    /**
-     * Adds only the commands that these arguments need: reading the options of all of them takes longer than most
-     * commands run.
-     */
+    /** Adds only the commands that these arguments need, because reading the options of the others delays the start. */
     public static CommandLine addTo(CommandLine line, String[] arguments) {
         var name = arguments.length == 0 ? "help" : arguments[0];
         var named = all().stream()
