@@ -29,12 +29,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the module dependencies and the pure core that ARCHITECTURE.md promises. */
+@Tag("slow")
 class ArchitectureTest {
 
     /** Each module and the modules that it may depend on. Its tests may depend on more. */
