@@ -21,12 +21,16 @@ import org.junit.jupiter.api.io.TempDir;
 class ClientGeneratorsTest {
     private static final String GENERATOR = "org.openapitools:openapi-generator-cli:7.17.0";
     private static final String TYPESCRIPT = "typescript@5.9.3";
-    /** Maven, the generator and the compiler end before the C2 compiler pays off. */
+    /** The generator and the compiler end before the C2 compiler pays off. */
+    private static final String JVM_FLAGS = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms1g -XX:MetaspaceSize=256m";
+
     private static final Map<String, String> VARIABLES = Map.of(
             "JAVA_HOME",
             System.getProperty("java.home"),
-            "JAVA_TOOL_OPTIONS",
-            "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms1g -XX:MetaspaceSize=256m");
+            "JAVA_FLAGS",
+            JVM_FLAGS,
+            "JAVAC_FLAGS",
+            JVM_FLAGS.replace("-X", "-J-X"));
     /** Every client's source, without tests and documents. */
     private static final String CONFIGURATION = """
             {"generatorName":"%s","inputSpec":"openapi.json","outputDir":"%s","additionalProperties":{%s},
@@ -53,7 +57,7 @@ class ClientGeneratorsTest {
             shell.run("curl -s %s/openapi.json -o openapi.json".formatted(node.url()));
             shell.run("mvn -q -B %s dependency:copy -Dartifact=%s -DoutputDirectory=. -Dmdep.stripVersion=true"
                     .formatted(local(), GENERATOR));
-            shell.run("$JAVA_HOME/bin/java -jar openapi-generator-cli.jar batch --fail-fast "
+            shell.run("$JAVA_HOME/bin/java $JAVA_FLAGS -jar openapi-generator-cli.jar batch --fail-fast "
                     + String.join(
                             " ",
                             CLIENTS.keySet().stream()
@@ -67,7 +71,7 @@ class ClientGeneratorsTest {
                     echo 'package javax.annotation; public @interface Generated { String value(); String date() default ""; String comments() default ""; }' \\
                         > java/src/main/java/javax/annotation/Generated.java
                     find java/src/main/java -name '*.java' > sources
-                    $JAVA_HOME/bin/javac -nowarn -proc:none -cp openapi-generator-cli.jar -d classes @sources""");
+                    $JAVA_HOME/bin/javac $JAVAC_FLAGS -nowarn -proc:none -cp openapi-generator-cli.jar -d classes @sources""");
             shell.run("""
                     npm install --prefer-offline --no-audit --no-fund --no-save --silent %s
                     npx --no-install tsc --skipLibCheck --noEmit --strict --target es2022 --module nodenext --lib es2022,dom typescript-fetch/index.ts""".formatted(TYPESCRIPT));
