@@ -54,7 +54,7 @@ final class MemoryErasure {
         }
         forgotten.add(person);
         tables.messages.after(0).forEach(logged -> logged.message = erased(logged.message));
-        tables.runs.all().forEach(row -> row.steps.replaceAll((_, step) -> erased(step)));
+        tables.runs.all().forEach(row -> row.steps().forEach(step -> row.put(erased(step))));
         for (var one : model.nouns()) {
             var layout = data.ofNoun(one.name());
             if (layout != null) {

@@ -123,7 +123,7 @@ final class MemoryLogReads {
 
     Optional<RunWithSteps> run(String id) {
         return Optional.ofNullable(tables.runs.get(id))
-                .map(row -> new RunWithSteps(row.run, List.copyOf(row.steps.values()), row.message.message.cause()));
+                .map(row -> new RunWithSteps(row.run, row.steps(), row.message.message.cause()));
     }
 
     long prune(Instant before) {

@@ -68,7 +68,7 @@ final class MemoryRows implements RowAccess<RuntimeException> {
 
     @Override
     public @Nullable StepRecord step(String run, int index) {
-        return tables.runs.require(run).steps.get(index);
+        return tables.runs.require(run).step(index);
     }
 
     @Override

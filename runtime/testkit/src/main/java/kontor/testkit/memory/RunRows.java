@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
@@ -21,8 +22,10 @@ final class RunRows {
     static final class Row {
         final long position;
         final MessageLog.Row message;
-        final TreeMap<Integer, StepRecord> steps = new TreeMap<>();
         RunRecord run;
+
+        /** As JSON, because most steps are never read. */
+        private final TreeMap<Integer, byte[]> steps = new TreeMap<>();
 
         Row(long position, RunRecord run, MessageLog.Row message) {
             this.position = position;
@@ -31,7 +34,23 @@ final class RunRows {
         }
 
         ActiveRun active() {
-            return new ActiveRun(run, message.message, List.copyOf(steps.values()));
+            return new ActiveRun(run, message.message, steps());
+        }
+
+        List<StepRecord> steps() {
+            return steps.values().stream()
+                    .map(json -> Wire.read(json, StepRecord.class))
+                    .toList();
+        }
+
+        @Nullable
+        StepRecord step(int index) {
+            var json = steps.get(index);
+            return json == null ? null : Wire.read(json, StepRecord.class);
+        }
+
+        void put(StepRecord step) {
+            steps.put(step.index(), Wire.write(step, StepRecord.class));
         }
     }
 
@@ -72,7 +91,6 @@ final class RunRows {
     }
 
     void steps(String run, Collection<StepRecord> steps) {
-        var row = require(run);
-        steps.forEach(step -> row.steps.put(step.index(), Copies.of(step, StepRecord.class)));
+        steps.forEach(require(run)::put);
     }
 }

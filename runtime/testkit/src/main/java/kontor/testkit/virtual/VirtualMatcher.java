@@ -1,5 +1,7 @@
 package kontor.testkit.virtual;
 
+import java.util.Set;
+import java.util.TreeSet;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.shard.ShardCommand;
@@ -13,6 +15,9 @@ import kontor.kernel.where.Wanted;
 final class VirtualMatcher {
     private final VirtualNode node;
     private final VirtualContext context;
+
+    /** The types that runs have waited for. A shard that recovers searches for each of its waits, which adds their types. */
+    private final Set<String> awaited = new TreeSet<>();
 
     VirtualMatcher(VirtualNode node, VirtualContext context) {
         this.node = node;
@@ -28,6 +33,7 @@ final class VirtualMatcher {
     }
 
     void search(Waiting wait) {
+        awaited.add(wait.type());
         context.join(queries().arrived(wait)).ifPresent(message -> matched(wait, message));
     }
 
@@ -36,8 +42,8 @@ final class VirtualMatcher {
      * those may live on other shards.
      */
     void searchAll() {
-        for (var verb : context.model.verbs()) {
-            context.join(queries().waiting(verb.name())).forEach(wait -> context.task(() -> search(wait)));
+        for (var type : awaited) {
+            context.join(queries().waiting(type)).forEach(wait -> context.task(() -> search(wait)));
         }
     }
 
