@@ -25,6 +25,7 @@
     <module>runtime/store</module>
     <module>runtime/pekko</module>
     <module>runtime/store-tests</module>
+    <module>runtime/pekko-tests</module>
     <module>runtime/ingress</module>
     <module>runtime/connectors</module>
     <module>runtime/testkit</module>

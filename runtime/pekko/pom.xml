@@ -13,11 +13,6 @@
   <artifactId>kontor-pekko</artifactId>
   <description>The actors: shards, schedulers, entities; cluster and serialization.</description>
 
-  <properties>
-    <!-- Its tests mostly wait for timers and heartbeats, and the node waits for them. -->
-    <kontor.test.classes>4</kontor.test.classes>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>kontor</groupId>
@@ -84,6 +79,25 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- kontor-pekko-tests runs these. -->
+          <excludedGroups>slow</excludedGroups>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
