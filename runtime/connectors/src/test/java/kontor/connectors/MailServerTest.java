@@ -15,11 +15,13 @@ import kontor.kernel.model.Json;
 import kontor.kernel.port.Meters.Called;
 import kontor.sdk.builtin.Delivery;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands that a mail server receives, and the outcome of a mail for each of its replies. */
+@Tag("when-connectors-changes")
 class MailServerTest {
     private static final String SENDER = "Acme <hello@acme.example>";
 

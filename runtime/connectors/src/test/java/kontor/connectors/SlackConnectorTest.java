@@ -20,9 +20,11 @@ import kontor.kernel.builtin.Handed.Outcome;
 import kontor.kernel.model.Json;
 import kontor.sdk.builtin.Delivery;
 import kontor.sdk.builtin.Slack;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("when-connectors-changes")
 class SlackConnectorTest {
     private static final String METHOD = "/api/chat.postMessage";
 

@@ -14,8 +14,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import kontor.ingress.JwtSettings.Keys;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("when-ingress-changes")
 class JwtSettingsTest {
     private static final String SECRET = "0123456789abcdef0123456789abcdef";
 

@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("when-node-changes")
 class CarriersTest {
     private final List<Integer> sizes = new ArrayList<>();
     private final Carriers carriers = new Carriers(2, sizes::add);

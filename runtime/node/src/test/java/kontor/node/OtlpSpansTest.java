@@ -15,10 +15,12 @@ import kontor.kernel.port.Spans;
 import kontor.node.config.NodeConfig;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Spans reach a configured collector unchanged. */
+@Tag("when-node-changes")
 class OtlpSpansTest {
     private static final Instant FROM = Instant.parse("2026-11-01T10:00:00Z");
     private static final TraceContext PLACE =

@@ -15,9 +15,11 @@ import kontor.sdk.KontorException;
 import kontor.sdk.api.FetchRequest;
 import kontor.sdk.api.StripeApi.NewPaymentIntent;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("when-node-changes")
 class VendorsTest {
     private static final Map<String, String> PRODUCTION = Map.of("KONTOR_ENV", "production");
     private static final NewPaymentIntent PAYMENT =

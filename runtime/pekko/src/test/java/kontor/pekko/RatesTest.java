@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import kontor.kernel.message.Message;
 import kontor.pekko.words.Cup;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("when-pekko-changes")
 class RatesTest {
     @TempDir
     Path folder;

@@ -13,10 +13,12 @@ import javax.annotation.processing.SupportedAnnotationTypes;
 import javax.lang.model.SourceVersion;
 import javax.lang.model.element.TypeElement;
 import kontor.vocabulary.VocabularyProcessor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds that see only what changed. */
+@Tag("when-vocabulary-changes")
 class VocabularyIncrementalTest {
     private static final String VOCABULARY = "@kontor.sdk.Vocabulary package acme;";
     private static final String ACCOUNT =

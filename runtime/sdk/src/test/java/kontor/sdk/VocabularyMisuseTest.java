@@ -3,10 +3,12 @@ package kontor.sdk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sentences that must not compile. */
+@Tag("when-vocabulary-changes")
 class VocabularyMisuseTest {
     @TempDir
     Path folder;

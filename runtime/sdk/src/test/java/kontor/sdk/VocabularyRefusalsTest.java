@@ -3,10 +3,12 @@ package kontor.sdk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Invalid nouns: each gets one error, at its location, even though the rest of the build uses the noun. */
+@Tag("when-vocabulary-changes")
 class VocabularyRefusalsTest {
     @TempDir
     Path folder;

@@ -8,10 +8,12 @@ import java.util.ServiceLoader;
 import kontor.sdk.words.Index;
 import kontor.sdk.words.Noun;
 import kontor.sdk.words.Verb;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The code that is generated for a vocabulary. */
+@Tag("when-vocabulary-changes")
 class VocabularyWordsTest {
     private static final String VOCABULARY = """
         @org.jspecify.annotations.NullMarked @kontor.sdk.Vocabulary

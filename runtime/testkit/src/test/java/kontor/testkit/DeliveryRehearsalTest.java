@@ -23,9 +23,11 @@ import kontor.sdk.builtin.Email.Mail;
 import kontor.testkit.words.$;
 import kontor.testkit.words.Buyer;
 import kontor.testkit.words.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The fate of mails during and after an outage of their server. */
+@Tag("when-testkit-changes")
 class DeliveryRehearsalTest {
     static final class Newsletter implements Business {
         final Rule placed = on(

@@ -37,9 +37,11 @@ import kontor.testkit.virtual.VirtualNode;
 import kontor.testkit.virtual.Witness;
 import kontor.testkit.words.$;
 import kontor.testkit.words.Tally.Hit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No permit is lost, and no run is stranded: by operations, failures, other releases, a wrong clock or a flood. */
+@Tag("when-testkit-changes")
 class FlowPermitsTest {
     private static final int SHARDS = VirtualNode.Shape.STANDARD.shards();
 

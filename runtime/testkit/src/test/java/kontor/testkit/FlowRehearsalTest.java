@@ -22,9 +22,11 @@ import kontor.testkit.words.Buyer;
 import kontor.testkit.words.Order;
 import kontor.testkit.words.Slot;
 import kontor.testkit.words.Tally.Hit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each option of flow control, once with a crash at every step. A slot notes the second at which a run came to a place. */
+@Tag("when-testkit-changes")
 class FlowRehearsalTest {
     static void note(String place) {
         Run.current().readClock();

@@ -44,9 +44,11 @@ import kontor.testkit.virtual.Witness;
 import kontor.testkit.words.$;
 import kontor.testkit.words.Tally;
 import kontor.testkit.words.Tally.Hit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Flow control under the faults of {@link SimulatorTest}, with its seeds. It is judged by the states of runs, not by its own rows. */
+@Tag("when-testkit-changes")
 class FlowSimulationTest {
     private static final int SEEDS = 25;
     private static final Duration PERIOD = Duration.ofMinutes(10);

@@ -12,9 +12,11 @@ import kontor.sdk.builtin.Task;
 import kontor.testkit.words.$;
 import kontor.testkit.words.Bill;
 import kontor.testkit.words.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Models, payments, parcels, rates and people, as a rehearsal plays them. */
+@Tag("when-testkit-changes")
 class OutsideWorldTest {
     record Advice(Order.State state, String words, boolean worthIt) {}
 

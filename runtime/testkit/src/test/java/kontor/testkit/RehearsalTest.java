@@ -11,9 +11,11 @@ import kontor.testkit.words.$;
 import kontor.testkit.words.Bill;
 import kontor.testkit.words.Buyer;
 import kontor.testkit.words.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A small shop rehearses its stories. */
+@Tag("when-testkit-changes")
 class RehearsalTest {
     private static final Order.Placed PLACED = new Order.Placed("o1", "ann", 100);
 

@@ -22,9 +22,11 @@ import kontor.testkit.words.$;
 import kontor.testkit.words.Bell;
 import kontor.testkit.words.Bill;
 import kontor.testkit.words.Mark;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Waits for updates and edges that no rule listens to, and waits that end early. A bell sets the amount of the bill with its id. */
+@Tag("when-testkit-changes")
 class WaitRehearsalTest {
     private static final Bill BILL = new Bill("b", "o", 0);
 

@@ -23,12 +23,14 @@ import kontor.examples.vocabulary.Creator.Application;
 import kontor.examples.vocabulary.Person;
 import kontor.examples.vocabulary.SearchResults.Hit;
 import kontor.testkit.Rehearsal;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A month of the marketplace. The expected timeline is in {@code a-month.txt}: every mail, every step of a content, every
  * licence and share, at its time and to the cent; nothing else may happen.
  */
+@Tag("when-marketplace-changes")
 class MonthTest {
     private static final String SWING = "Learn to play swing on the keyboard";
     private static final String GARDEN = "Grow tomatoes on the balcony";

@@ -13,12 +13,14 @@ import kontor.examples.vocabulary.Buyer;
 import kontor.examples.vocabulary.Content.Upload;
 import kontor.examples.vocabulary.SearchResults;
 import kontor.examples.vocabulary.SearchResults.Hit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Search without provider keys: embeddings come from the node's own model, and metadata is simulated. The
  * texts must decide the ranking, not the simulated metadata.
  */
+@Tag("when-marketplace-changes")
 class RankingTest {
     private static final Map<String, String> TEXTS = new LinkedHashMap<>();
 

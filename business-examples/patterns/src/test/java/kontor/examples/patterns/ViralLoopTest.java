@@ -16,8 +16,10 @@ import kontor.examples.vocabulary.User;
 import kontor.sdk.builtin.Event;
 import kontor.testkit.Rehearsal;
 import kontor.testkit.Rehearsed;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("when-patterns-changes")
 class ViralLoopTest {
     private static Account accountOf(Rehearsed world, String user) {
         return world.entity($.Account, user + "@example.com");

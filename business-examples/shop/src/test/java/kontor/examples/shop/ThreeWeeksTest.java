@@ -32,12 +32,14 @@ import kontor.sdk.api.ShippoApi.Shipment;
 import kontor.sdk.api.StripeApi.PaymentIntent;
 import kontor.testkit.Rehearsal;
 import kontor.testkit.Rehearsed;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Three weeks of the shop. The expected timeline is in {@code three-weeks.txt}: every product, order, payment, return and mail,
  * at its time and to the cent; nothing else may happen.
  */
+@Tag("when-shop-changes")
 class ThreeWeeksTest {
     private static final String LONG = "A lamp that its supplier describes at length, and with some love.";
     private static final Contact EVE = new Contact("c-3", "eve@example.com", "Eve");

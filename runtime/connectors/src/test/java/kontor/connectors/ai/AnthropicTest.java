@@ -26,12 +26,14 @@ import kontor.connectors.ai.AiSettings.Provider.Structured;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Messages as https://docs.anthropic.com/en/api/messages and https://docs.anthropic.com/en/api/errors document them. */
+@Tag("when-connectors-changes")
 class AnthropicTest {
     private static final String METHOD = "/v1/messages";
 

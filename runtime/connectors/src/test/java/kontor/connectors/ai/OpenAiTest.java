@@ -33,6 +33,7 @@ import kontor.connectors.ai.AiSettings.Served;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Chat completions as https://platform.openai.com/docs/api-reference/chat documents them; Ollama serves the same. */
+@Tag("when-connectors-changes")
 class OpenAiTest {
     private static final String METHOD = "/v1/chat/completions";
 

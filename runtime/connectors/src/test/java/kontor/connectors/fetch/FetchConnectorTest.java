@@ -35,12 +35,14 @@ import kontor.sdk.api.FetchRequest;
 import kontor.sdk.api.Fetched;
 import okhttp3.HttpUrl;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("when-connectors-changes")
 class FetchConnectorTest {
     @RegisterExtension
     static final WireMockExtension SERVER = WireMockExtension.newInstance()

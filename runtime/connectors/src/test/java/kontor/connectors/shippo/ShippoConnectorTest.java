@@ -39,6 +39,7 @@ import kontor.sdk.api.ShippoApi.ReturnLabel;
 import kontor.sdk.api.ShippoApi.Shipment;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shapes are those of https://docs.goshippo.com/api-reference, shortened. */
+@Tag("when-connectors-changes")
 class ShippoConnectorTest {
     private static final String KEY = "shippo_test_not_to_be_seen";
 

@@ -40,12 +40,14 @@ import kontor.sdk.api.StripeApi.PaymentIntent;
 import kontor.sdk.api.StripeApi.Refund;
 import kontor.sdk.api.StripeApi.Standing;
 import kontor.sdk.api.StripeApi.Transfer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shapes are those of https://docs.stripe.com/api, shortened. */
+@Tag("when-connectors-changes")
 class StripeConnectorTest {
     private static final String KEY = "sk_test_not_to_be_seen";
 

@@ -22,10 +22,12 @@ import kontor.connectors.webhook.HmacFormat.Place;
 import kontor.kernel.model.Json;
 import kontor.kernel.webhook.IncomingWebhook.Verified;
 import kontor.sdk.KontorException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("when-connectors-changes")
 class ReceiverTest {
     private static final String FORM = "application/x-www-form-urlencoded";
     private static final String OTHER_SECRET = "whsec_" + "b3RoZXIgc2VjcmV0";

@@ -37,8 +37,10 @@ import java.util.function.UnaryOperator;
 import kontor.ingress.JwtSettings;
 import kontor.ingress.JwtSettings.Keys;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("when-ingress-changes")
 class JwtVerifierTest {
     private static final Instant NOW = Instant.parse("2026-11-02T09:00:00Z");
     private static final InstantSource CLOCK = () -> NOW;

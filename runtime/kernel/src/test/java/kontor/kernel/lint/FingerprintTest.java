@@ -2,9 +2,11 @@ package kontor.kernel.lint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A rule's fingerprint changes with its code, and with nothing else. */
+@Tag("when-kernel-changes")
 class FingerprintTest {
     private static final String RULE =
             "static Task rule() { return () -> { for (var x : List.of(1, 2)) { if (x > 1) { help(x); } } }; }\n";

@@ -17,11 +17,13 @@ import java.util.Random;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random expressions against a slow reference that looks at the clock minute by minute. */
+@Tag("slow")
 class CronReferenceTest {
     private static final int CASES = 150;
     private static final int MANY = 100_000;

@@ -21,10 +21,12 @@ import kontor.node.JournalKeyRing;
 import kontor.store.embedded.EmbeddedStore;
 import kontor.store.embedded.Settings;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The keys of two nodes that share a store's journal. */
+@Tag("when-node-changes")
 class JournalKeyRingTest {
     private static final List<String> READER = List.of("reader");
     private static final Instant START = Instant.parse("2026-11-01T00:00:00Z");

@@ -9,12 +9,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the script of {@code kontor completion} by asking bash what it would offer after the tab key. */
+@Tag("when-node-changes")
 class CompletionTest {
     // Does what bash does on the tab key: finds the command's completion function and passes it the words.
     private static final String TAB = """

@@ -13,10 +13,12 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Links between the documents, and from messages, comments and configuration into them, lead to a file and a heading. */
+@Tag("when-node-changes")
 class LinksTest {
     private static final Pattern LINK = Pattern.compile("\\[[^]]*]\\(([^)\\s]+)\\)|src=\"([^\"]+)\"");
     private static final Pattern CODE = Pattern.compile("`[^`]*`");

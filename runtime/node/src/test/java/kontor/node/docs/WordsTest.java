@@ -15,9 +15,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A newcomer can search for the words of the code and the documents, and follow their names. */
+@Tag("when-node-changes")
 class WordsTest {
     private static final List<String> PLACES =
             List.of("README.md", "ARCHITECTURE.md", "kontor", "conf", "docker", "docs", "runtime", "business-examples");

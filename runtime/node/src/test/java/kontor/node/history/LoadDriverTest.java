@@ -20,9 +20,11 @@ import kontor.node.history.Entry.Sent;
 import kontor.node.history.words.Purse.Errand;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the clients against a stub that responds as a node might, or must not. */
+@Tag("when-node-changes")
 class LoadDriverTest {
     private static final Entry ENTRY = new Entry("e-1", "ada", "bob", Errand.MAIL);
 

@@ -15,10 +15,12 @@ import java.util.concurrent.CompletionStage;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
 import kontor.store.embedded.sqlite.Sqlite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Files that a crash or a bad disk left behind: damage that a crash can cause is repaired, and any other is refused. */
+@Tag("when-store-changes")
 final class CorruptionTest {
     private static final int FRAME = 24 + Sqlite.PAGE_BYTES;
 

@@ -23,12 +23,14 @@ import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.journal.PlainJournal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Every write that the log has acknowledged survives a power cut, is in a backup, and is visible to every read. */
+@Tag("when-store-changes")
 final class LogTest {
     private static final Logger LOG = LoggerFactory.getLogger(LogTest.class);
     private static final String LOG_FILE = "kontor.db-log";

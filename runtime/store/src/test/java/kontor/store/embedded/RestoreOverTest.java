@@ -16,10 +16,12 @@ import java.util.concurrent.CompletionStage;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A copy is restored over the store of a killed node, whose write-ahead log is still in the folder. */
+@Tag("when-store-changes")
 final class RestoreOverTest {
     /** Restarts the WAL every few writes. */
     private static final Settings SHORT_LOG =

@@ -25,10 +25,12 @@ import org.apache.pekko.persistence.SnapshotOffer;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.testkit.javadsl.TestKit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Persistent actors over the store: their events go to the shard's log, and they recover from rows or histories. */
+@Tag("when-store-changes")
 final class PluginTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Stored FIRST = created("a|b", "{'id':'x','views':1}", 1);

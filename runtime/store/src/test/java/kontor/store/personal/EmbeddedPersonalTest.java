@@ -21,9 +21,11 @@ import kontor.store.embedded.EmbeddedStore;
 import kontor.store.embedded.Settings;
 import kontor.store.journal.JournalStore;
 import kontor.testkit.contract.StoreFixtures;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The contract over the embedded store, and failures of the key folder. */
+@Tag("when-store-changes")
 final class EmbeddedPersonalTest extends PersonalContract {
     private static final String OLD = "o".repeat(32);
     private static final String NEW = "n".repeat(32);

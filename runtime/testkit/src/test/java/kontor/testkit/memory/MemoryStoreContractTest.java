@@ -4,8 +4,10 @@ import java.util.List;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
 import kontor.testkit.contract.StoreContract;
+import org.junit.jupiter.api.Tag;
 
 /** The results of rehearsals and simulations hold on a real store only if both stores behave the same. */
+@Tag("when-testkit-changes")
 final class MemoryStoreContractTest extends StoreContract {
     @Override
     protected Store open(List<NounModel> nouns, int shards) {

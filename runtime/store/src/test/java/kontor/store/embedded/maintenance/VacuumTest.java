@@ -22,10 +22,12 @@ import kontor.kernel.where.Filter;
 import kontor.store.embedded.Backups;
 import kontor.store.embedded.EmbeddedStore;
 import kontor.store.embedded.Settings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The disk space of deleted rows is reclaimed. */
+@Tag("when-store-changes")
 final class VacuumTest {
     private static final int MIB = 1 << 20;
 

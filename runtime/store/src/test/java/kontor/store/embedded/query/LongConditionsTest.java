@@ -16,10 +16,12 @@ import kontor.sdk.KontorException;
 import kontor.sdk.words.Condition.Operator;
 import kontor.store.embedded.EmbeddedStore;
 import kontor.store.embedded.Settings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Conditions with more members than SQLite nests. */
+@Tag("when-store-changes")
 final class LongConditionsTest {
     @TempDir
     Path folder;

@@ -33,12 +33,14 @@ import kontor.store.embedded.EmbeddedStore;
 import kontor.store.embedded.Settings;
 import kontor.testkit.contract.StoreFixtures;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The vectors in memory match those in the store, whatever is written while they are loaded and searched. */
+@Tag("when-store-changes")
 final class EmbeddingIndexTest {
     @TempDir
     Path folder = Path.of("");
