@@ -36,13 +36,7 @@ public final class WriteSizes {
                 }
                 yield sum;
             }
-            case ShardRecord record -> {
-                long sum = EVENT;
-                for (var event : record.events()) {
-                    sum += event(event);
-                }
-                yield sum;
-            }
+            case ShardRecord record -> EVENT + record.eventBytes();
             default -> throw new IllegalArgumentException("not a write of this store: " + write.getClass());
         };
     }

@@ -93,6 +93,11 @@ public final class Out {
         return effects;
     }
 
+    /** The size of {@link #events()}. */
+    long bytes() {
+        return bytes;
+    }
+
     /** Whether the next {@link #boundary()} begins another record. */
     boolean isFull() {
         return bytes >= Limits.RECORD;
@@ -127,6 +132,7 @@ public final class Out {
         events.clear();
         effects.clear();
         over.clear();
+        taken.bytes = bytes;
         bytes = 0;
         taken.sorted = sorted;
         sorted = 0;

@@ -180,7 +180,7 @@ public final class ShardDriver {
             release(decisions);
         } else {
             machine.addDeferred(decisions);
-            var record = new ShardRecord(shard, ++sequence, epoch, decisions.events());
+            var record = new ShardRecord(shard, ++sequence, epoch, decisions.events(), decisions.bytes());
             phase = new Phase.Writing(record, decisions, null);
             host.write(record);
         }
