@@ -31,6 +31,11 @@ public interface RowAccess<X extends Exception> {
 
     boolean hasMessage(String source, String id) throws X;
 
+    /** Whether adding a message that the store has fails by itself, and undoes the whole write. That saves a read for each message. */
+    default boolean refusesStoredMessages() {
+        return false;
+    }
+
     /** Whether a message still waits for its runs. */
     boolean isPending(String source, String id) throws X;
 

@@ -172,7 +172,7 @@ public final class RowChanges<X extends Exception> {
 
     private void newMessage(Message message, boolean pending) throws X {
         if (messages.put(new Key(message.source(), message.id()), pending) != null
-                || rows.hasMessage(message.source(), message.id())) {
+                || (!rows.refusesStoredMessages() && rows.hasMessage(message.source(), message.id()))) {
             throw WriteConflicts.identity(message.source(), message.id());
         }
     }

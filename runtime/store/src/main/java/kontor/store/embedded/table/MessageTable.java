@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
+import kontor.store.Conflicts;
 import kontor.store.embedded.schema.JsonColumns;
 import kontor.store.embedded.schema.SqliteSchema;
 import kontor.store.embedded.schema.TimeColumns;
@@ -40,12 +41,13 @@ final class MessageTable {
         append(message, Ids.shard(message.subject(), shards), pending, 0, 0);
     }
 
-    /** Appends a message, and returns its position. */
+    /** Appends a message, and returns its position. Refused with KON-3009 if its source and id are taken. */
     long append(Message message, int shard, boolean pending, long firstRun, int runs) throws SQLException {
         long position = last + 1;
-        db.update(
+        long added = db.update(
                 "INSERT INTO k_message(position, source, id, type, subject, shard, time, accepted, data, hash, cause,"
-                        + " depth, reply, pending, first_run, runs) VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                        + " depth, reply, pending, first_run, runs) VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
+                        + " ON CONFLICT(id, source) DO NOTHING",
                 position,
                 message.source(),
                 message.id(),
@@ -62,6 +64,9 @@ final class MessageTable {
                 pending ? 1 : null,
                 runs == 0 ? null : firstRun,
                 runs == 0 ? null : runs);
+        if (added == 0) {
+            throw Conflicts.identity(message.source(), message.id());
+        }
         last = position;
         updateBlock(position, TimeColumns.clampedNanos(message.accepted()));
         return position;

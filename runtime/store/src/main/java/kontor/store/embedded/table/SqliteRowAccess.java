@@ -59,6 +59,11 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
     }
 
     @Override
+    public boolean refusesStoredMessages() {
+        return true;
+    }
+
+    @Override
     public boolean isPending(String source, String id) throws SQLException {
         return db.number("SELECT pending FROM k_message WHERE id = ? AND source = ?", id, source) > 0;
     }
