@@ -73,11 +73,11 @@ final class ActorFactory {
                 throw new IllegalStateException("no loaded vocabulary has its noun");
             }
             var writes = new EntityWrites(model, node.stamps(), shard, localShard.epoch());
-            // Even if the incarnation has ended: the entity then hands its messages to its successor.
             return localShard
                     .incarnation()
-                    .loadable(noun, id)
-                    .handle((_, _) -> EntityActor.create(context.getShard(), node, localShard, noun, id, writes));
+                    .newEntities()
+                    .load(model, noun, id)
+                    .thenApply(withoutRow -> EntityActor.create(context.getShard(), node, localShard, noun, id, writes, withoutRow));
         }));
     }
 

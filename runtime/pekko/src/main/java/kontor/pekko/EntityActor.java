@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, EntityState> {
     private static final Logger LOG = LoggerFactory.getLogger(EntityActor.class);
 
-    /** The idle timeout of an entity that has received only one step, as most have during an import. */
+    /** The idle timeout of an entity that has received only one step, as most have during an {@code each}. */
     private static final Duration FIRST_STEP_IDLE = Duration.ofSeconds(5);
 
     private final ActorContext<Routed> context;
@@ -50,6 +50,9 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
     private final NounModel noun;
     private final String id;
     private final EntityWrites writes;
+
+    /** The entity's state if the store has no row: a run may just have created it. */
+    private final EntityState withoutRow;
 
     /** The store's erasure count before this entity was loaded; -1 if the noun has no personal data. */
     private final long erasures;
@@ -72,7 +75,8 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
             LocalShard shard,
             NounModel noun,
             String id,
-            EntityWrites writes) {
+            EntityWrites writes,
+            EntityState withoutRow) {
         super(
                 PersistenceId.ofUniqueId("entity|" + noun.name() + "|" + id),
                 SupervisorStrategy.restartWithBackoff(Duration.ofMillis(100), Duration.ofSeconds(5), 0.2));
@@ -83,6 +87,7 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
         this.noun = noun;
         this.id = id;
         this.writes = writes;
+        this.withoutRow = withoutRow;
         this.erasures = writes.model().personal().ofNoun(noun.name()) == null
                 ? -1
                 : node.store().erasures();
@@ -95,12 +100,13 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
             LocalShard shard,
             NounModel noun,
             String id,
-            EntityWrites writes) {
+            EntityWrites writes,
+            EntityState withoutRow) {
         return Behaviors.setup(context -> {
             var idle = node.settings().idle();
             context.setReceiveTimeout(
                     idle.compareTo(FIRST_STEP_IDLE) < 0 ? idle : FIRST_STEP_IDLE, new Routed.Idle(noun.name(), id));
-            return new EntityActor(context, sharding, node, shard, noun, id, writes);
+            return new EntityActor(context, sharding, node, shard, noun, id, writes, withoutRow);
         });
     }
 
@@ -116,7 +122,7 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
 
     @Override
     public EntityState emptyState() {
-        return EntityState.NONE;
+        return withoutRow;
     }
 
     @Override
@@ -161,6 +167,7 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
                 .onSignal(PreRestart.instance(), _ -> current.machine.abort("its write has failed"))
                 .onSignal(PostStop.instance(), _ -> {
                     shard.entities().remove(noun, id);
+                    shard.incarnation().newEntities().unload(noun, id);
                     current.machine.abort("its shard has stopped");
                 })
                 .build();
@@ -236,7 +243,8 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
         private boolean stopped;
 
         MachineHost(EntityState state) {
-            machine = new EntityMachine(noun, id, state, writes, this);
+            var attempts = shard.incarnation().newEntities().earlierTries(noun, id, state);
+            machine = new EntityMachine(noun, id, state, attempts, writes, this);
         }
 
         void handle(EntityInput input) {

@@ -34,6 +34,7 @@ import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.pekko.LocalShards.LocalShard;
 import kontor.sdk.KontorException;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
+import org.jspecify.annotations.Nullable;
 
 /** Carries out a run's requests through its shard actor, the entities and the connectors. */
 final class PekkoRunHost implements RunHost {
@@ -247,6 +248,30 @@ final class PekkoRunHost implements RunHost {
     }
 
     private CompletionStage<EntityAnswer> inside(EntityRequest request) {
+        var created = createInside(request);
+        return created == null ? askInside(request) : CompletableFuture.completedFuture(created);
+    }
+
+    /** Returns null if the step is for the entity's actor, which also deals with a store that fails and with a deployment. */
+    private @Nullable EntityAnswer createInside(EntityRequest request) {
+        var reservation = localShard.incarnation().newEntities().reserve(request);
+        if (reservation == null) {
+            return null;
+        }
+        boolean isNew = node.store()
+                .entity(request.noun().name(), request.id())
+                .handle((row, failure) -> failure == null && row.isEmpty())
+                .toCompletableFuture()
+                .join();
+        if (isNew && node.models().isCurrent(model)) {
+            return reservation.create(
+                    new EntityWrites(model, node.stamps(), localShard.shard(), localShard.epoch()), clock());
+        }
+        reservation.release();
+        return null;
+    }
+
+    private CompletionStage<EntityAnswer> askInside(EntityRequest request) {
         var answer = new CompletableFuture<EntityAnswer>();
         var timeout = node.settings().patience();
         var timer = node.system()

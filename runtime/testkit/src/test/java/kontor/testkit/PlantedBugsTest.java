@@ -29,11 +29,11 @@ class PlantedBugsTest {
 
     /** Where the search begins for a bug that few seeds find. It only saves time: all seeds of a build are tried if need be. */
     private static final Map<Bug, Integer> FIRST_SEED = Map.of(
-            Bug.FORGOTTEN_STEP_KEY, 72,
+            Bug.FORGOTTEN_STEP_KEY, 105,
             Bug.TICK_NAMED_BY_THE_WALL_CLOCK, 13,
-            Bug.EVENT_DATED_BEFORE_ITS_RUN, 138,
+            Bug.EVENT_DATED_BEFORE_ITS_RUN, 13,
             Bug.ANSWER_THAT_LEAVES_TOO_EARLY, 15,
-            Bug.STEP_OF_A_LOST_RUN, 73,
+            Bug.STEP_OF_A_LOST_RUN, 15,
             Bug.STAMP_OF_THE_WALL_CLOCK, 58);
 
     /** Everything but Kontor is loaded and compiled once for all bugs. */
@@ -77,6 +77,7 @@ class PlantedBugsTest {
         ENTITY_THAT_SURVIVES_ITS_FRONT("shard/Incarnation", "return over;", "return false;"),
         PLACE_GIVEN_TWICE("shard/ShardDriver", "host.retryLater();", "sequence--; host.retryLater();"),
         STEP_OF_A_LOST_RUN("shard/Incarnation", "insider.incarnation() == this", "true"),
+        CREATED_BESIDE_ITS_ACTOR("shard/NewEntities", "reserved.remove(key);", ""),
         STAMP_OF_THE_WALL_CLOCK("message/LogicalClock", "last.plusNanos(1)", "wall");
 
         final String file;

@@ -95,12 +95,18 @@ public final class EntityMachine {
 
     /** Creates the machine of an entity from its stored state. */
     public EntityMachine(NounModel noun, String id, EntityState state, EntityWrites writes, Host host) {
+        this(noun, id, state, new EarlierTries(state), writes, host);
+    }
+
+    /** The same, for a host that knows more about the steps that wrote this state. */
+    public EntityMachine(
+            NounModel noun, String id, EntityState state, EarlierTries attempts, EntityWrites writes, Host host) {
         this.noun = noun;
         this.id = id;
         this.state = state;
         this.writes = writes;
         this.host = host;
-        this.attempts = new EarlierTries(state);
+        this.attempts = attempts;
     }
 
     /** Handles an input. */

@@ -76,7 +76,8 @@ public record EntityWrites(Model model, LogicalClock clock, int shard, long epoc
                 List.of()));
     }
 
-    static EntityAnswer done(EntityState after) {
+    /** Returns the answer to a step that has left its entity in this state. */
+    public static EntityAnswer done(EntityState after) {
         return new EntityAnswer.Done(after.deleted() ? null : after.state(), after.version());
     }
 

@@ -33,6 +33,7 @@ public final class Incarnation {
     private final Map<Key, Stored> pendingWrites = new HashMap<>();
 
     private final Set<Waiter> waiters = new LinkedHashSet<>();
+    private final NewEntities newEntities;
     private volatile boolean over;
 
     private record Key(String noun, String id) {}
@@ -51,6 +52,7 @@ public final class Incarnation {
         this.shards = shards;
         this.store = store;
         this.mailbox = mailbox;
+        this.newEntities = new NewEntities(this, mailbox);
     }
 
     // --- inside
@@ -63,6 +65,11 @@ public final class Incarnation {
     /** Whether an entity may take a step of this caller. The run of an earlier incarnation may never have become durable. */
     public boolean admits(Object caller) {
         return !(caller instanceof Insider insider) || insider.incarnation() == this;
+    }
+
+    /** Decides between runs and actors who writes an entity's first event. */
+    public NewEntities newEntities() {
+        return newEntities;
     }
 
     /** Appends a write to the log, before it becomes readable. */
@@ -79,7 +86,8 @@ public final class Incarnation {
                 : CompletableFuture.completedStage(Optional.of(last.afterIn(noun)));
     }
 
-    private synchronized @Nullable Stored lastWrite(NounModel noun, String id) {
+    /** The entity's last write, if the store does not have it yet. */
+    synchronized @Nullable Stored lastWrite(NounModel noun, String id) {
         for (var name : noun.names()) {
             var last = pendingWrites.get(new Key(name, id));
             if (last != null) {

@@ -17,8 +17,8 @@ import scala.jdk.javaapi.FutureConverters;
 
 /**
  * The Pekko journal of entities. It confirms an event as soon as the event has its place in the shard's log, before it is durable: the
- * shard's {@link Incarnation} holds back everything that would leave the shard. An entity's sequence number is its version, and its
- * events are its history, which is never deleted.
+ * shard's {@link Incarnation} holds back everything that would leave the shard. An entity's events are its history, which is
+ * never deleted.
  */
 public final class KontorJournal extends AsyncWriteJournal {
     private static final int PAGE = 500;

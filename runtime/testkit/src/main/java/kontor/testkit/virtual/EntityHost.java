@@ -40,7 +40,7 @@ final class EntityHost implements EntityMachine.Host {
         void answer(Object answer);
     }
 
-    EntityHost(VirtualNode node, VirtualContext context, VirtualShard shard, NounModel noun, String id) {
+    EntityHost(VirtualNode node, VirtualContext context, VirtualShard shard, NounModel noun, String id, EntityState withoutRow) {
         this.node = node;
         this.context = context;
         this.shard = shard;
@@ -48,8 +48,9 @@ final class EntityHost implements EntityMachine.Host {
         this.noun = noun;
         this.id = id;
         this.erasures = context.store.erasures();
-        var state = context.join(context.store.entity(noun.name(), id)).orElse(EntityState.NONE);
-        this.machine = new EntityMachine(noun, id, state, shard.writes(), this);
+        var state = context.join(context.store.entity(noun.name(), id)).orElse(withoutRow);
+        var attempts = incarnation.newEntities().earlierTries(noun, id, state);
+        this.machine = new EntityMachine(noun, id, state, attempts, shard.writes(), this);
     }
 
     boolean isOutdated() {
@@ -128,5 +129,6 @@ final class EntityHost implements EntityMachine.Host {
     @Override
     public void stop() {
         shard.forget(noun, id);
+        incarnation.newEntities().unload(noun, id);
     }
 }

@@ -169,8 +169,7 @@ final class VirtualRuns {
         long token = thread.token;
         Consumer<Object> then = shard.alive(answer -> answered(run, token, asked, answer));
         if (shard.incarnation().contains(request.id())) {
-            var insider = new Incarnation.Insider(shard.incarnation(), (EntityHost.Caller) then::accept);
-            shard.tell(request.noun(), request.id(), new EntityInput.Step(request, insider));
+            inside(request, then);
             startTimeout(thread);
         } else {
             whenDurable(thread, () -> {
@@ -178,6 +177,29 @@ final class VirtualRuns {
                 startTimeout(thread);
             });
         }
+    }
+
+    private void inside(EntityRequest request, Consumer<Object> then) {
+        var insider = new Incarnation.Insider(shard.incarnation(), (EntityHost.Caller) then::accept);
+        Runnable askActor = () -> shard.tell(request.noun(), request.id(), new EntityInput.Step(request, insider));
+        var reservation = shard.incarnation().newEntities().reserve(request);
+        if (reservation == null) {
+            askActor.run();
+            return;
+        }
+        boolean isNew = !context.chance.readFails()
+                && context.join(context.store.entity(request.noun().name(), request.id()))
+                        .isEmpty();
+        // The store's answer may be late, and others may write the entity meanwhile.
+        context.delayed(shard.alive(() -> shard.task(() -> {
+            var created = isNew ? reservation.create(shard.writes(), shard.moment()) : null;
+            if (created == null) {
+                reservation.release();
+                askActor.run();
+            } else {
+                context.task(() -> then.accept(created));
+            }
+        })));
     }
 
     private void elsewhere(EntityRequest request, Consumer<Object> then) {

@@ -141,12 +141,12 @@ final class VirtualShard implements ShardDriver.Host {
         var name = noun.name() + "/" + id;
         var entity = entities.get(name);
         if (entity == null || entity.isOutdated()) {
-            var loadable = incarnation.loadable(noun, id).toCompletableFuture();
+            var loadable = incarnation.newEntities().load(context.model, noun, id).toCompletableFuture();
             if (!loadable.isDone()) {
                 after(loadable, () -> deliver(noun, id, input));
                 return;
             }
-            entity = new EntityHost(node, context, this, noun, id);
+            entity = new EntityHost(node, context, this, noun, id, loadable.join());
             entities.put(name, entity);
         }
         entity.handle(input);

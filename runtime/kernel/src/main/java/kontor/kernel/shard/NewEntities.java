@@ -1,0 +1,153 @@
+package kontor.kernel.shard;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.time.Instant;
+import kontor.kernel.entity.EarlierTries;
+import kontor.kernel.entity.EntityCommand;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.EntityWrites;
+import kontor.kernel.entity.Stored;
+import kontor.kernel.entity.UniqueValues;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.run.RunHost.EntityAnswer;
+import kontor.kernel.run.RunHost.EntityRequest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a run create an entity of its own shard without starting the entity's actor, which costs several times as much as
+ * the write. The run reserves the id, finds that the store lacks it, and appends the first event to the shard's log. An
+ * actor that starts in between cancels the reservation and takes the step, so an entity never has two writers. Safe for
+ * all threads.
+ */
+public final class NewEntities {
+    /** The entities that a busy shard creates in some seconds. */
+    private static final int MAX_RECENT = 256;
+
+    private final Incarnation incarnation;
+    private final Consumer<ShardCommand> mailbox;
+    private final Set<Key> loaded = new HashSet<>();
+    private final Map<Key, Reservation> reserved = new HashMap<>();
+    private final SequencedSet<Key> recent = new LinkedHashSet<>();
+
+    private record Key(String noun, String id) {
+        Key(NounModel noun, String id) {
+            this(noun.firstName(), id);
+        }
+    }
+
+    NewEntities(Incarnation incarnation, Consumer<ShardCommand> mailbox) {
+        this.incarnation = incarnation;
+        this.mailbox = mailbox;
+    }
+
+    // --- runs
+
+    /** Reserves the id of a step that may create its entity. Returns null if the step is for the actor. */
+    public synchronized @Nullable Reservation reserve(EntityRequest request) {
+        var key = new Key(request.noun(), request.id());
+        if (loaded.contains(key)
+                || reserved.containsKey(key)
+                || !suits(request)
+                || incarnation.lastWrite(request.noun(), request.id()) != null) {
+            return null;
+        }
+        var reservation = new Reservation(key, request);
+        reserved.put(key, reservation);
+        return reservation;
+    }
+
+    // An actor remembers retried steps, and answers other entities about its unique values.
+    private static boolean suits(EntityRequest request) {
+        var creates = switch (request.command()) {
+            case EntityCommand.Create _, EntityCommand.Put _ -> true;
+            case EntityCommand.Update update -> update.create();
+            case EntityCommand.Delete _, EntityCommand.IfVersion _ -> false;
+        };
+        return creates && request.first() && !UniqueValues.any(request.noun());
+    }
+
+    /** A reserved id. The store has all writes of its entity, if there are any. Its holder must end it with one of the methods. */
+    public final class Reservation {
+        private final Key key;
+        private final EntityRequest request;
+
+        private Reservation(Key key, EntityRequest request) {
+            this.key = key;
+            this.request = request;
+        }
+
+        /** Carries out the step on an entity that the store lacks. Returns null if the step is for the actor after all. */
+        public @Nullable EntityAnswer create(EntityWrites writes, Instant now) {
+            return switch (writes.plan(EntityState.NONE, request, now)) {
+                case EntityWrites.Plan.Answer(var answer) -> release() ? answer : null;
+                case EntityWrites.Plan.Change(var stored) ->
+                    append(this, stored) ? EntityWrites.done(stored.after()) : null;
+            };
+        }
+
+        /** Gives up the id. Returns false if an actor has already cancelled the reservation. */
+        public boolean release() {
+            synchronized (NewEntities.this) {
+                return reserved.remove(key, this);
+            }
+        }
+    }
+
+    // Under one lock, so that an actor finds the write, and its own messages follow these.
+    private synchronized boolean append(Reservation reservation, Stored stored) {
+        if (!reservation.release()) {
+            return false;
+        }
+        recent.add(reservation.key);
+        if (recent.size() > MAX_RECENT) {
+            recent.removeFirst();
+        }
+        incarnation.append(stored);
+        var pending = stored.pending();
+        if (!pending.isEmpty()) {
+            mailbox.accept(new ShardCommand.Caused(pending));
+        }
+        return true;
+    }
+
+    // --- actors
+
+    /**
+     * Makes an actor the entity's only writer, until {@link #unload}. Completes when the actor may read the entity's row,
+     * with the state to begin with if there is none: the entity's creation may not be durable yet.
+     */
+    public synchronized CompletionStage<EntityState> load(Model model, NounModel noun, String id) {
+        var key = new Key(noun, id);
+        loaded.add(key);
+        reserved.remove(key);
+        var last = incarnation.lastWrite(noun, id);
+        // Only the store knows whether a person has been forgotten meanwhile.
+        if (last != null && last.event().version() == 1 && model.personal().ofNoun(noun.name()) == null) {
+            return CompletableFuture.completedStage(last.afterIn(noun));
+        }
+        // Also if the incarnation has ended: the actor then hands its messages to its successor.
+        return incarnation.loadable(noun, id).handle((_, _) -> EntityState.NONE);
+    }
+
+    /**
+     * Returns what an actor knows about the steps that wrote its entity. If a first attempt has just created it, the run's
+     * next steps need not be looked for in its history.
+     */
+    public synchronized EarlierTries earlierTries(NounModel noun, String id, EntityState state) {
+        return new EarlierTries(state.version() == 1 && recent.contains(new Key(noun, id)) ? EntityState.NONE : state);
+    }
+
+    /** Notes that an entity's actor has stopped. */
+    public synchronized void unload(NounModel noun, String id) {
+        loaded.remove(new Key(noun, id));
+    }
+}
