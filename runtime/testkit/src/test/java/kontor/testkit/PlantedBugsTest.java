@@ -97,7 +97,9 @@ class PlantedBugsTest {
         plant(bug);
         var thread = Thread.currentThread();
         var own = thread.getContextClassLoader();
-        try (var loader = loader()) {
+        // Never closed: that would also close the jars that the JVM has cached for the tests next to this one.
+        var loader = loader();
+        try {
             thread.setContextClassLoader(loader);
             var simulate = loader.loadClass(SimulatorTest.class.getName()).getDeclaredMethod("simulate", long.class);
             simulate.setAccessible(true);
