@@ -77,7 +77,8 @@ final class ActorFactory {
                     .incarnation()
                     .newEntities()
                     .load(model, noun, id)
-                    .thenApply(withoutRow -> EntityActor.create(context.getShard(), node, localShard, noun, id, writes, withoutRow));
+                    .thenApply(withoutRow ->
+                            EntityActor.create(context.getShard(), node, localShard, noun, id, writes, withoutRow));
         }));
     }
 

@@ -20,13 +20,14 @@ class ContestedEntitiesTest {
         var jars = IntStream.range(0, 300).mapToObj(i -> "jar-" + i).toList();
         try (var node = FaultyNode.open(folder)) {
             node.submitUntilAccepted(jars.stream()
-                    .flatMap(jar -> Stream.of("counted", "inspected", "labelled")
-                            .map(verb -> Pantry.message(verb, jar, 1)))
+                    .flatMap(jar ->
+                            Stream.of("counted", "inspected", "labelled").map(verb -> Pantry.message(verb, jar, 1)))
                     .toList());
             node.awaitRunsEnded();
 
             assertThat(jars)
-                    .allSatisfy(jar -> assertThat(node.jar(jar).state().path("count").asInt())
+                    .allSatisfy(jar -> assertThat(
+                                    node.jar(jar).state().path("count").asInt())
                             .as(jar)
                             .isEqualTo(3));
             assertThat(node.mostAttempts()).isOne();

@@ -1,5 +1,6 @@
 package kontor.kernel.shard;
 
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -9,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.time.Instant;
 import kontor.kernel.entity.EarlierTries;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.EntityState;

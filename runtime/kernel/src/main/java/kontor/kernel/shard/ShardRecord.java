@@ -19,7 +19,12 @@ public record ShardRecord(int shard, long sequence, long epoch, List<ShardEvent>
         implements Write {
     /** Creates a record, and counts its bytes. */
     public ShardRecord(int shard, long sequence, long epoch, List<ShardEvent> events) {
-        this(shard, sequence, epoch, events, events.stream().mapToLong(WriteSizes::event).sum());
+        this(
+                shard,
+                sequence,
+                epoch,
+                events,
+                events.stream().mapToLong(WriteSizes::event).sum());
     }
 
     /** The writes of entities in it, in order. */

@@ -24,8 +24,8 @@ class NewEntitiesTest {
     private static final Instant NOW = Instant.parse("2026-11-01T10:00:00Z");
     private static final EntityCommand CREATE = new EntityCommand.Create(Warehouse.item("{'stock':1}"));
     private static final StepKey NEXT_STEP = new StepKey("r1", 1, "h");
-    private static final Store UNUSED =
-            (Store) Proxy.newProxyInstance(Store.class.getClassLoader(), new Class<?>[] {Store.class}, (_, method, _) -> {
+    private static final Store UNUSED = (Store)
+            Proxy.newProxyInstance(Store.class.getClassLoader(), new Class<?>[] {Store.class}, (_, method, _) -> {
                 throw new AssertionError("the store was asked: " + method);
             });
 
@@ -84,7 +84,8 @@ class NewEntitiesTest {
         var created = create().after();
 
         assertThat(reserve()).isNull();
-        assertThat(entities.load(Warehouse.EMPTY, ITEM, "i1").toCompletableFuture()).isCompletedWithValue(created);
+        assertThat(entities.load(Warehouse.EMPTY, ITEM, "i1").toCompletableFuture())
+                .isCompletedWithValue(created);
     }
 
     @Test

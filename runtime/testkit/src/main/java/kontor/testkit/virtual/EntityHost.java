@@ -40,7 +40,13 @@ final class EntityHost implements EntityMachine.Host {
         void answer(Object answer);
     }
 
-    EntityHost(VirtualNode node, VirtualContext context, VirtualShard shard, NounModel noun, String id, EntityState withoutRow) {
+    EntityHost(
+            VirtualNode node,
+            VirtualContext context,
+            VirtualShard shard,
+            NounModel noun,
+            String id,
+            EntityState withoutRow) {
         this.node = node;
         this.context = context;
         this.shard = shard;

@@ -141,7 +141,8 @@ final class VirtualShard implements ShardDriver.Host {
         var name = noun.name() + "/" + id;
         var entity = entities.get(name);
         if (entity == null || entity.isOutdated()) {
-            var loadable = incarnation.newEntities().load(context.model, noun, id).toCompletableFuture();
+            var loadable =
+                    incarnation.newEntities().load(context.model, noun, id).toCompletableFuture();
             if (!loadable.isDone()) {
                 after(loadable, () -> deliver(noun, id, input));
                 return;
