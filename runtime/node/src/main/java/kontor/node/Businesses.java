@@ -1,6 +1,7 @@
 package kontor.node;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -134,6 +135,23 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
         Jars(List<Path> paths, ClassLoader parent) {
             super("businesses", paths.stream().map(Businesses::url).toArray(URL[]::new), parent);
             this.paths = List.copyOf(paths);
+        }
+
+        // Without the JVM's cache of jar files: closing this loader would close them under other readers, the node's
+        // own jar too.
+        @Override
+        public @Nullable InputStream getResourceAsStream(String name) {
+            var url = getResource(name);
+            if (url == null) {
+                return null;
+            }
+            try {
+                var connection = url.openConnection();
+                connection.setUseCaches(false);
+                return connection.getInputStream();
+            } catch (IOException e) {
+                return null;
+            }
         }
     }
 
