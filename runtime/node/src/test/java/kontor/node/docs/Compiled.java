@@ -15,12 +15,13 @@ import javax.tools.JavaFileObject;
 import javax.tools.ToolProvider;
 
 /** A document's Java, compiled with the annotation processor as an author's build does it, and loaded. */
-final class Compiled implements AutoCloseable {
+final class Compiled {
     private static final String INDEXES = "META-INF/services/kontor.sdk.words.Index";
 
-    private final URLClassLoader loader;
+    // Never closed: it has only a folder, and would also close the jars that the JVM has cached for other tests.
+    private final ClassLoader loader;
 
-    private Compiled(URLClassLoader loader) {
+    private Compiled(ClassLoader loader) {
         this.loader = loader;
     }
 
@@ -73,11 +74,6 @@ final class Compiled implements AutoCloseable {
     /** An isolated loader for vocabulary lookups: those of other documents and tests would claim the same nouns. */
     ClassLoader loader() {
         return loader;
-    }
-
-    @Override
-    public void close() throws IOException {
-        loader.close();
     }
 
     private static final class Loader extends URLClassLoader {

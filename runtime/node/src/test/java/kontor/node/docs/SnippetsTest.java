@@ -54,20 +54,19 @@ class SnippetsTest {
 
     private void check(Document document) throws Exception {
         var snippets = Snippets.of(document);
-        try (var compiled = Compiled.of(snippets, folder.resolve(document.name().replaceAll("\\W", "-")))) {
-            var usual = Thread.currentThread().getContextClassLoader();
-            Thread.currentThread().setContextClassLoader(compiled.loader());
-            try {
-                for (var business : snippets.businesses()) {
-                    // Assembled as on a node, and refused if it could not be replayed.
-                    rehearse(compiled.load(business).asSubclass(Business.class));
-                }
-                for (var test : snippets.tests()) {
-                    run(compiled.load(test));
-                }
-            } finally {
-                Thread.currentThread().setContextClassLoader(usual);
+        var compiled = Compiled.of(snippets, folder.resolve(document.name().replaceAll("\\W", "-")));
+        var usual = Thread.currentThread().getContextClassLoader();
+        Thread.currentThread().setContextClassLoader(compiled.loader());
+        try {
+            for (var business : snippets.businesses()) {
+                // Assembled as on a node, and refused if it could not be replayed.
+                rehearse(compiled.load(business).asSubclass(Business.class));
             }
+            for (var test : snippets.tests()) {
+                run(compiled.load(test));
+            }
+        } finally {
+            Thread.currentThread().setContextClassLoader(usual);
         }
     }
 
