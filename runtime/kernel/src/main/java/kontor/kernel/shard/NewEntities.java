@@ -23,10 +23,9 @@ import kontor.kernel.run.RunHost.EntityRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a run create an entity of its own shard without starting the entity's actor, which costs several times as much as
- * the write. The run reserves the id, finds that the store lacks it, and appends the first event to the shard's log. An
- * actor that starts in between cancels the reservation and takes the step, so an entity never has two writers. Safe for
- * all threads.
+ * Lets a run create an entity of its own shard without starting the entity's actor, which costs more than the write.
+ * The run reserves the id, finds that the store lacks it, and appends the first event to the shard's log. An actor that
+ * starts in between cancels the reservation and takes the step, so an entity never has two writers. Safe for all threads.
  */
 public final class NewEntities {
     /** The entities that a busy shard creates in some seconds. */
