@@ -53,11 +53,6 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <groupId>org.apache.pekko</groupId>
-          <artifactId>pekko-actor-testkit-typed_${scala.binary}</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
           <groupId>ch.qos.logback</groupId>
           <artifactId>logback-classic</artifactId>
           <scope>test</scope>
