@@ -23,7 +23,7 @@ import kontor.kernel.shard.ShardRecord;
 /**
  * Turns a write into changes of rows. All its events are checked and folded before the first row changes: a write that
  * breaks the order is refused with KON-3009 and changes nothing, and a run that begins and ends in one record is
- * written once.
+ * written once. Only a message's identity may be left to the store ({@link RowAccess#refusesStoredMessages}).
  */
 public final class RowChanges<X extends Exception> {
     private final RowAccess<X> rows;
