@@ -107,8 +107,15 @@ final class MailServer {
         var reason = e instanceof AuthenticationFailedException
                 ? "the server refuses the credentials: " + describe(e)
                 : describe(e);
-        outage.away(reason, began);
+        // The reason of an outage goes into the log and into the deliveries of others.
+        outage.away(mayQuoteMail(e) ? "the server answered " + code(e) : reason, began);
         return Handed.later(reason);
+    }
+
+    private static boolean mayQuoteMail(MessagingException e) {
+        return e instanceof SMTPAddressFailedException
+                || (e instanceof SMTPSendFailedException failed
+                        && !failed.getCommand().startsWith("MAIL"));
     }
 
     private static int code(Exception e) {

@@ -3,6 +3,9 @@ package kontor.connectors;
 import static kontor.connectors.ScriptedSmtp.HANG_UP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 
 /** The commands that a mail server receives, and the outcome of a mail for each of its replies. */
 @Tag("when-connectors-changes")
@@ -112,6 +116,27 @@ class MailServerTest {
                     .isEqualTo(Handed.later("450 4.2.0 greylisted"));
 
             assertThat(smtp.heard()).doesNotContain("DATA");
+        }
+    }
+
+    @Test
+    void theLogOfAnOutageDoesNotRepeatWhatTheServerSaidAboutAMail() throws Exception {
+        var logged = new ListAppender<ILoggingEvent>();
+        logged.start();
+        var log = (Logger) LoggerFactory.getLogger(Outage.class);
+        log.addAppender(logged);
+        try (var smtp = new ScriptedSmtp(
+                line -> line.equals(".") ? "530 sign in to write to ada@example.com" : ScriptedSmtp.replyTo(line))) {
+            var handed = new MailServer(new MailSettings(
+                            "127.0.0.1", smtp.port(), Security.NONE, null, null, SENDER, Duration.ofMinutes(1), 1))
+                    .deliver(to("ada@example.com", null));
+
+            assertThat(handed.detail()).contains("ada@example.com");
+            assertThat(logged.list.toString())
+                    .contains("the server answered 530")
+                    .doesNotContain("ada@");
+        } finally {
+            log.detachAppender(logged);
         }
     }
 

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.function.UnaryOperator;
 import kontor.connectors.fetch.GuardedClient;
 import kontor.kernel.port.Tracing;
 import kontor.kernel.webhook.Outgoing.Attempt;
@@ -83,25 +84,32 @@ public final class Sender {
      * @param secrets each gives one signature
      */
     public Attempt post(String url, String id, String body, List<String> secrets, Instant now) {
+        return post(url, id, body, secrets, now, UnaryOperator.identity());
+    }
+
+    /** Makes one attempt. Whatever the partner says passes through {@code quote}, because it may repeat the body. */
+    public Attempt post(
+            String url, String id, String body, List<String> secrets, Instant now, UnaryOperator<String> quote) {
         try {
             var parsed = parse(url);
             requireTls(parsed);
-            return send(request(parsed, id, body, secrets, now.getEpochSecond()), now);
+            return send(request(parsed, id, body, secrets, now.getEpochSecond()), now, quote);
         } catch (KontorException e) {
             return Attempt.failed(e.code() + " " + e.getMessage());
         }
     }
 
-    private Attempt send(Request request, Instant now) {
+    private Attempt send(Request request, Instant now, UnaryOperator<String> quote) {
         try (var response = client.send(request)) {
             return response.isSuccessful()
                     ? new Attempt(Result.SENT, response.code(), null, null)
-                    : new Attempt(Result.FAILED, response.code(), refusal(response), retryAfter(response, now));
+                    : new Attempt(Result.FAILED, response.code(), refusal(response, quote), retryAfter(response, now));
         } catch (IOException e) {
             if (GuardedClient.isRefusal(e)) {
                 throw inside(request.url());
             }
-            return Attempt.failed("no answer: " + (e.getMessage() == null ? e : e.getMessage()));
+            // An answer that is not HTTP is part of the exception's message.
+            return Attempt.failed("no answer: " + quote.apply(e.getMessage() == null ? e.toString() : e.getMessage()));
         }
     }
 
@@ -125,14 +133,14 @@ public final class Sender {
         return request.build();
     }
 
-    private static String refusal(Response response) {
+    private static String refusal(Response response, UnaryOperator<String> quote) {
         var said = "the partner answered " + response.code();
         if (response.isRedirect()) {
             return said + ", and redirects are not followed; subscribe with the final address";
         }
         try {
             var excerpt = response.peekBody(EXCERPT).string().replaceAll("[\\s\\p{Cntrl}]+", " ");
-            return excerpt.isBlank() ? said : said + ": " + excerpt.strip();
+            return excerpt.isBlank() ? said : said + ": " + quote.apply(excerpt.strip());
         } catch (IOException e) {
             return said;
         }

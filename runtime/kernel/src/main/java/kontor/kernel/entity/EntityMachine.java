@@ -275,7 +275,10 @@ public final class EntityMachine {
             claim(new Phase.Claiming(claiming.stored(), claiming.values(), claiming.index(), claiming.attempt() + 1));
             return;
         }
-        var taken = UniqueValues.taken(noun, id, claiming.values().get(claiming.index()), answer.owner());
+        var value = claiming.values().get(claiming.index());
+        var personal = writes.model().personal().ofNoun(noun.name());
+        var taken =
+                UniqueValues.taken(noun, id, value, answer.owner(), personal != null && personal.covers(value.field()));
         release(claiming.values().subList(0, claiming.index()), steps.remove().caller(), EntityWrites.refused(taken));
         afterReleases(null);
     }

@@ -95,7 +95,12 @@ public final class UniqueValues {
 
     /** Returns the refusal of a write because another entity has a value. */
     public static Decision.Refused taken(NounModel noun, String id, Value value, String owner) {
-        var what = value.field() + " '" + value.text() + "' is taken by '" + owner + "'";
+        return taken(noun, id, value, owner, false);
+    }
+
+    /** A personal value is not repeated: it is the owner's, but the refusal is stored for the person who asked. */
+    static Decision.Refused taken(NounModel noun, String id, Value value, String owner, boolean isPersonal) {
+        var what = value.field() + (isPersonal ? "" : " '" + value.text() + "'") + " is taken by '" + owner + "'";
         return new Decision.Refused(
                 "KON-2411",
                 noun.name() + " '" + id + "': " + what + "; choose another one",

@@ -1,5 +1,7 @@
 package kontor.kernel.flow;
 
+import java.util.HexFormat;
+import java.util.regex.Pattern;
 import kontor.kernel.message.Ids;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
@@ -9,11 +11,34 @@ import kontor.kernel.model.RuleModel;
  *
  * @param scope the rule's first name, or the group that shares the limit
  * @param name {@link #TURN}, or the name of a limit
- * @param key empty for a gate without keys
+ * @param key empty for a gate without keys. A key and its {@linkplain #concealed concealed} form name the same gate
  */
 public record GateId(String scope, String name, String key) {
     /** The gate at which runs take turns, and messages are debounced and batched. */
     public static final String TURN = "turn";
+
+    private static final String CONCEALED = "personal:";
+    private static final Pattern DIGEST = Pattern.compile(CONCEALED + "[0-9a-f]{32}");
+    private static final int SPREAD_DIGITS = 8;
+
+    /** Returns the form of a key that is stored and shown in place of a personal value. It begins with the key's spread. */
+    static String concealed(String key) {
+        return isConcealed(key)
+                ? key
+                : CONCEALED
+                        + HexFormat.of().toHexDigits(Ids.spread(key))
+                        + Ids.hash("gate", key).substring(SPREAD_DIGITS);
+    }
+
+    private static boolean isConcealed(String key) {
+        return key.startsWith(CONCEALED) && DIGEST.matcher(key).matches();
+    }
+
+    private int spread() {
+        return isConcealed(key)
+                ? HexFormat.fromHexDigits(key, CONCEALED.length(), CONCEALED.length() + SPREAD_DIGITS)
+                : Ids.spread(key.isEmpty() ? scope : key);
+    }
 
     /** The turn of a rule for a key. */
     public static GateId turn(Model model, String rule, String key) {
@@ -32,6 +57,21 @@ public record GateId(String scope, String name, String key) {
 
     /** The shard that owns the gate. A key that is a subject keeps the gate next to that subject's runs. */
     public int shard(int shards) {
-        return Ids.shard(key.isEmpty() ? scope : key, shards);
+        return Math.floorMod(spread(), shards);
+    }
+
+    // One text can be personal in one message and plain in the next, and earlier releases stored all keys as they are.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof GateId gate
+                && scope.equals(gate.scope)
+                && name.equals(gate.name)
+                && (key.equals(gate.key)
+                        || (spread() == gate.spread() && concealed(key).equals(concealed(gate.key))));
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * (31 * scope.hashCode() + name.hashCode()) + spread();
     }
 }

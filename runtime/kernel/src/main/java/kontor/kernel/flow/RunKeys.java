@@ -36,6 +36,7 @@ public record RunKeys(Map<String, String> keys, int priority) {
                 keys.put(limit.name(), limit.key().apply(message));
             }
         }
+        keys.replaceAll((_, key) -> model.personal().mayReveal(message, key) ? GateId.concealed(key) : key);
         return new RunKeys(keys, flow.priority() == null ? 0 : flow.priority().applyAsInt(message));
     }
 
@@ -66,6 +67,11 @@ public record RunKeys(Map<String, String> keys, int priority) {
 
     String key(String gate) {
         return keys.getOrDefault(gate, "");
+    }
+
+    /** Gives the data of a page the keys that an earlier form of it had. */
+    public static JsonNode inherit(JsonNode earlier, JsonNode page) {
+        return earlier.has(INHERITED) ? ((ObjectNode) page).set(INHERITED, earlier.get(INHERITED)) : page;
     }
 
     /** Adds these keys to the data of a page. */

@@ -84,6 +84,11 @@ public final class Ids {
 
     /** Returns the shard of a subject, which is stable for a store's life and the same in every JVM. */
     public static int shard(String subject, int shards) {
+        return Math.floorMod(spread(subject), shards);
+    }
+
+    /** Returns the number from which a subject's shard follows. */
+    public static int spread(String subject) {
         int h = 0x811c9dc5;
         for (int i = 0; i < subject.length(); i++) {
             h = (h ^ subject.charAt(i)) * 0x01000193;
@@ -91,6 +96,6 @@ public final class Ids {
         h ^= h >>> 16;
         h *= 0x85ebca6b;
         h ^= h >>> 13;
-        return Math.floorMod(h, shards);
+        return h;
     }
 }

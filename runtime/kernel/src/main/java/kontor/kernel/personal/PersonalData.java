@@ -141,6 +141,18 @@ public final class PersonalData {
         return verb == null ? null : verb.subject();
     }
 
+    /**
+     * Whether a text that was computed from a message may reveal a personal value: the message has one, and the text has
+     * a word that the rest of the message lacks.
+     */
+    public boolean mayReveal(Message message, String text) {
+        if (isEmpty || text.isEmpty() || text.equals(message.subject())) {
+            return false;
+        }
+        var rest = copiedInto(message).isEmpty() ? map(message, (_, _) -> Json.of(null)) : Json.of(message.subject());
+        return !rest.equals(message.data()) && !Phrases.words(rest).containsAll(Phrases.words(text));
+    }
+
     /** Returns a message's data with its declared personal values replaced. */
     public JsonNode map(Message message, Replacement replacement) {
         var data = message.data();

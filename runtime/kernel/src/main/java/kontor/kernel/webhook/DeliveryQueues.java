@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import kontor.kernel.message.Ids;
+import kontor.kernel.personal.Quotations;
 import kontor.kernel.webhook.Outgoing.Attempt;
 import kontor.kernel.webhook.Outgoing.EventRef;
 import kontor.kernel.webhook.Outgoing.Post;
@@ -146,7 +147,8 @@ final class DeliveryQueues {
             pauseSubscription(subscription, "the partner answered 410 Gone");
         } else if (!now().isBefore(since.plus(RETRY_PERIOD))) {
             recordAttempt(delivery, attempt, State.RETRYING, null);
-            pauseSubscription(subscription, "a delivery has failed for five days: " + attempt.error());
+            var error = Quotations.omittedFrom(String.valueOf(attempt.error()));
+            pauseSubscription(subscription, "a delivery has failed for five days: " + error);
         } else {
             var at = in(longer(
                     pause(since), shorter(Objects.requireNonNullElse(attempt.retryAfter(), MIN_PAUSE), MAX_PAUSE)));

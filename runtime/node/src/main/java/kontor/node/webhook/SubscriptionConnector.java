@@ -26,6 +26,7 @@ import kontor.kernel.webhook.Subscribers;
 import kontor.pekko.LiveModel;
 import kontor.sdk.KontorException;
 import kontor.store.journal.JournalStore;
+import kontor.store.personal.PersonalStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -106,7 +107,11 @@ final class SubscriptionConnector implements Connector, Subscribers {
         var message = models.get().translate(logged.get().message());
         var id = "msg_" + Ids.hash(message.source(), message.id());
         var now = clock.instant();
-        return sender.post(post.url(), id, payload(message), keys.get().valid(now), now);
+        return sender.post(post.url(), id, payload(message), keys.get().valid(now), now, said -> quote(message, said));
+    }
+
+    private String quote(Message answered, String text) {
+        return store instanceof PersonalStore personal ? await(personal.quote(answered, text)) : text;
     }
 
     private static String payload(Message message) {

@@ -17,8 +17,12 @@ public final class Stage implements AutoCloseable {
     private final KontorNode node;
 
     public Stage(Path folder, Sources first) throws IOException, InterruptedException {
+        this(folder, first, "kontor.shards = 8");
+    }
+
+    public Stage(Path folder, Sources first, String settings) throws IOException, InterruptedException {
         this.folder = folder;
-        var config = NodeConfig.load(Files.writeString(conf(), "kontor.shards = 8"), Map.of())
+        var config = NodeConfig.load(Files.writeString(conf(), settings), Map.of())
                 .withData(folder.resolve("data"))
                 .withPort(0);
         this.node = KontorNode.start(config, Businesses.load(List.of(first.jar(folder))));

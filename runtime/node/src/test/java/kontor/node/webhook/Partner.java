@@ -21,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import kontor.kernel.model.Json;
 
@@ -35,6 +36,8 @@ public final class Partner implements AutoCloseable {
     private final List<Request> taken = new CopyOnWriteArrayList<>();
     private final List<Request> refused = new CopyOnWriteArrayList<>();
     private volatile ToIntFunction<Request> status = _ -> 204;
+
+    private volatile Function<Request, String> text = _ -> "";
 
     /** A request that it got. */
     public record Request(Map<String, List<String>> headers, String body) {
@@ -78,7 +81,9 @@ public final class Partner implements AutoCloseable {
             (code < 300 ? taken : refused).add(request);
             exchange.getResponseHeaders().add("Location", url());
             exchange.getResponseHeaders().add("Retry-After", code == 429 ? "120" : "0");
-            exchange.sendResponseHeaders(code, -1);
+            var said = code < 300 ? new byte[0] : text.apply(request).getBytes(UTF_8);
+            exchange.sendResponseHeaders(code, said.length == 0 ? -1 : said.length);
+            exchange.getResponseBody().write(said);
         }
     }
 
@@ -89,6 +94,11 @@ public final class Partner implements AutoCloseable {
     /** Responds with this status from now on. */
     public void answers(ToIntFunction<Request> chosen) {
         status = chosen;
+    }
+
+    /** Explains its refusals with this text from now on. */
+    public void explains(Function<Request, String> chosen) {
+        text = chosen;
     }
 
     /** The requests that it has answered with 2xx. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import kontor.kernel.builtin.BuiltIn;
+import kontor.kernel.personal.Quotations;
 import kontor.kernel.webhook.Outgoing;
 import kontor.kernel.webhook.Outgoing.Attempt;
 import kontor.kernel.webhook.Outgoing.EventRef;
@@ -110,6 +111,18 @@ class QueuesTest {
                 .when($.WebhookSubscription.manage, request(Operation.RESUME))
                 .then(world -> assertThat(states(world)).containsExactly(State.SENT, State.SENT))
                 .thenNothingFails();
+    }
+
+    @Test
+    void theReasonOfAPauseAndItsWarningOmitWhatIsEncrypted() {
+        var error = "the partner answered 422: " + Quotations.of("0".repeat(32) + ":c2VjcmV0");
+        queued(1, _ -> new Attempt(Result.FAILED, 422, error, Duration.ofHours(1)))
+                .after(days(6))
+                .then(world -> {
+                    assertThat(world.entity($.WebhookSubscription, "s").reason())
+                            .endsWith("answered 422: …");
+                    assertThat(world.calls().getLast().request().asText()).contains("KON-4503", "answered 422: …;");
+                });
     }
 
     @Test

@@ -2,6 +2,7 @@ package kontor.store.personal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import kontor.kernel.flow.RunKeys;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
 import kontor.kernel.run.StepRecord;
@@ -28,7 +29,8 @@ final class EachPages {
                 page.row(),
                 page.ids(),
                 page.code());
-        return carrier.as(carrier.type(), Wire.tree(other));
+        // The carrier has members that are not the page's: the keys of flow control.
+        return carrier.as(carrier.type(), RunKeys.inherit(carrier.data(), Wire.tree(other)));
     }
 
     static EachState with(EachState state, JsonNode where) {

@@ -65,6 +65,16 @@ final class EntitySealer {
         return names;
     }
 
+    /** Returns the keys of the persons that a stored message has values of, or is about. */
+    Set<String> keysOf(Message stored) {
+        var names = new TreeSet<>(seals.namesIn(stored.data()));
+        var verb = model.verb(stored.type());
+        if (verb != null && verb.subject() != null) {
+            names.addAll(keysOf(model.noun(verb.name().split("\\.", 2)[0]), stored.subject()));
+        }
+        return names;
+    }
+
     private Set<String> keysOf(@Nullable NounModel noun, String id) {
         var layout = noun == null ? null : model.personal().ofNoun(noun.name());
         if (noun == null || layout == null) {

@@ -34,6 +34,7 @@ import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
+import kontor.sdk.builtin.WebhookDelivery;
 import kontor.sdk.words.Condition.Operator;
 import kontor.sdk.words.Sort;
 import kontor.store.journal.JournalStore;
@@ -46,8 +47,11 @@ import org.jspecify.annotations.Nullable;
 public final class PersonalStore extends ForwardingStore {
     private final EncryptionState encryption;
 
-    private PersonalStore(JournalStore inner, EncryptionState encryption) {
+    private final boolean isForPeople;
+
+    private PersonalStore(JournalStore inner, EncryptionState encryption, boolean isForPeople) {
         super(inner);
+        this.isForPeople = isForPeople;
         this.encryption = encryption;
     }
 
@@ -66,7 +70,7 @@ public final class PersonalStore extends ForwardingStore {
 
     private static PersonalStore wrap(JournalStore store, PersonalSettings settings, boolean ofNode) {
         try {
-            return new PersonalStore(store, new EncryptionState(store, settings, ofNode));
+            return new PersonalStore(store, new EncryptionState(store, settings, ofNode), false);
         } catch (RuntimeException e) {
             store.close();
             throw e;
@@ -85,7 +89,7 @@ public final class PersonalStore extends ForwardingStore {
 
     @Override
     public Store forPeople() {
-        return new PersonalStore((JournalStore) inner.forPeople(), encryption);
+        return new PersonalStore((JournalStore) inner.forPeople(), encryption, true);
     }
 
     @Override
@@ -132,7 +136,7 @@ public final class PersonalStore extends ForwardingStore {
                 : blocking(() -> {
                     var stored = await(read);
                     encryption.keys().requireLease();
-                    return open.apply(new Unsealer(seals), stored);
+                    return open.apply(new Unsealer(seals, isForPeople), stored);
                 });
     }
 
@@ -167,6 +171,10 @@ public final class PersonalStore extends ForwardingStore {
     private @Nullable NounModel personalNoun(String name) {
         var rows = rowsOf(name);
         return rows == null ? null : rows.noun();
+    }
+
+    private boolean showsQuotations(String noun) {
+        return isForPeople && noun.equals(WebhookDelivery.class.getSimpleName());
     }
 
     private @Nullable PersonalVectors vectorsOf(String noun) {
@@ -241,7 +249,9 @@ public final class PersonalStore extends ForwardingStore {
     public CompletionStage<Optional<EntityState>> entity(String noun, String id) {
         var personal = personalNoun(noun);
         var read = inner.entity(noun, id);
-        return personal == null ? read : one(read, (unsealer, stored) -> unsealer.entity(personal, stored));
+        return personal == null && !showsQuotations(noun)
+                ? read
+                : one(read, (unsealer, stored) -> unsealer.entity(personal, stored));
     }
 
     @Override
@@ -261,9 +271,11 @@ public final class PersonalStore extends ForwardingStore {
     public CompletionStage<Page<EntityRow>> rows(
             String noun, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
         var rows = rowsOf(noun);
-        return rows == null
-                ? inner.rows(noun, where, sort, limit, cursor)
-                : blocking(() -> rows.rows(where, sort, limit, cursor));
+        if (rows != null) {
+            return blocking(() -> rows.rows(where, sort, limit, cursor));
+        }
+        var read = inner.rows(noun, where, sort, limit, cursor);
+        return showsQuotations(noun) ? page(read, (unsealer, row) -> unsealer.row(null, row)) : read;
     }
 
     @Override
@@ -397,6 +409,19 @@ public final class PersonalStore extends ForwardingStore {
     }
 
     // --- forgetting and verifying
+
+    /**
+     * Encrypts what somebody has answered to a message, for the persons of that message; see {@link
+     * kontor.kernel.personal.Quotations}. The text is unchanged if the message concerns nobody.
+     */
+    public CompletionStage<String> quote(Message answered, String text) {
+        return encryption.seals() == null
+                ? CompletableFuture.completedStage(text)
+                : blocking(() -> await(inner.message(answered.source(), answered.id()))
+                        .map(stored -> new EntitySealer(seals(), model(), inner).keysOf(stored.message()))
+                        .map(names -> seals().quote(names, text))
+                        .orElse(Erasure.TEXT));
+    }
 
     @Override
     public CompletionStage<Outcome> forget(String name, String id) {

@@ -40,6 +40,9 @@ final class RunSealer {
     /** Keys that were destroyed before the run's record was read. The run may still hold the values, which this class would not recognize. */
     private final Set<String> destroyed = new TreeSet<>();
 
+    /** An answer or an error may quote its request in a form in which no word is recognized: cut off, escaped or encoded. */
+    private JsonNode lastRequest = Json.of(null);
+
     RunSealer(Seals seals, PersonalData data) {
         this.seals = seals;
         this.persons = new RunPersons(data);
@@ -51,6 +54,9 @@ final class RunSealer {
 
     void see(StepRecord step) {
         persons.see(step);
+        if (!OWN_REQUESTS.contains(step.kind())) {
+            lastRequest = step.request();
+        }
         if (step.outcome() == null) {
             open.put(step.index(), step);
         } else {
@@ -153,12 +159,21 @@ final class RunSealer {
     /** Encrypts an outcome that is not an entity. */
     Outcome outcome(Outcome outcome, EntitySealer entities) {
         return switch (outcome) {
-            case Outcome.Done(var value) -> new Outcome.Done(copy(value, entities));
+            case Outcome.Done(var value) -> new Outcome.Done(response(value, entities));
             case Outcome.Refused(var code, var _)
             when code.equals(Erasure.RUN_ENDED) || code.equals(Erasure.RUN_FAILED) -> outcome;
             case Outcome.Refused(var code, var detail) ->
-                new Outcome.Refused(code, copy(Json.of(detail), entities).asText());
+                new Outcome.Refused(code, response(Json.of(detail), entities).asText());
         };
+    }
+
+    private JsonNode response(JsonNode value, EntitySealer entities) {
+        if (value.isNull()) {
+            return value;
+        }
+        var found = new TreeSet<>(persons.behind(value));
+        found.addAll(persons.quotedIn(lastRequest));
+        return seals.seal(keys(found, entities), value);
     }
 
     private JsonNode copy(JsonNode value, EntitySealer entities) {

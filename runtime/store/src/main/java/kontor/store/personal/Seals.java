@@ -18,6 +18,8 @@ import java.util.regex.Pattern;
 import java.util.zip.DeflaterInputStream;
 import java.util.zip.InflaterInputStream;
 import kontor.kernel.model.Json;
+import kontor.kernel.personal.Erasure;
+import kontor.kernel.personal.Quotations;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,9 @@ final class Seals {
 
     /** The first byte of zlib's format. No JSON begins with it. */
     private static final byte ZLIB = 0x78;
+
+    /** The member that tells a quotation from any other sealed value. */
+    private static final String QUOTED = "$quoted";
 
     private final KeyCache keys;
     private final String prefix;
@@ -82,6 +87,25 @@ final class Seals {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("AES-GCM encrypts any bytes", e);
         }
+    }
+
+    /** Encrypts a text as one of the {@link Quotations}. Rules can read those, so they omit the folder's id. */
+    String quote(Collection<String> names, String text) {
+        return names.isEmpty()
+                ? text
+                : Quotations.of(sealed(names, Json.object().put(QUOTED, text)).substring(prefix.length()));
+    }
+
+    /** Decrypts the quotations in a text. Anybody can write something that looks like one: that stays as it is. */
+    String unquote(String text) {
+        return Quotations.replace(text, content -> {
+            try {
+                var opened = open(prefix + content);
+                return opened == null ? Erasure.TEXT : opened.path(QUOTED).asText(Quotations.of(content));
+            } catch (KontorException e) {
+                return Quotations.of(content);
+            }
+        });
     }
 
     private static byte[] deflated(byte[] bytes) {

@@ -11,6 +11,8 @@ import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.StepKey;
+import kontor.kernel.flow.FlowRow;
+import kontor.kernel.flow.Pass;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
@@ -38,10 +40,16 @@ final class Unsealer {
 
     private final Seals seals;
     private final Set<String> destroyed = new TreeSet<>();
+    private final boolean opensQuotations;
     private int erased;
 
     Unsealer(Seals seals) {
+        this(seals, false);
+    }
+
+    Unsealer(Seals seals, boolean opensQuotations) {
         this.seals = seals;
+        this.opensQuotations = opensQuotations;
     }
 
     /** Returns the names of the destroyed keys that were encountered so far. */
@@ -71,7 +79,7 @@ final class Unsealer {
             stored.properties().forEach(member -> object.set(member.getKey(), json(member.getValue())));
             return object;
         }
-        return stored;
+        return opensQuotations && stored.isTextual() ? Json.of(seals.unquote(stored.textValue())) : stored;
     }
 
     private String text(String stored, String standIn) {
@@ -243,7 +251,13 @@ final class Unsealer {
                         .map(one -> new ShardSnapshot.OpenPage(
                                 message(one.message()), one.open(), one.completed(), one.failed()))
                         .toList(),
-                stored.flow(),
+                stored.flow().stream().map(this::flow).toList(),
                 stored.sleepers());
+    }
+
+    private FlowRow flow(FlowRow stored) {
+        return stored instanceof Pass pass && pass.end() instanceof Outcome.Refused error
+                ? pass.ending(outcome(error))
+                : stored;
     }
 }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.flow.Pass;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
@@ -92,8 +93,12 @@ final class WriteSealer {
                         ? event
                         : new ShardEvent.EachMoved(
                                 run, step, EachPages.with(state, sealerOf(run).condition(state.where(), entities)));
+            case ShardEvent.FlowMoved(var name, var row) ->
+                row instanceof Pass pass && pass.end() instanceof Outcome.Refused error
+                        ? new ShardEvent.FlowMoved(
+                                name, pass.ending(sealerOf(pass.run()).outcome(error, entities)))
+                        : event;
             case ShardEvent.Taken _,
-                    ShardEvent.FlowMoved _,
                     ShardEvent.Delivered _,
                     ShardEvent.Undelayed _,
                     ShardEvent.Cancelling _,
