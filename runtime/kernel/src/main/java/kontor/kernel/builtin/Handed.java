@@ -31,6 +31,11 @@ public record Handed(
         HELD
     }
 
+    /** Creates a result that says nothing about whether the server is back. */
+    public Handed(Outcome outcome, @Nullable String detail, @Nullable Long after) {
+        this(outcome, detail, after, null);
+    }
+
     public static Handed sent() {
         return new Handed(Outcome.SENT, null, null, null);
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import kontor.kernel.model.Shape.FieldShape;
@@ -231,6 +232,19 @@ public final class Fit {
     private void problem(String pointer, String detail) {
         if (problems.size() < MAX_PROBLEMS) {
             problems.add(new Problem(pointer, detail));
+        }
+    }
+
+    /**
+     * Parses a time of one of the types that a record may have, as {@link TimeText#parse} does.
+     *
+     * @throws DateTimeParseException if the text is invalid; the message says what is expected
+     */
+    public static Object parseTime(String text, Class<?> type) {
+        try {
+            return TimeText.parse(text, type);
+        } catch (DateTimeException e) {
+            throw new DateTimeParseException(String.valueOf(e.getMessage()), text, 0, e);
         }
     }
 

@@ -1,6 +1,7 @@
 package kontor.kernel.port;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import kontor.kernel.message.TraceContext;
 
@@ -23,6 +24,11 @@ public final class Tracing {
         }
         var place = CURRENT.get();
         return () -> ScopedValue.where(CURRENT, place).call(call::call);
+    }
+
+    /** Returns the value of {@link #HEADER}, which is empty outside a trace. */
+    public static Optional<String> traceparent() {
+        return Optional.ofNullable(headers().get(HEADER));
     }
 
     /** Returns the headers to propagate, which are empty outside a trace. */

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kontor.kernel.model.Json;
+import kontor.kernel.port.Tracing;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -161,5 +162,14 @@ class TraceContextTest {
                 .isNotEqualTo(TraceContext.spanOf(message("m2")));
         assertThat(TraceContext.spanOfStep("r1", 0)).isNotEqualTo(TraceContext.spanOfStep("r1", 1));
         assertThat(TraceContext.spanOfRun("r1")).isNotEqualTo(TraceContext.spanOfRun("r2"));
+    }
+
+    @Test
+    void aConnectorFindsTheTraceparentOnlyInsideATrace() {
+        var header = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
+        assertThat(ScopedValue.where(Tracing.CURRENT, TraceContext.parse(header))
+                        .call(Tracing::traceparent))
+                .contains(header);
+        assertThat(Tracing.traceparent()).isEmpty();
     }
 }

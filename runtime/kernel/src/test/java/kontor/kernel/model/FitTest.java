@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Objects;
 import java.util.Random;
 import kontor.kernel.words.Item;
@@ -195,5 +198,15 @@ class FitTest {
                 .extracting("code")
                 .isEqualTo("KON-1400");
         assertThat(Json.parse("[".repeat(60) + "]".repeat(60)).isArray()).isTrue();
+    }
+
+    @Test
+    void aTimeIsParsedAsTheTypeThatIsAskedFor() {
+        assertThat(Fit.parseTime("2026-11-01T01:00:00+01:00", Instant.class))
+                .isEqualTo(Instant.parse("2026-11-01T00:00:00Z"));
+        assertThat(Fit.parseTime("PT90M", Duration.class)).isEqualTo(Duration.ofMinutes(90));
+        assertThatThrownBy(() -> Fit.parseTime("soon", Instant.class))
+                .isInstanceOf(DateTimeParseException.class)
+                .hasMessageStartingWith("expected a time");
     }
 }

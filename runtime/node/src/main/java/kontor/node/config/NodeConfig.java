@@ -58,6 +58,40 @@ public record NodeConfig(
         ConfigReport report,
         PersonalSettings personal) {
 
+    /** Creates a configuration without a report, and without settings for personal data. */
+    public NodeConfig(
+            Environment environment,
+            Path data,
+            List<Path> businesses,
+            IngressSettings http,
+            NodeSettings node,
+            ConnectorSettings connectors,
+            Duration retention,
+            boolean acceptLoss,
+            boolean allowLostRules,
+            Duration shutdown,
+            TracingSettings tracing,
+            LogForm log,
+            @Nullable CassandraSettings cassandra,
+            @Nullable Supplier<ClusterSettings> cluster) {
+        this(
+                environment,
+                data,
+                businesses,
+                http,
+                node,
+                connectors,
+                retention,
+                acceptLoss,
+                allowLostRules,
+                shutdown,
+                tracing,
+                log,
+                cassandra,
+                cluster,
+                new ConfigReport(null, List.of(), Map.of(), List.of()));
+    }
+
     /** Creates a configuration without settings for personal data. */
     public NodeConfig(
             Environment environment,

@@ -59,9 +59,11 @@ public interface Run {
     Instant now();
 
     /**
-     * Adds a period in a zone's calendar. The result is recorded, because the zone's rules may change before a replay.
+     * Adds a period in a zone's calendar. A node records the result, because the zone's rules may change before a replay.
      */
-    Instant after(Instant start, Period length, ZoneId zone);
+    default Instant after(Instant start, Period length, ZoneId zone) {
+        return start.atZone(zone).plus(length).toInstant();
+    }
 
     /** Returns a new id, which is the same on every replay. */
     String newId();

@@ -240,4 +240,20 @@ public interface LogContract extends StoreUnderTest {
         assertThat(read.cause()).isEqualTo(cause);
         assertThat(read.steps()).containsExactly(step(0, 1), step(1, 2));
     }
+
+    @Test
+    default void oldMessagesGoWithTheirRunsUnlessOneIsOpen() {
+        log(12);
+        // Of those that are old enough, m-1, m-4 and m-7 stay because their runs are open, and m-2, m-5 and m-8 because
+        // theirs failed.
+        assertThat(got(store().prune(at(9)))).isEqualTo(3);
+        assertThat(ids(null, null, 100))
+                .containsExactly("m-11", "m-10", "m-9", "m-8", "m-7", "m-5", "m-4", "m-2", "m-1");
+        assertThat(got(store().run("r-0"))).isEmpty();
+        assertThat(got(store().run("r-1"))).isPresent();
+        assertThat(got(store().prune(at(9)))).isZero();
+        var again = message("m-0", "x", 50);
+        record(2, 2, new ShardEvent.Accepted(again, List.of()));
+        assertThat(got(store().message("m-0")).orElseThrow().message()).isEqualTo(again);
+    }
 }
