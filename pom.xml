@@ -82,6 +82,7 @@
     <helidon.version>4.5.0</helidon.version>
     <icu4j.version>79.1</icu4j.version>
     <jackson.version>2.23.0</jackson.version>
+    <japicmp.version>0.26.5</japicmp.version>
     <javapoet.version>0.22.0</javapoet.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -472,6 +473,11 @@
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp</artifactId>
+        <version>${japicmp.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.icegreen</groupId>
         <artifactId>greenmail</artifactId>
         <version>${greenmail.version}</version>
@@ -741,6 +747,7 @@
       </activation>
       <modules>
         <module>runtime/style</module>
+        <module>runtime/compatibility</module>
       </modules>
       <build>
         <pluginManagement>

@@ -19,7 +19,8 @@ import kontor.testkit.FreePorts;
 
 /** The packaged node as a process: started on a folder and port, killed without warning, started again. */
 final class NodeProcess implements AutoCloseable {
-    private static final Path ROOT = root();
+    /** The root of the sources. */
+    static final Path ROOT = root();
     /** The packaged node. */
     static final Path JAR = ROOT.resolve("runtime/node/target/kontor-node.jar");
 
@@ -80,6 +81,13 @@ final class NodeProcess implements AutoCloseable {
     /** The jars of the newsletter business. */
     static List<Path> newsletter() {
         return List.of(jar("business-examples/newsletter"), jar("business-examples/vocabulary"));
+    }
+
+    /** The jars of all example businesses. */
+    static List<Path> examples() {
+        return Stream.of("apifirst", "marketplace", "newsletter", "patterns", "saas", "shop", "vocabulary")
+                .map(name -> jar("business-examples/" + name))
+                .toList();
     }
 
     private static Path root() {

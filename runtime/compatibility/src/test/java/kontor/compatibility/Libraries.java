@@ -1,0 +1,72 @@
+package kontor.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.spi.ToolProvider;
+import kontor.kernel.Limits;
+import kontor.sdk.Business;
+import kontor.testkit.Rehearsal;
+
+/** The jars of sdk, kernel and testkit in one version. */
+record Libraries(List<Path> jars) {
+    private static final Path RELEASED = Path.of("released");
+    /** A class of each library. */
+    private static final List<Class<?>> MEMBERS = List.of(Business.class, Limits.class, Rehearsal.class);
+
+    Libraries {
+        assertThat(jars).as("the jars of sdk, kernel and testkit").hasSameSizeAs(MEMBERS);
+    }
+
+    /** The names of the earlier releases. */
+    static List<String> releases() throws IOException {
+        try (var files = Files.list(RELEASED)) {
+            return files.filter(Files::isDirectory)
+                    .map(folder -> folder.getFileName().toString())
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    static Libraries released(String release) throws IOException {
+        try (var files = Files.list(RELEASED.resolve(release).resolve("libraries"))) {
+            return new Libraries(files.sorted().toList());
+        }
+    }
+
+    /** The libraries of this build. Before Maven's package phase they are folders, which are packed into {@code scratch}. */
+    static Libraries built(Path scratch) {
+        var jars = new ArrayList<Path>();
+        for (var place : places()) {
+            jars.add(Files.isDirectory(place) ? packed(place, scratch.resolve(jars.size() + ".jar")) : place);
+        }
+        return new Libraries(jars);
+    }
+
+    /** The entries of the class path that hold this build's libraries. */
+    static List<Path> places() {
+        return MEMBERS.stream().map(Libraries::placeOf).toList();
+    }
+
+    private static Path placeOf(Class<?> type) {
+        try {
+            return Path.of(
+                    type.getProtectionDomain().getCodeSource().getLocation().toURI());
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static Path packed(Path classes, Path jar) {
+        int status = ToolProvider.findFirst("jar")
+                .orElseThrow()
+                .run(System.out, System.err, "-c0f", jar.toString(), "-C", classes.toString(), ".");
+        assertThat(status).as("the status of packing %s", classes).isZero();
+        return jar;
+    }
+}

@@ -1,0 +1,32 @@
+package kontor.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A program that was written against sdk, kernel and testkit of an earlier release still links and compiles. */
+class LibrariesTest {
+    @Test
+    void theLibrariesHaveAllThatEarlierReleasesHad(@TempDir Path scratch) throws IOException {
+        var built = Libraries.built(scratch);
+        assertThat(Libraries.releases())
+                .contains("1aa8919", "fae7243")
+                .allSatisfy(release -> assertThat(Breaks.between(Libraries.released(release), built))
+                        .as("changes that break programs written against %s", release)
+                        .isEmpty());
+    }
+
+    @Test
+    void theComparisonFindsWhatOneReleaseTookFromTheOther() throws IOException {
+        assertThat(Breaks.between(Libraries.released("fae7243"), Libraries.released("1aa8919")))
+                .containsExactly(
+                        "kontor.kernel.model.Fit.parseTime(String, Class): METHOD_REMOVED",
+                        "kontor.kernel.port.Tracing.traceparent(): METHOD_REMOVED",
+                        "kontor.sdk.spi.Run.after(Instant, Period, ZoneId): METHOD_ADDED_TO_INTERFACE",
+                        "kontor.testkit.contract.LogContract.oldMessagesGoWithTheirRunsUnlessOneIsOpen(): METHOD_REMOVED",
+                        "new kontor.kernel.builtin.Handed(Handed$Outcome, String, Long): CONSTRUCTOR_REMOVED");
+    }
+}
