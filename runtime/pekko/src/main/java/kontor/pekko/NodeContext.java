@@ -2,6 +2,7 @@ package kontor.pekko;
 
 import java.time.Clock;
 import java.util.Map;
+import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.model.Model;
@@ -27,6 +28,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * @param ownership the epochs of the node's shards
  * @param localShards the shard actors that are up on this node
  * @param traffic the limit on messages to other nodes
+ * @param guard calls the functions of rules for the shards
  */
 record NodeContext(
         ActorSystem<?> system,
@@ -42,7 +44,8 @@ record NodeContext(
         NodeStatus status,
         Ownership ownership,
         LocalShards localShards,
-        RemoteTraffic traffic) {
+        RemoteTraffic traffic,
+        Guard guard) {
     Model model() {
         return models.get();
     }

@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import kontor.kernel.guard.Guard;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Connector;
@@ -191,7 +192,8 @@ public final class PekkoNode implements AutoCloseable {
                 new NodeStatus(settings.shards(), meters),
                 new Ownership(store, model.releases()),
                 new LocalShards(),
-                new RemoteTraffic(system)));
+                new RemoteTraffic(system),
+                new Guard(PlatformWorkers.SHARED)));
         return context.join();
     }
 

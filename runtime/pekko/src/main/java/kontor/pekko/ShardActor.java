@@ -86,7 +86,8 @@ final class ShardActor {
                 node.model(),
                 snapshot,
                 () -> ThreadLocalRandom.current().nextDouble(),
-                node.stamps());
+                node.stamps(),
+                node.guard());
         this.incarnation = new Incarnation(shard, settings.shards(), node.store(), this::enqueue);
         var localShard = new LocalShard(incarnation, shard, epoch, self, new LocalEntities(entities));
         this.runs = new RunExecutor(node, localShard);

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.TreeMap;
+import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
@@ -40,11 +42,41 @@ public record RunKeys(Map<String, String> keys, int priority) {
         return new RunKeys(keys, flow.priority() == null ? 0 : flow.priority().applyAsInt(message));
     }
 
-    /** Like {@link #of}, for a run that has begun: it must continue, even if newer code cannot read its message. */
+    /**
+     * Calls the author's functions under a guard.
+     *
+     * @throws Guard.Failure if one of them has no value
+     */
+    public static RunKeys of(Model model, RuleModel rule, Message message, Guard guard) {
+        var needed = hasFunctions(rule.flow()) && !message.type().equals(EachPage.TYPE);
+        return (needed ? guard : Guard.INLINE)
+                .call(model.release(), rule.name(), message, () -> of(model, rule, message));
+    }
+
+    private static boolean hasFunctions(FlowControl flow) {
+        return flow.turnKey() != null
+                || flow.priority() != null
+                || flow.limits().stream().anyMatch(limit -> limit.key() != null);
+    }
+
+    /** Returns the error of a new run that has no keys. */
+    public static Outcome.Refused error(Guard.Failure failure) {
+        return new Outcome.Refused(
+                "KON-5300",
+                "a key or priority of the rule's flow control " + failure.getMessage()
+                        + "; it must be a quick, pure function of the payload. Fix it, and retry the run");
+    }
+
+    /** Like {@link #orDefault(Model, RuleModel, Message, Guard)}, without a time limit. */
     public static RunKeys orDefault(Model model, RuleModel rule, Message message) {
+        return orDefault(model, rule, message, Guard.INLINE);
+    }
+
+    /** Like {@link #of}, for a run that has begun: it must continue, even if newer code cannot read its message. */
+    public static RunKeys orDefault(Model model, RuleModel rule, Message message, Guard guard) {
         try {
-            return of(model, rule, message);
-        } catch (RuntimeException | LinkageError e) {
+            return of(model, rule, message, guard);
+        } catch (Guard.Failure e) {
             return rule.flow().turnKey() == null && rule.flow().collect() == null
                     ? new RunKeys(Map.of(GateId.TURN, message.subject()), 0)
                     : NONE;

@@ -2,6 +2,7 @@ package kontor.kernel.model;
 
 import java.time.Instant;
 import java.util.Objects;
+import kontor.kernel.flow.FlowControl;
 import kontor.kernel.flow.FlowControls;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.RuleModel.Body;
@@ -30,7 +31,8 @@ final class RuleBodies {
             case Trigger<?> trigger -> new Listens.To(trigger.name(), false);
         };
         var test = rule.when();
-        When when = message -> test == null || test.test(payload(rule.source(), message));
+        var flow = FlowControls.of(name, rule, message -> payload(rule.source(), message));
+        var when = when(rule, flow);
         var sender = rule.source() instanceof From<?> from ? from.sender() : null;
         Body body = message -> {
             if (sender != null && !SenderFilter.isFrom(sender, message)) {
@@ -48,9 +50,22 @@ final class RuleBodies {
                 listens,
                 new Options(rule.retry(), rule.timeout(), rule.isParallel(), rule.isInOrder()),
                 fingerprint,
-                sender == null ? lenient(when) : new SenderFilter(sender, lenient(when)),
+                sender == null ? when : new SenderFilter(sender, when),
                 rule.batchBody() == null ? body : batch(rule),
-                FlowControls.of(name, rule, message -> payload(rule.source(), message)));
+                flow);
+    }
+
+    private static <P> When when(Rule.On<P> rule, FlowControl flow) {
+        var test = rule.when();
+        if (test == null) {
+            return _ -> true;
+        }
+        When when = message -> test.test(payload(rule.source(), message));
+        if (test.getClass().getName().startsWith("kontor.kernel.builtin.")) {
+            return lenient(when);
+        }
+        // A message whose test throws must not replace others, or fail their batch.
+        return new AuthorsWhen(flow.collect() == null ? lenient(when) : when);
     }
 
     // The message of a batch has the list of all payloads as its data.

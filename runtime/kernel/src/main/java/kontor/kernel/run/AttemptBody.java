@@ -16,6 +16,15 @@ interface AttemptBody {
     /** Runs the code and returns how it ended. {@code answers} says whether a caller waits for its result. */
     default End ended(boolean answers) {
         try {
+            return answered(answers);
+        } catch (Throwable e) {
+            return new End.Threw("KON-5001", Excerpts.brief(e));
+        }
+    }
+
+    // Reading an early answer or a refusal calls the author's code again.
+    private End answered(boolean answers) throws Exception {
+        try {
             return returned(run());
         } catch (EarlyAnswer e) {
             return early(answers, Json.of(e.answer()));
@@ -26,8 +35,6 @@ interface AttemptBody {
             return e.code().startsWith("KON-5")
                     ? new End.Stopped(e.code(), detail(e))
                     : new End.Threw(e.code(), detail(e));
-        } catch (Throwable e) {
-            return new End.Threw("KON-5001", Excerpts.brief(e));
         }
     }
 

@@ -52,7 +52,7 @@ public final class DryRun {
         threads.execute(() -> {
             try {
                 Resumption.tryNewest(ticket, host, host);
-            } catch (RuntimeException | LinkageError e) {
+            } catch (Throwable e) {
                 host.verdict().completeExceptionally(e);
             }
         });

@@ -2,6 +2,7 @@ package kontor.kernel.shard;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import kontor.kernel.message.Cause;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.message.TraceContext;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
@@ -89,8 +91,8 @@ final class Inbox {
         }
         var stamp = clock.stamp(now);
         var started = started(given.acceptedAt(stamp), now);
-        var message = given.acceptedAt(sent == null || started.isEmpty() ? stamp : sent);
-        var accepted = new ShardEvent.Accepted(message, started);
+        var message = given.acceptedAt(sent == null || started.runs().isEmpty() ? stamp : sent);
+        var accepted = new ShardEvent.Accepted(message, started.runs());
         out.event(accepted);
         begin(message, started, now, out);
         return accepted;
@@ -109,29 +111,46 @@ final class Inbox {
             return;
         }
         var started = started(message, now);
-        out.event(new ShardEvent.Dispatched(message.source(), message.id(), started));
+        out.event(new ShardEvent.Dispatched(message.source(), message.id(), started.runs()));
         begin(message, started, now, out);
         out.boundary();
     }
 
-    private void begin(Message message, List<RunRecord> started, Instant now, Out out) {
+    private void begin(Message message, Started started, Instant now, Out out) {
         if (!message.type().equals(EachPage.TYPE)) {
             out.effect(new Effect.Announce(message));
         } else {
-            runs.openPage(message, started.size(), 0, 0);
+            runs.openPage(message, started.runs().size(), 0, 0);
         }
-        started.forEach(run -> runs.begin(run, message, now, out));
+        for (var run : started.runs()) {
+            var error = started.errors().get(run.id());
+            if (error == null) {
+                runs.begin(run, message, now, out);
+            } else {
+                runs.fail(run, message, error, out);
+            }
+        }
     }
 
-    private List<RunRecord> started(Message message, Instant now) {
+    /** The runs of a message, and by their ids the errors of those whose test had no answer. */
+    private record Started(List<RunRecord> runs, Map<String, Refused> errors) {}
+
+    private Started started(Message message, Instant now) {
         var page = EachPage.in(message);
         if (page != null) {
-            return page.ids().stream().map(row -> row(message, page, row, now)).toList();
+            return new Started(
+                    page.ids().stream().map(row -> row(message, page, row, now)).toList(), Map.of());
         }
-        var started = new ArrayList<RunRecord>();
+        var started = new Started(new ArrayList<>(), new HashMap<>());
         for (var rule : model.get().rulesFor(message.type())) {
-            if (!causedItself(rule, message) && rule.when().test(model.get().translate(message))) {
-                started.add(run(message, rule.name(), null, now));
+            var listener =
+                    causedItself(rule, message) ? Listener.NO : Listener.of(model.get(), rule, message, runs.guard());
+            if (listener.starts()) {
+                var run = run(message, rule.name(), null, now);
+                started.runs().add(run);
+                if (listener.error() != null) {
+                    started.errors().put(run.id(), listener.error());
+                }
             }
         }
         return started;

@@ -19,6 +19,7 @@ import kontor.kernel.flow.Pass.Status;
 import kontor.kernel.flow.Routes;
 import kontor.kernel.flow.RunKeys;
 import kontor.kernel.flow.Stage;
+import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
@@ -129,10 +130,10 @@ final class Passes {
         RunKeys keys;
         try {
             keys = isNew
-                    ? RunKeys.of(model.get(), rule, loaded.message)
-                    : RunKeys.orDefault(model.get(), rule, loaded.message);
-        } catch (RuntimeException | LinkageError e) {
-            return new Pass(run.id(), run.rule(), List.of(), 0, Status.ENDING, terms, noKey(e));
+                    ? RunKeys.of(model.get(), rule, loaded.message, runs.guard())
+                    : RunKeys.orDefault(model.get(), rule, loaded.message, runs.guard());
+        } catch (Guard.Failure e) {
+            return new Pass(run.id(), run.rule(), List.of(), 0, Status.ENDING, terms, RunKeys.error(e));
         }
         if (held == 0 && Routes.needsTurn(rule, run)) {
             route.add(Routes.turn(model.get(), rule, keys));
@@ -144,15 +145,10 @@ final class Passes {
         return Pass.queued(run, List.copyOf(route), held, terms);
     }
 
-    private static Outcome noKey(Throwable cause) {
-        var text = cause.toString()
-                .codePoints()
-                .limit(500)
-                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append);
-        return new Outcome.Refused(
-                "KON-5300",
-                "a key or priority of the rule's flow control threw " + text
-                        + "; it must be a pure function of the payload. Fix it, and retry the run");
+    /** Lets a new run end with an error, without executing. */
+    void fail(RunRecord run, Outcome.Refused error, Out out) {
+        var terms = new Pass.Terms("", 0, null, Start.FIRST.name(), false, false);
+        due(Pass.queued(run, List.of(), 0, terms).ending(error), out);
     }
 
     /**
@@ -430,6 +426,7 @@ final class Passes {
         var rule = model.get().rule(parent.run().rule());
         return rule == null || rule.flow().limits().isEmpty()
                 ? page
-                : RunKeys.orDefault(model.get(), rule, parent.message()).addTo(page);
+                : RunKeys.orDefault(model.get(), rule, parent.message(), runs.guard())
+                        .addTo(page);
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
+import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
@@ -41,6 +42,7 @@ final class Runs {
     private final RunCompletion completion;
     private final SuspendedRuns suspended;
     private final Passes passes;
+    private final Guard guard;
     private final Turns turns = new Turns();
     private final Map<String, LoadedRun> loadedRuns = new HashMap<>();
     private final Backlog backlog;
@@ -56,7 +58,9 @@ final class Runs {
             RunWaiters waiters,
             Ticks ticks,
             Backlog backlog,
-            DoubleSupplier jitter) {
+            DoubleSupplier jitter,
+            Guard guard) {
+        this.guard = guard;
         this.backlog = backlog;
         this.settings = settings;
         this.model = model;
@@ -93,6 +97,10 @@ final class Runs {
         return passes;
     }
 
+    Guard guard() {
+        return guard;
+    }
+
     void openPage(Message message, int open, int completed, int failed) {
         pages.open(message, open, completed, failed);
     }
@@ -106,6 +114,12 @@ final class Runs {
         } else {
             enter(new LoadedRun(run, message, List.of(), LoadedRun.Start.FIRST), true, out);
         }
+    }
+
+    /** Fails a run that has just been accepted. It ends with a later command, when its caller has begun to wait. */
+    void fail(RunRecord run, Message message, Refused error, Out out) {
+        passes.fail(run, error, out);
+        suspendAs(new LoadedRun(run, message, List.of(), LoadedRun.Start.FIRST), Input.WAIT, null, out);
     }
 
     /** Loads a run into memory. It starts when its turn comes. */

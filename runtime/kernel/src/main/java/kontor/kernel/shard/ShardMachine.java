@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleSupplier;
 import kontor.kernel.flow.FlowFigures;
+import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.model.Model;
@@ -46,13 +47,24 @@ public final class ShardMachine {
     /** Creates a machine that stamps messages by the clock that all shards of its node share. */
     public ShardMachine(
             Settings settings, Model model, ShardSnapshot snapshot, DoubleSupplier jitter, LogicalClock clock) {
+        this(settings, model, snapshot, jitter, clock, Guard.INLINE);
+    }
+
+    /** Creates a machine that calls the functions of its rules under a guard. */
+    public ShardMachine(
+            Settings settings,
+            Model model,
+            ShardSnapshot snapshot,
+            DoubleSupplier jitter,
+            LogicalClock clock,
+            Guard guard) {
         this.clock = clock;
         this.model = model;
         backlog = new Backlog(settings.wakeWindow());
         waiters = new RunWaiters(this::model);
         outbox = new Outbox(settings, snapshot, clock);
         ticks = new Ticks(settings, model, snapshot);
-        runs = new Runs(settings, this::model, outbox, waiters, ticks, backlog, jitter);
+        runs = new Runs(settings, this::model, outbox, waiters, ticks, backlog, jitter, guard);
         inbox = new Inbox(settings, this::model, runs, waiters, jitter, clock);
         each = new EachSteps(settings, outbox, runs, snapshot);
         runs.connect(each);

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.guard.Guard;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Store;
@@ -25,6 +26,7 @@ final class VirtualContext {
     final Outside outside;
     final Chance chance;
     final Witness witness;
+    final Guard guard = new Guard(new VirtualWorkers());
     final Timers timers = new Timers();
     LogicalClock stamps = new LogicalClock();
     private final List<Runnable> tasks = new ArrayList<>();

@@ -213,7 +213,8 @@ final class VirtualShard implements ShardDriver.Host {
         recovered.clear();
         inbound.stream().filter(ShardCommand.Caused.class::isInstance).forEach(recovered::add);
         var snapshot = context.join(context.store.shard(number, horizon));
-        var machine = new ShardMachine(settings, context.model, snapshot, context.chance::jitter, context.stamps);
+        var machine = new ShardMachine(
+                settings, context.model, snapshot, context.chance::jitter, context.stamps, context.guard);
         driver = new ShardDriver(machine, snapshot, epoch, moment(), this);
         driver.flush();
         step();

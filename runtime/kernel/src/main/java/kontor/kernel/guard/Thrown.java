@@ -1,0 +1,46 @@
+package kontor.kernel.guard;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Describes what a business's code has thrown, and where. Any method of its exception may throw in turn. */
+public final class Thrown {
+    private static final int MAX_LENGTH = 2_000;
+
+    private static final List<String> NOT_AUTHORS =
+            List.of("java.", "jdk.", "sun.", "com.fasterxml.jackson.", "kontor.kernel.");
+
+    private Thrown() {}
+
+    /** Returns an exception's class, its message, and the place in the author's code where it was thrown. */
+    public static String describe(Throwable thrown) {
+        try {
+            // The error of a static initialiser says nothing without its cause.
+            var cause = thrown instanceof LinkageError ? thrown.getCause() : null;
+            var text = cause == null ? line(thrown) : line(thrown) + ", caused by " + line(cause);
+            return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH);
+        } catch (Throwable unreadable) {
+            return thrown.getClass().getSimpleName();
+        }
+    }
+
+    private static String line(Throwable thrown) {
+        var message = thrown.getMessage();
+        return thrown.getClass().getSimpleName()
+                + (message == null ? "" : ": " + message)
+                + place(thrown.getStackTrace());
+    }
+
+    /** Returns the innermost place in the author's code, in brackets after a space; empty if the stack has none. */
+    static String place(StackTraceElement[] stack) {
+        return Stream.of(stack)
+                .filter(Thrown::isAuthors)
+                .findFirst()
+                .map(frame -> " (" + frame.getFileName() + ":" + frame.getLineNumber() + ")")
+                .orElse("");
+    }
+
+    static boolean isAuthors(StackTraceElement frame) {
+        return NOT_AUTHORS.stream().noneMatch(frame.getClassName()::startsWith);
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Keeps a business's code from harming the node, whatever it throws and however long it takes. Internal. Begin with
+ * {@link kontor.kernel.guard.Guard}.
+ */
+@NullMarked
+package kontor.kernel.guard;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,41 @@
+package kontor.kernel.shard;
+
+import kontor.kernel.guard.Guard;
+import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome.Refused;
+import kontor.kernel.model.AuthorsWhen;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.RuleModel;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether a message starts a run of a rule.
+ *
+ * @param error why that run fails without executing; null if it executes
+ */
+record Listener(boolean starts, @Nullable Refused error) {
+    private static final Listener YES = new Listener(true, null);
+    static final Listener NO = new Listener(false, null);
+
+    /** Asks the rule's test. If that has no answer, there is a run to say so. */
+    static Listener of(Model model, RuleModel rule, Message given, Guard guard) {
+        var message = model.translate(given);
+        try {
+            boolean passes = AuthorsWhen.isCalled(rule.when(), message)
+                    ? guard.call(
+                            model.release(),
+                            rule.name(),
+                            message,
+                            () -> rule.when().test(message))
+                    : rule.when().test(message);
+            return passes ? YES : NO;
+        } catch (Guard.Failure e) {
+            return new Listener(
+                    true,
+                    new Refused(
+                            "KON-5300",
+                            "the rule's when(...) " + e.getMessage()
+                                    + "; it must be a quick, pure function of the payload. Fix it, and retry the run"));
+        }
+    }
+}
