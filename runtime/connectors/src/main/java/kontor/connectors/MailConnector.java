@@ -12,6 +12,7 @@ import kontor.kernel.port.Meters.Called;
 import kontor.sdk.KontorException;
 import kontor.sdk.builtin.Delivery;
 import kontor.sdk.builtin.Email;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,7 +89,7 @@ public final class MailConnector implements Connector {
         }
         if (mail.subject() == null || mail.body() == null) {
             throw new KontorException(
-                    "KON-4001",
+                    Code.INCOMPLETE_CALL,
                     "the mail to " + mail.to() + " has " + (mail.subject() == null ? "no subject" : "no body")
                             + "; give it a template, or both a subject and a body");
         }
@@ -99,7 +100,7 @@ public final class MailConnector implements Connector {
     private static void checkUnsubscribe(@Nullable String url) {
         if (url != null && !ONE_CLICK.matcher(url).matches()) {
             throw new KontorException(
-                    "KON-4012",
+                    Code.INVALID_UNSUBSCRIBE_ADDRESS,
                     "the unsubscribe URL is '" + url + "'; expected something like"
                             + " https://acme.example/unsubscribe?who=c-1, without spaces and letters outside ASCII");
         }

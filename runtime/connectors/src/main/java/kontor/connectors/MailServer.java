@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import kontor.kernel.builtin.Handed;
 import kontor.sdk.KontorException;
 import kontor.sdk.builtin.Delivery;
+import kontor.sdk.spi.Code;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSenderFailedException;
@@ -47,8 +48,8 @@ final class MailServer {
         try {
             recipients = Addresses.all(delivery.to());
         } catch (AddressException e) {
-            return Handed.refused("KON-4010 '" + delivery.to() + "' is not a mail address (" + describe(e)
-                    + "); expected something like ada@example.com or Ada Lovelace <ada@example.com>");
+            return Handed.refused(Code.INVALID_RECIPIENT + " '" + delivery.to() + "' is not a mail address ("
+                    + describe(e) + "); expected something like ada@example.com or Ada Lovelace <ada@example.com>");
         }
         var asked = outage.now();
         connections.acquire();
@@ -78,11 +79,10 @@ final class MailServer {
         try (var connection = new SmtpConnection(session)) {
             connection.open(settings);
             if (needsUtf8.isPresent() && !connection.supportsExtension("SMTPUTF8")) {
-                return withRecovery(
-                        Handed.refused(
-                                "KON-4011 the mail server " + settings.host() + " takes no address such as "
-                                        + needsUtf8.get().getAddress()
-                                        + ", with letters outside ASCII before the @ (it offers no SMTPUTF8): use another address"));
+                return withRecovery(Handed.refused(Code.NON_ASCII_RECIPIENT + " the mail server " + settings.host()
+                        + " takes no address such as "
+                        + needsUtf8.get().getAddress()
+                        + ", with letters outside ASCII before the @ (it offers no SMTPUTF8): use another address"));
             }
             var message = MailMessage.of(session, delivery, sender, recipients);
             connection.sendMessage(message, recipients.toArray(InternetAddress[]::new));
@@ -135,7 +135,7 @@ final class MailServer {
     private static InternetAddress sender(MailSettings settings) {
         if (settings.user() != null && settings.password() == null) {
             throw new KontorException(
-                    "KON-4003",
+                    Code.INVALID_MAIL_SETTINGS,
                     "mail has the user '" + settings.user() + "' but no password; give it one from the environment or a"
                             + " file, or leave the user out");
         }
@@ -143,7 +143,7 @@ final class MailServer {
             return Addresses.one(settings.from());
         } catch (AddressException e) {
             throw new KontorException(
-                    "KON-4003",
+                    Code.INVALID_MAIL_SETTINGS,
                     "the sender of mails is '" + settings.from() + "', which is not an address (" + describe(e)
                             + "); expected something like Acme <hello@acme.example>",
                     e);

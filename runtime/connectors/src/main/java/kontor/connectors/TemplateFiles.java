@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +62,7 @@ final class TemplateFiles implements Loader<TemplateFiles.Source> {
     void require(String template, String file) {
         if (!resourceExists(file)) {
             throw new KontorException(
-                    "KON-4101",
+                    Code.NO_TEMPLATE,
                     "there is no template '" + template + "'; looked for " + String.join(", ", places(file)));
         }
     }
@@ -126,7 +127,7 @@ final class TemplateFiles implements Loader<TemplateFiles.Source> {
         var first = end < 0 ? text : text.substring(0, end);
         if (!first.toLowerCase(Locale.ROOT).startsWith(FIRST_LINE)) {
             throw new KontorException(
-                    "KON-4104",
+                    Code.TEMPLATE_WITHOUT_SUBJECT,
                     "the template " + source.place()
                             + " has no subject; expected 'Subject: ...' as its first line, got '" + first.strip()
                             + "'");
@@ -146,7 +147,8 @@ final class TemplateFiles implements Loader<TemplateFiles.Source> {
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw new KontorException("KON-4103", "the template " + name + " is not UTF-8; save it as UTF-8", e);
+            throw new KontorException(
+                    Code.INVALID_TEMPLATE, "the template " + name + " is not UTF-8; save it as UTF-8", e);
         }
     }
 

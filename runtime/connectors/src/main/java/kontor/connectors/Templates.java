@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,7 +92,7 @@ public final class Templates implements Renderer {
     public Rendered render(String template, Map<String, ?> data) {
         if (!NAME.matcher(template).matches()) {
             throw new KontorException(
-                    "KON-4101",
+                    Code.NO_TEMPLATE,
                     "'" + template + "' is not a template name; expected letters, digits, _ and -, as 'trial-ending'");
         }
         var text = template + ".txt";
@@ -110,13 +111,13 @@ public final class Templates implements Renderer {
             return out.toString();
         } catch (AttributeNotFoundException e) {
             throw new KontorException(
-                    "KON-4102",
+                    Code.TEMPLATE_VALUE_MISSING,
                     "template '" + template + "', " + line(e) + ": there is no '" + e.getAttributeName()
                             + "'; the mail's data has " + names(data),
                     e);
         } catch (PebbleException | IOException e) {
             throw new KontorException(
-                    "KON-4103", "template '" + template + "' cannot be rendered: " + e.getMessage(), e);
+                    Code.INVALID_TEMPLATE, "template '" + template + "' cannot be rendered: " + e.getMessage(), e);
         }
     }
 

@@ -63,6 +63,7 @@ import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -210,7 +211,7 @@ public final class Ingress implements AutoCloseable {
         } catch (RuntimeException e) {
             ingress.close();
             throw new KontorException(
-                    "KON-1202",
+                    Code.HTTP_PORT_TAKEN,
                     "cannot listen on " + settings.host() + ":" + settings.port() + ": " + reason(e)
                             + "; stop what uses the port, or choose another one (KONTOR_HTTP_PORT)",
                     e);

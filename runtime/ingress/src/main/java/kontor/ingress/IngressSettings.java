@@ -7,6 +7,7 @@ import java.util.Map;
 import kontor.ingress.access.AccessSettings;
 import kontor.ingress.routes.messages.HeaderFilter;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,7 +145,7 @@ public record IngressSettings(
         }
         if (open() && !closed && !isLoopback()) {
             throw new KontorException(
-                    "KON-1201",
+                    Code.UNSAFE_ADDRESS,
                     "the node would listen on " + host + ", which other machines reach, but no key is"
                             + " configured; configure a key (KONTOR_HTTP_KEYS or http.keys-file), make one with"
                             + " ./kontor keys add NAME --role admin --data FOLDER, or listen on 127.0.0.1");
@@ -152,7 +153,7 @@ public record IngressSettings(
         keys.forEach((name, key) -> {
             if (key.length() < SHORTEST_KEY) {
                 throw new KontorException(
-                        "KON-1201",
+                        Code.UNSAFE_ADDRESS,
                         "the key of '" + name + "' has " + key.length() + " characters; at least " + SHORTEST_KEY
                                 + " are needed, as from: openssl rand -hex 32");
             }
@@ -163,7 +164,8 @@ public record IngressSettings(
         try {
             return InetAddress.getByName(host).isLoopbackAddress();
         } catch (UnknownHostException e) {
-            throw new KontorException("KON-1201", "the address to listen on, '" + host + "', cannot be resolved", e);
+            throw new KontorException(
+                    Code.UNSAFE_ADDRESS, "the address to listen on, '" + host + "', cannot be resolved", e);
         }
     }
 }

@@ -11,6 +11,7 @@ import java.text.ParseException;
 import java.time.Duration;
 import java.util.Set;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /**
  * The JWTs that identify an account at {@code /api}. These settings decide the accepted algorithms; the token never
@@ -95,7 +96,8 @@ public record JwtSettings(String issuer, String audience, Keys keys, String acco
         try {
             set = JWKSet.parse(text);
         } catch (ParseException e) {
-            throw new KontorException("KON-1203", "http.jwt.keys-file is not a JWK set: " + e.getMessage(), e);
+            throw new KontorException(
+                    Code.INVALID_JWT_SETTINGS, "http.jwt.keys-file is not a JWK set: " + e.getMessage(), e);
         }
         require(!set.getKeys().isEmpty(), "http.jwt.keys-file has no key");
         require(
@@ -122,7 +124,7 @@ public record JwtSettings(String issuer, String audience, Keys keys, String acco
 
     private static void require(boolean holds, String otherwise) {
         if (!holds) {
-            throw new KontorException("KON-1203", otherwise);
+            throw new KontorException(Code.INVALID_JWT_SETTINGS, otherwise);
         }
     }
 }

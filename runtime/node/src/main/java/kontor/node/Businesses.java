@@ -21,6 +21,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.ModelBuilder;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Index;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,7 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
                     .forEach(classes::add);
         } catch (ServiceConfigurationError | LinkageError e) {
             throw new KontorException(
-                    "KON-1033",
+                    Code.BUSINESS_NOT_LOADED,
                     "a business cannot be loaded: " + e.getMessage() + "; give every jar that it needs with --business",
                     e);
         }
@@ -69,14 +70,15 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
 
     private static URL url(Path jar) {
         if (!Files.isReadable(jar)) {
-            throw new KontorException("KON-1033", "there is no business jar " + jar.toAbsolutePath());
+            throw new KontorException(Code.BUSINESS_NOT_LOADED, "there is no business jar " + jar.toAbsolutePath());
         }
         try {
             return jar.toRealPath().toUri().toURL();
         } catch (MalformedURLException e) {
-            throw new KontorException("KON-1033", "not a path of a jar: " + jar, e);
+            throw new KontorException(Code.BUSINESS_NOT_LOADED, "not a path of a jar: " + jar, e);
         } catch (IOException e) {
-            throw new KontorException("KON-1033", "the business jar " + jar + " cannot be read: " + e.getMessage(), e);
+            throw new KontorException(
+                    Code.BUSINESS_NOT_LOADED, "the business jar " + jar + " cannot be read: " + e.getMessage(), e);
         }
     }
 
@@ -161,7 +163,7 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
             ServiceLoader.load(Index.class, loader).forEach(index -> byClass.putIfAbsent(index.getClass(), index));
         } catch (ServiceConfigurationError | LinkageError e) {
             throw new KontorException(
-                    "KON-1033",
+                    Code.BUSINESS_NOT_LOADED,
                     "a vocabulary cannot be loaded: " + e.getMessage()
                             + "; give every jar that it needs with --business",
                     e);

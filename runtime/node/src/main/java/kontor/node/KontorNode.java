@@ -30,6 +30,7 @@ import kontor.node.release.Deployments;
 import kontor.node.webhook.NodeWebhooks;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.embedded.EmbeddedStore;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.StoreExtension;
@@ -120,7 +121,7 @@ public final class KontorNode implements AutoCloseable {
             opened.push(pekko::close);
             if (!pekko.awaitReady(START_TIMEOUT)) {
                 throw new KontorException(
-                        "KON-1034",
+                        Code.NOT_READY_IN_TIME,
                         "the node is not ready after " + START_TIMEOUT.toSeconds() + " s: "
                                 + pekko.gateway().notReady() + "; see the log");
             }

@@ -23,6 +23,7 @@ import kontor.kernel.message.TraceContext;
 import kontor.kernel.port.Spans;
 import kontor.node.config.TracingSettings;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /**
  * Exports spans to a collector through OpenTelemetry's SDK: from a bounded queue, in batches, in the background. Spans
@@ -78,7 +79,7 @@ final class OtlpSpans implements Spans {
                     .getOpenTelemetrySdk();
             return new OtlpSpans(sdk, Objects.requireNonNull(configured.get()));
         } catch (ConfigurationException | IllegalArgumentException e) {
-            throw new KontorException("KON-1001", "tracing cannot be set up: " + e.getMessage(), e);
+            throw new KontorException(Code.INVALID_CONFIGURATION, "tracing cannot be set up: " + e.getMessage(), e);
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import kontor.kernel.model.Model;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +71,7 @@ public final class RulesCheck {
     }
 
     private static boolean isChange(String code) {
-        return code.equals("KON-5102") || code.equals("KON-5103");
+        return Code.REPLAY_DIFFERS.is(code) || Code.CHANGED_DURING_STEP.is(code);
     }
 
     private static List<RunRecord> runs(KontorNode node, @Nullable RunState state, @Nullable String rule) {

@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import kontor.node.cli.FolderOptions;
 import kontor.node.cli.PortOption;
 import kontor.node.config.NodeConfig;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,7 +78,7 @@ final class RunCommand implements Callable<Integer> {
         if (lost.get() == null) {
             return 0;
         }
-        System.err.println("KON-1208 the cluster has continued without this node: " + lost.get()
+        System.err.println(Code.LEFT_BY_CLUSTER + " the cluster has continued without this node: " + lost.get()
                 + ". Its unfinished work continues on other nodes; start it again");
         return LOST;
     }

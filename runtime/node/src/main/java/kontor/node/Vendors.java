@@ -16,6 +16,7 @@ import kontor.kernel.port.Connector;
 import kontor.node.config.ConnectorSettings;
 import kontor.node.config.NodeConfig;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,7 +97,7 @@ final class Vendors implements AutoCloseable {
     private static String inSandbox(String from, String to, @Nullable Sandbox sandbox) {
         if (sandbox == null) {
             throw new KontorException(
-                    "KON-1001",
+                    Code.INVALID_CONFIGURATION,
                     "fetch.rewrite sends " + from + " to " + to
                             + ", but in production there is no sandbox; remove it, or name a real address");
         }

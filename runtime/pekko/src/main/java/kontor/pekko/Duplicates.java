@@ -16,6 +16,7 @@ import kontor.kernel.port.Store.RunBrief;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Effect.Result;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +52,8 @@ final class Duplicates {
     private CompletionStage<Admitted> originalReply(Message message, long untilNanos) {
         return node.store().message(message.source(), message.id()).thenCompose(found -> {
             var first = found.orElseThrow(() -> new KontorException(
-                    "KON-1503", "the first message with the id '" + message.id() + "' cannot be read yet; try again"));
+                    Code.NODE_UNAVAILABLE,
+                    "the first message with the id '" + message.id() + "' cannot be read yet; try again"));
             refuseConflict(message, first);
             var open = first.runs().stream().filter(run -> !run.state().ended()).findFirst();
             var left = Duration.ofNanos(untilNanos - System.nanoTime());
@@ -147,7 +149,7 @@ final class Duplicates {
 
     private static KontorException conflict(Message message) {
         return new KontorException(
-                "KON-1409",
+                Code.ID_REUSED,
                 "the id '" + message.id() + "' was used before with other content; a retry sends the same"
                         + " body, a new message needs a new id");
     }

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.model.Model;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.apache.pekko.actor.setup.Setup;
 
 /**
@@ -31,7 +32,7 @@ public final class LiveModel extends Setup {
     private static final class None implements Releases {
         @Override
         public Model load(String id, Model newest) {
-            throw new KontorException("KON-1035", "the release " + id + " is not kept");
+            throw new KontorException(Code.RELEASE_NOT_LOADED, "the release " + id + " is not kept");
         }
 
         @Override

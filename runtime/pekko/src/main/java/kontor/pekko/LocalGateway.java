@@ -25,6 +25,7 @@ import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardMachine;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link Gateway} of this node: reads from the store, and sends commands to the shards. */
@@ -87,7 +88,7 @@ final class LocalGateway implements Gateway {
                 .thenAccept(obstacle -> {
                     if (obstacle.isPresent()) {
                         throw new KontorException(
-                                "KON-1410",
+                                Code.WRONG_RUN_STATE,
                                 "the run cannot be moved to the newest code: " + obstacle.get()
                                         + ". Only the values of recorded steps may differ; leave it with its release, or cancel it");
                     }
@@ -144,7 +145,7 @@ final class LocalGateway implements Gateway {
     }
 
     private static KontorException refusal(Effect.Operated operated) {
-        return operated.refused() == null ? new KontorException("KON-1500", "no answer") : operated.refused();
+        return operated.refused() == null ? new KontorException(Code.INTERNAL_ERROR, "no answer") : operated.refused();
     }
 
     @Override

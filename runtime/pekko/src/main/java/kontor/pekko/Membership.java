@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import kontor.kernel.port.Gateway;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -61,7 +62,7 @@ final class Membership {
             }
             if (System.nanoTime() > until) {
                 throw new KontorException(
-                        "KON-1205",
+                        Code.CLUSTER_NOT_JOINED,
                         "this node (" + self.hostPort() + ") could not join a cluster within "
                                 + settings.patience().toSeconds() + " s. " + describeSeeds(settings, self));
             }
@@ -80,7 +81,8 @@ final class Membership {
             Thread.sleep(50);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new KontorException("KON-1205", "the node was stopped before it had joined a cluster", e);
+            throw new KontorException(
+                    Code.CLUSTER_NOT_JOINED, "the node was stopped before it had joined a cluster", e);
         }
     }
 
@@ -88,14 +90,14 @@ final class Membership {
         var seeds = String.join(", ", settings.seeds());
         return reason instanceof CoordinatedShutdown.IncompatibleConfigurationDetectedReason$
                 ? new KontorException(
-                        "KON-1206",
+                        Code.OTHER_CLUSTER,
                         "the cluster at " + seeds
                                 + " does not let this node in, because they do not fit together: its number of"
                                 + " shards, its store (this node's: " + settings.store()
                                 + ") or its split-brain resolver is"
                                 + " different; the log names the setting. Configure this node like the others")
                 : new KontorException(
-                        "KON-1205",
+                        Code.CLUSTER_NOT_JOINED,
                         "this node stopped while it was joining the cluster at " + seeds + ": " + describe(reason));
     }
 

@@ -21,6 +21,7 @@ import kontor.kernel.port.Meters;
 import kontor.kernel.port.Store;
 import kontor.kernel.shard.ShardCommand;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -133,7 +134,7 @@ public final class PekkoNode implements AutoCloseable {
         } catch (RemoteTransportException e) {
             var where = cluster == null ? "127.0.0.1" : cluster.bind() + ":" + cluster.port();
             throw new KontorException(
-                    "KON-1207",
+                    Code.CLUSTER_PORT_TAKEN,
                     "the node cannot listen for other nodes at " + where + ": "
                             + (e.getCause() == null ? e : e.getCause()).getMessage()
                             + "; stop what listens there, or set KONTOR_CLUSTER_PORT, or KONTOR_CLUSTER_BIND to an address of"

@@ -33,6 +33,7 @@ import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.pekko.LocalShards.LocalShard;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.jspecify.annotations.Nullable;
 
@@ -96,7 +97,8 @@ final class PekkoRunHost implements RunHost {
                         () -> {
                             if (!execution.over) {
                                 execution.over = true;
-                                var end = new End.Threw("KON-5201", "at work for longer than its timeout of " + limit);
+                                var end = new End.Threw(
+                                        Code.TIMED_OUT, "at work for longer than its timeout of " + limit);
                                 traces.ended(end);
                                 var _ = runs.callEnded(execution).thenRun(() -> {
                                     localShard.tell(
@@ -343,7 +345,7 @@ final class PekkoRunHost implements RunHost {
         var connector = node.connectors().get(name);
         if (connector == null) {
             throw new KontorException(
-                    "KON-4031",
+                    Code.UNKNOWN_CONNECTOR,
                     "there is no connector '" + name + "'; known are "
                             + String.join(", ", node.connectors().keySet()));
         }
@@ -366,7 +368,7 @@ final class PekkoRunHost implements RunHost {
         var from = clock();
         var place = traces.trace().call(key, from);
         var outcome = Called.FAILED;
-        String error = "KON-5002";
+        String error = Code.CALL_FAILED.id();
         try {
             var answer = ScopedValue.where(Tracing.CURRENT, place).call(() -> connector.call(operation, request, key));
             outcome = connector.outcome(operation, answer);

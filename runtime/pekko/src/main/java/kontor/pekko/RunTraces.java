@@ -12,6 +12,7 @@ import kontor.kernel.run.RunRelease;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.RunTrace;
 import kontor.kernel.shard.Out;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -144,7 +145,7 @@ final class RunTraces {
             case End.Undone(var error) -> over("undone", error.code());
             case End.Unreachable _ -> {
                 LOG.warn("the store or an entity could not be reached; retrying");
-                over("unreachable", "KON-5003");
+                over("unreachable", Code.UNREACHABLE.id());
             }
         }
     }

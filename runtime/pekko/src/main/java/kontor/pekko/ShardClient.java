@@ -7,6 +7,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import kontor.kernel.port.Futures;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 
@@ -27,7 +28,7 @@ final class ShardClient {
 
         OutcomeUnknown() {
             super(
-                    "KON-1507",
+                    Code.SHARD_MOVED,
                     "the shard restarted or moved before it could answer; what was asked for may have happened. Send it again under"
                             + " the same id");
         }

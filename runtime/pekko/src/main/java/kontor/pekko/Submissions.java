@@ -22,6 +22,7 @@ import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Effect.Result;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -160,7 +161,7 @@ final class Submissions {
             case Result.Conflict(var message) -> duplicates.originalReply(message, wait);
             case Result.Full(var message) ->
                 CompletableFuture.failedStage(new KontorException(
-                        "KON-1503",
+                        Code.NODE_UNAVAILABLE,
                         "too much is under way for messages like " + message.type() + "; try again in a moment"));
         };
     }

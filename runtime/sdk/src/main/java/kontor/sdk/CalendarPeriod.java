@@ -4,6 +4,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.Period;
 import java.time.ZoneId;
+import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Run;
 
 /**
@@ -37,7 +38,9 @@ public record CalendarPeriod(Period length, ZoneId zone) {
             return ZoneId.of(id.strip());
         } catch (DateTimeException e) {
             throw new KontorException(
-                    "KON-1160", "'" + id + "' is not a time zone; expected a name such as Europe/Berlin or UTC", e);
+                    Code.UNKNOWN_ZONE,
+                    "'" + id + "' is not a time zone; expected a name such as Europe/Berlin or UTC",
+                    e);
         }
     }
 }

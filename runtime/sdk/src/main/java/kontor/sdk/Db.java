@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import kontor.sdk.spi.Aggregate;
+import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Run;
 import kontor.sdk.words.Change;
 import kontor.sdk.words.Field;
@@ -21,7 +22,7 @@ import kontor.sdk.words.Where;
  * refused throws a {@link KontorException} with the code given below.
  */
 public final class Db {
-    private static final Set<String> TAKEN = Set.of("KON-2409", "KON-2411");
+    private static final Set<String> TAKEN = Code.ids(Code.ENTITY_EXISTS, Code.VALUE_TAKEN);
 
     Db() {}
 

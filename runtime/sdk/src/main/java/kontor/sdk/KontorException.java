@@ -1,5 +1,6 @@
 package kontor.sdk;
 
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** A refusal with a stable code. The message states what was given, what was expected, and what to do. */
@@ -16,6 +17,16 @@ public class KontorException extends RuntimeException {
     public KontorException(String code, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.code = code;
+    }
+
+    /** For the runtime: creates a refusal with one of its own codes. */
+    public KontorException(Code code, String message) {
+        this(code.id(), message, null);
+    }
+
+    /** For the runtime: creates a refusal with one of its own codes, and a cause. */
+    public KontorException(Code code, String message, @Nullable Throwable cause) {
+        this(code.id(), message, cause);
     }
 
     /** Returns the stable code, such as {@code KON-2404}. */

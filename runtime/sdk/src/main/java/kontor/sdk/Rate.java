@@ -1,6 +1,7 @@
 package kontor.sdk;
 
 import java.time.Duration;
+import kontor.sdk.spi.Code;
 
 /**
  * A number of occurrences per period.
@@ -18,7 +19,7 @@ public record Rate(long amount, Duration period) {
                 || period.isZero()
                 || period.compareTo(LONGEST) > 0
                 || amount > period.toNanos()) {
-            throw new IllegalArgumentException("KON-1117 a rate of " + amount + " in " + period
+            throw new IllegalArgumentException(Code.INVALID_RATE + " a rate of " + amount + " in " + period
                     + ": expected at least 1, and not more than one a nanosecond, in at most " + LONGEST);
         }
     }

@@ -1,5 +1,7 @@
 package kontor.sdk;
 
+import kontor.sdk.spi.Code;
+
 /**
  * A rule's own refusal, created by {@link Do#refuse}. It is final: the run is not retried. The sender of a command
  * receives it as an exception.
@@ -9,6 +11,6 @@ public final class Refusal extends KontorException {
 
     /** Creates a refusal. The reason should be written for people. */
     public Refusal(String reason) {
-        super("KON-2500", reason);
+        super(Code.REFUSED_BY_RULE, reason);
     }
 }

@@ -1,6 +1,7 @@
 package kontor.sdk;
 
 import java.time.Duration;
+import kontor.sdk.spi.Code;
 
 /**
  * A retry policy: how often and when a failing run is retried before it is marked as failed.
@@ -15,7 +16,7 @@ public record Retry(int attempts, Duration first, Duration longest) {
 
     public Retry {
         if (attempts < 1 || first.isNegative() || longest.compareTo(first) < 0) {
-            throw new IllegalArgumentException("KON-1103 retry(" + attempts + ", " + first + ", " + longest
+            throw new IllegalArgumentException(Code.INVALID_RETRY + " retry(" + attempts + ", " + first + ", " + longest
                     + "): expected attempts >= 1 and 0 <= first <= longest");
         }
     }

@@ -2,6 +2,7 @@ package kontor.sdk;
 
 import java.util.List;
 import java.util.stream.Stream;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Awaitable;
 import kontor.sdk.words.Condition;
 
@@ -20,7 +21,7 @@ public record Unless(List<Case> cases) {
         cases = List.copyOf(cases);
         if (cases.size() > MOST) {
             throw new KontorException(
-                    "KON-2467",
+                    Code.INVALID_WAIT,
                     "unless(...) has " + cases.size() + " cases; expected at most " + MOST
                             + ". Let their rules send one event");
         }

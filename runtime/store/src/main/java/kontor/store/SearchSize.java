@@ -3,6 +3,7 @@ package kontor.store;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** Limits the memory that the result of a semantic search takes. The result is not paged, so one that is too large is refused. */
 public final class SearchSize {
@@ -23,7 +24,7 @@ public final class SearchSize {
         bytes += Sizes.of(row.entity().state());
         if (bytes > MAX_BYTES) {
             throw new KontorException(
-                    "KON-3471",
+                    Code.SEARCH_TOO_LARGE,
                     "the " + limit + " nearest rows of " + noun + " have more than " + (MAX_BYTES >> 20)
                             + " MiB together; search with a smaller limit");
         }

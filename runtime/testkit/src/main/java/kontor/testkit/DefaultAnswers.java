@@ -10,6 +10,7 @@ import kontor.kernel.model.SchemaFiller;
 import kontor.sdk.KontorException;
 import kontor.sdk.api.ShippoApi;
 import kontor.sdk.api.StripeApi;
+import kontor.sdk.spi.Code;
 import kontor.testkit.virtual.Witness.Call;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +44,7 @@ final class DefaultAnswers {
     private static KontorException unknown(Call call) {
         var name = call.connector() + "." + call.operation();
         return new KontorException(
-                "KON-4001",
+                Code.INCOMPLETE_CALL,
                 "there is no answer for " + name + " in this rehearsal; set one: .answering(\"" + call.connector()
                         + "\", \"" + call.operation() + "\", request -> ...)");
     }

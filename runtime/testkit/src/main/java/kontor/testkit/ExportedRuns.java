@@ -30,6 +30,7 @@ import kontor.kernel.shard.EachState;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** The lines of {@code kontor export}: open runs, and the rows that they will read. */
@@ -89,7 +90,7 @@ final class ExportedRuns {
             return all;
         } catch (IOException e) {
             throw new KontorException(
-                    "KON-1901",
+                    Code.EXPORT_FILE_UNUSABLE,
                     file.toAbsolutePath() + " cannot be read: " + e.getMessage()
                             + "; write it with kontor export --runs",
                     e);

@@ -12,6 +12,7 @@ import kontor.kernel.model.SchemaFiller;
 import kontor.kernel.port.Connector;
 import kontor.kernel.port.Embedder;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,7 +75,7 @@ public final class AiConnector implements Connector {
     private JsonNode offline(ModelRequest question) {
         if (settings.offline() == Offline.REFUSED) {
             throw new KontorException(
-                    "KON-4404",
+                    Code.NO_MODEL_CONFIGURED,
                     "no language model is configured, and production makes no answers up; set KONTOR_OPENAI_KEY,"
                             + " KONTOR_ANTHROPIC_KEY or KONTOR_OLLAMA_URL, and KONTOR_AI_MODEL, or ai.providers in"
                             + " conf/kontor.conf");

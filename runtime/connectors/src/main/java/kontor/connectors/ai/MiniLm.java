@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import kontor.connectors.OnFirstUse;
 import kontor.kernel.port.Embedder;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /**
  * Embeddings in this process: all-MiniLM-L6-v2, quantised (https://huggingface.co/sentence-transformers/all-MiniLM-L6-v2). The
@@ -71,7 +72,8 @@ public final class MiniLm implements Embedder {
 
     static KontorException empty() {
         return new KontorException(
-                "KON-4410", "the text to embed has no words; an empty text has no meaning: give some, or leave it out");
+                Code.NOTHING_TO_EMBED,
+                "the text to embed has no words; an empty text has no meaning: give some, or leave it out");
     }
 
     // Never splits a surrogate pair.

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,7 +63,7 @@ final class MiniLmModel extends AbstractInProcessEmbeddingModel {
             }
         } catch (IOException | OrtException | RuntimeException | LinkageError e) {
             throw new KontorException(
-                    "KON-4409",
+                    Code.EMBEDDER_UNAVAILABLE,
                     "the embedding model cannot run on this machine (" + System.getProperty("os.name") + " "
                             + System.getProperty("os.arch") + "): " + e
                             + "; it runs on Linux (x64 and ARM, glibc), macOS (ARM) and Windows (x64), and needs a folder from"

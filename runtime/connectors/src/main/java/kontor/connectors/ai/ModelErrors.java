@@ -8,6 +8,7 @@ import kontor.connectors.ai.AiSettings.Provider;
 import kontor.connectors.ai.AiSettings.Served;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +53,7 @@ final class ModelErrors {
         return switch (status) {
             case UNAUTHORIZED, FORBIDDEN ->
                 new KontorException(
-                        "KON-4403",
+                        Code.MODEL_KEY_REFUSED,
                         describeProvider() + " refuses the key (HTTP " + status + "); "
                                 + (provider.key() == null
                                         ? "none is given"
@@ -60,7 +61,7 @@ final class ModelErrors {
                                 + ": set " + variable() + " or ai.providers." + served.provider() + ".key-file");
             case NOT_FOUND ->
                 new KontorException(
-                        "KON-4405",
+                        Code.UNKNOWN_MODEL,
                         describeProvider() + " does not know the model '" + served.name() + "' (HTTP 404: "
                                 + errorMessage(failure)
                                 + "); fix its name in ai.models or ai.default, or the url of the provider");
@@ -74,7 +75,7 @@ final class ModelErrors {
 
     private KontorException refused(int status, HttpException failure) {
         return new KontorException(
-                "KON-4406",
+                Code.MODEL_REQUEST_REFUSED,
                 describeProvider() + " refuses the request for the model '" + served.name() + "' (HTTP " + status + ": "
                         + errorMessage(failure)
                         + "); shorten the prompt or fix the model's settings; a server that takes no"
@@ -84,7 +85,7 @@ final class ModelErrors {
     /** The model has refused to answer. */
     KontorException refusal(@Nullable String reason) {
         return new KontorException(
-                "KON-4408",
+                Code.MODEL_DECLINED,
                 "the model '" + served.name() + "' refuses to answer"
                         + (reason == null || reason.isBlank() ? "" : " (" + clean(reason) + ")")
                         + "; change the prompt or use another model");
@@ -93,7 +94,7 @@ final class ModelErrors {
     /** The answer was truncated. */
     KontorException truncated(int maxTokens, int thought) {
         return new KontorException(
-                "KON-4407",
+                Code.MODEL_ANSWER_CUT,
                 "the answer of the model '" + served.name() + "' is longer than maxTokens = " + maxTokens
                         + " and was cut"
                         + (thought == 0 ? "" : ", after " + thought + " tokens of reasoning")

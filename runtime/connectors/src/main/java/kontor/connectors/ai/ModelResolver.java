@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import kontor.connectors.ai.AiSettings.Provider;
 import kontor.connectors.ai.AiSettings.Served;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,7 +60,7 @@ final class ModelResolver {
             return new Served(only, name, null, null);
         }
         throw new KontorException(
-                "KON-4402",
+                Code.MODEL_NOT_SERVED,
                 (name == null ? "no model is named" : "no configured provider serves the model '" + name + "'")
                         + " and there is no default; set ai.default (or KONTOR_AI_MODEL) to "
                         + (known().isEmpty()
@@ -90,7 +91,7 @@ final class ModelResolver {
         var only = only();
         if (only == null) {
             throw new KontorException(
-                    "KON-4401",
+                    Code.AMBIGUOUS_MODEL,
                     "several providers are configured, and ai.models does not say which one serves the default model '"
                             + settings.model() + "'; write it as provider/name, as "
                             + reachable.keySet().iterator().next() + "/"

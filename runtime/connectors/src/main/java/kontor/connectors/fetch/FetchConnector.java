@@ -16,6 +16,7 @@ import kontor.connectors.OnFirstUse;
 import kontor.kernel.port.Connector;
 import kontor.kernel.port.Tracing;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import okhttp3.Dns;
 import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
@@ -95,7 +96,7 @@ public final class FetchConnector implements Connector {
         try {
             return follow(validated, idempotencyKey);
         } catch (AddressGuard.NotPublic e) {
-            throw new KontorException("KON-4121", secrets.mask(e.getMessage()));
+            throw new KontorException(Code.FETCH_ADDRESS_NOT_PUBLIC, secrets.mask(e.getMessage()));
         } catch (KontorException e) {
             throw new KontorException(e.code(), secrets.mask(e.getMessage()));
         } catch (IOException e) {
@@ -119,7 +120,7 @@ public final class FetchConnector implements Connector {
             }
         }
         throw new KontorException(
-                "KON-4124",
+                Code.TOO_MANY_REDIRECTS,
                 describe(validated.method(), validated.url()) + " was redirected more than " + MAX_REDIRECTS
                         + " times, finally to " + SecretMasker.withoutQuery(url));
     }
@@ -198,7 +199,7 @@ public final class FetchConnector implements Connector {
             var after = response.header("Retry-After");
             throw new IOException(said + (after == null ? "" : " (asks to wait " + after + ")"));
         }
-        throw new KontorException("KON-4120", said);
+        throw new KontorException(Code.FETCH_REFUSED, said);
     }
 
     private static String describe(String method, HttpUrl url) {

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /**
  * A range of addresses, such as {@code 10.0.0.0/8}.
@@ -72,7 +73,8 @@ record IpRange(InetAddress address, int prefix) {
 
     private static KontorException malformed(String text) {
         return new KontorException(
-                "KON-1001", "fetch.allow has '" + text + "'; expected a host's name, or a network as 10.1.0.0/16");
+                Code.INVALID_CONFIGURATION,
+                "fetch.allow has '" + text + "'; expected a host's name, or a network as 10.1.0.0/16");
     }
 
     boolean contains(InetAddress other) {

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.TreeMap;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import okhttp3.MediaType;
 import okhttp3.Response;
 import okhttp3.ResponseBody;
@@ -34,7 +35,7 @@ final class ResponseReader {
         var characters = Json.text(answer).length();
         if (characters > MAX_RECORDED) {
             throw new KontorException(
-                    "KON-4122",
+                    Code.FETCH_ANSWER_TOO_LARGE,
                     "the answer to " + what + " is recorded as " + characters + " characters; a step may have "
                             + MAX_RECORDED + ", so ask for less at a time");
         }
@@ -75,7 +76,7 @@ final class ResponseReader {
         var source = body.source();
         if (body.contentLength() > maxBytes || source.request(maxBytes + 1L)) {
             throw new KontorException(
-                    "KON-4122",
+                    Code.FETCH_ANSWER_TOO_LARGE,
                     "the answer to " + what + " is larger than " + maxBytes
                             + " bytes (fetch.max-answer); ask for less at a time, or raise the limit");
         }
@@ -95,7 +96,9 @@ final class ResponseReader {
             return Json.parse(bytes);
         } catch (KontorException e) {
             throw new KontorException(
-                    "KON-4123", "the answer to " + what + " says that it is JSON, but it is not: " + e.getMessage(), e);
+                    Code.FETCH_ANSWER_NOT_JSON,
+                    "the answer to " + what + " says that it is JSON, but it is not: " + e.getMessage(),
+                    e);
         }
     }
 

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import okhttp3.HttpUrl;
 
 /** The configured URL rewrites, for example from a supplier to the sandbox. */
@@ -40,7 +41,7 @@ final class Rewrites {
 
     private static KontorException malformed(String from, String text) {
         return new KontorException(
-                "KON-1001",
+                Code.INVALID_CONFIGURATION,
                 "fetch.rewrite for '" + from + "' has '" + text
                         + "'; expected two addresses that end with a slash, as https://supplier.example/ and"
                         + " http://127.0.0.1:9000/");

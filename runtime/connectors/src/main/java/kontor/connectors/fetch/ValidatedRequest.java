@@ -9,6 +9,7 @@ import java.util.Set;
 import kontor.connectors.OneShot;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import okhttp3.Headers;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
@@ -57,7 +58,8 @@ record ValidatedRequest(
     }
 
     static KontorException malformed(String given, String expected) {
-        return new KontorException("KON-4125", "the request cannot be sent: " + given + "; expected " + expected);
+        return new KontorException(
+                Code.INVALID_FETCH, "the request cannot be sent: " + given + "; expected " + expected);
     }
 
     private static HttpUrl url(String text) {

@@ -12,6 +12,7 @@ import java.util.Objects;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
 import kontor.sdk.api.ShippoApi.Label;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,7 +130,8 @@ final class Labels {
         var status = transaction.path("status").asText();
         if (status.equals("ERROR")) {
             throw new KontorException(
-                    "KON-4320", "the carrier refuses the label: " + messages(transaction) + Customs.hint(shipment));
+                    Code.SHIPPO_REFUSED,
+                    "the carrier refuses the label: " + messages(transaction) + Customs.hint(shipment));
         }
         if (!status.equals("SUCCESS")) {
             throw notReady(status);
@@ -187,7 +189,7 @@ final class Labels {
 
     private static KontorException noRate(JsonNode made, @Nullable String carrier, JsonNode shipment) {
         return new KontorException(
-                "KON-4312",
+                Code.NO_CARRIER,
                 (carrier == null ? "no carrier offers" : carrier + " does not offer") + " to carry this shipment: "
                         + messages(made) + Customs.hint(shipment));
     }

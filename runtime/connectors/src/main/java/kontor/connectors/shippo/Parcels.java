@@ -8,6 +8,7 @@ import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
 import kontor.sdk.api.ShippoApi.Address;
 import kontor.sdk.api.ShippoApi.Parcel;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Parcels and addresses in Shippo's format. */
@@ -66,6 +67,6 @@ final class Parcels {
     }
 
     private static KontorException malformed(String given, String expected) {
-        return new KontorException("KON-4313", given + "; expected " + expected);
+        return new KontorException(Code.INVALID_PARCEL, given + "; expected " + expected);
     }
 }

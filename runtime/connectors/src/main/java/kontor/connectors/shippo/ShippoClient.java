@@ -9,6 +9,7 @@ import kontor.connectors.OneShot;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Tracing;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
@@ -32,7 +33,8 @@ final class ShippoClient {
         var given = HttpUrl.parse(settings.url());
         if (given == null) {
             throw new KontorException(
-                    "KON-1001", "shippo.url is '" + settings.url() + "'; expected " + ShippoSettings.DEFAULT_URL);
+                    Code.INVALID_CONFIGURATION,
+                    "shippo.url is '" + settings.url() + "'; expected " + ShippoSettings.DEFAULT_URL);
         }
         url = given;
         key = settings.key();
@@ -77,12 +79,13 @@ final class ShippoClient {
         var said = excerpt(text);
         if (status == 401 || status == 403) {
             throw new KontorException(
-                    "KON-4311",
+                    Code.SHIPPO_KEY_REFUSED,
                     "Shippo refuses the key (HTTP " + status + "): " + said
                             + "; fix KONTOR_SHIPPO_KEY or shippo.key-file");
         }
         if (status >= 400 && status < 500 && !TRANSIENT.contains(status)) {
-            throw new KontorException("KON-4320", "Shippo refuses " + what + " (HTTP " + status + "): " + said);
+            throw new KontorException(
+                    Code.SHIPPO_REFUSED, "Shippo refuses " + what + " (HTTP " + status + "): " + said);
         }
         throw new IOException("Shippo answered " + what + " with HTTP " + status + ": " + said);
     }

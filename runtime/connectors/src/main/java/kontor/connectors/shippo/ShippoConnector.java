@@ -15,6 +15,7 @@ import kontor.sdk.api.ShippoApi.NewShipment;
 import kontor.sdk.api.ShippoApi.Parcel;
 import kontor.sdk.api.ShippoApi.ReturnLabel;
 import kontor.sdk.api.ShippoApi.Shipment;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Shippo: creates shipments with the cheapest label, and return labels. */
@@ -56,7 +57,8 @@ public final class ShippoConnector implements Connector {
     private Labels required() {
         if (labels == null) {
             throw new KontorException(
-                    "KON-4310", "Shippo is not configured; set KONTOR_SHIPPO_KEY, or name a file in shippo.key-file");
+                    Code.SHIPPO_NOT_CONFIGURED,
+                    "Shippo is not configured; set KONTOR_SHIPPO_KEY, or name a file in shippo.key-file");
         }
         return labels;
     }

@@ -19,6 +19,7 @@ import kontor.sdk.api.StripeApi.NewAccountLink;
 import kontor.sdk.api.StripeApi.NewConnectedAccount;
 import kontor.sdk.api.StripeApi.NewTransfer;
 import kontor.sdk.api.StripeApi.Transfer;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Stripe Connect: the accounts of those who are paid through the business, and transfers to them. */
@@ -118,7 +119,7 @@ final class ConnectedAccounts {
         var charge = stripe.v1().paymentIntents().retrieve(paymentIntent).getLatestCharge();
         if (charge == null) {
             throw new KontorException(
-                    "KON-4220",
+                    Code.STRIPE_REFUSED,
                     "the payment " + paymentIntent + " has taken no money yet, so nothing of it can be moved");
         }
         return charge;

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +49,7 @@ final class Customers {
             }
         }
         throw new KontorException(
-                "KON-4214",
+                Code.NO_STRIPE_CUSTOMER,
                 found.isEmpty()
                         ? "Stripe has no customer '" + customer
                                 + "'; expected Stripe's id (cus_...), a mail address, or the customer's metadata 'kontor'"

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Set;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /**
  * Converts amounts to and from Stripe's whole minor units. The number of digits per currency follows Stripe's list
@@ -51,7 +52,7 @@ final class Money {
 
     private static KontorException unfit(BigDecimal amount, String code, String expected) {
         return new KontorException(
-                "KON-4213",
+                Code.INVALID_AMOUNT,
                 "the amount is " + amount.toPlainString() + " " + code + "; expected " + expected
                         + ", because Stripe takes whole minor units");
     }

@@ -21,6 +21,7 @@ import kontor.sdk.api.StripeApi.NewConnectedAccount;
 import kontor.sdk.api.StripeApi.NewPaymentIntent;
 import kontor.sdk.api.StripeApi.NewRefund;
 import kontor.sdk.api.StripeApi.NewTransfer;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,7 +122,8 @@ public final class StripeConnector implements Connector {
     private Account required() {
         if (account == null) {
             throw new KontorException(
-                    "KON-4210", "Stripe is not configured; set KONTOR_STRIPE_KEY, or name a file in stripe.key-file");
+                    Code.STRIPE_NOT_CONFIGURED,
+                    "Stripe is not configured; set KONTOR_STRIPE_KEY, or name a file in stripe.key-file");
         }
         return account.get();
     }

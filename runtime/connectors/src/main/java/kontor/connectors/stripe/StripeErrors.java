@@ -6,6 +6,7 @@ import com.stripe.exception.StripeException;
 import java.io.IOException;
 import java.util.Set;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,18 +30,18 @@ final class StripeErrors {
         }
         if (status == 401 || status == 403) {
             return new KontorException(
-                    "KON-4211",
+                    Code.STRIPE_KEY_REFUSED,
                     "Stripe refuses the key (HTTP " + status + "): " + describe(e)
                             + "; fix KONTOR_STRIPE_KEY or stripe.key-file");
         }
         if (e instanceof IdempotencyException) {
             return new KontorException(
-                    "KON-4221",
+                    Code.STRIPE_KEY_REUSED,
                     "Stripe has seen another " + operation + " under the same idempotency key: " + describe(e)
                             + "; check at Stripe what an earlier attempt did");
         }
         return new KontorException(
-                "KON-4220", "Stripe refuses " + operation + code(e) + ": " + describe(e) + hint(operation, e));
+                Code.STRIPE_REFUSED, "Stripe refuses " + operation + code(e) + ": " + describe(e) + hint(operation, e));
     }
 
     private static String hint(String operation, StripeException e) {

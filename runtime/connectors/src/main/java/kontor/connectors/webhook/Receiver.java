@@ -11,6 +11,7 @@ import kontor.kernel.message.Admission;
 import kontor.kernel.message.Ids;
 import kontor.kernel.webhook.IncomingWebhook;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies the requests of one provider, and finds the id and the name of their events. */
@@ -29,7 +30,7 @@ public final class Receiver implements IncomingWebhook {
         var request = new SignedRequest(settings.scheme(), format, headers, bytes);
         if (settings.secrets().get().stream().noneMatch(request::isSignedWith)) {
             throw new KontorException(
-                    "KON-1601",
+                    Code.INVALID_SIGNATURE,
                     "no signature in " + format.header() + " fits the body; check that both sides have the same"
                             + " secret, and that no proxy changes the body");
         }
@@ -67,7 +68,7 @@ public final class Receiver implements IncomingWebhook {
         var distance = Duration.between(signed, now).abs();
         if (distance.compareTo(settings.tolerance()) > 0) {
             throw new KontorException(
-                    "KON-1602",
+                    Code.STALE_SIGNATURE,
                     "the request was signed at " + signed + ", " + distance.toSeconds() + " s "
                             + (signed.isBefore(now) ? "before" : "after") + " the node's time; at most "
                             + settings.tolerance().toSeconds()

@@ -13,6 +13,7 @@ import kontor.kernel.port.Tracing;
 import kontor.kernel.webhook.Outgoing.Attempt;
 import kontor.kernel.webhook.Outgoing.Result;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
 import okhttp3.Request;
@@ -50,12 +51,13 @@ public final class Sender {
         var parsed = url.length() > MAX_URL ? null : HttpUrl.parse(url);
         if (parsed == null) {
             throw new KontorException(
-                    "KON-4501",
+                    Code.INVALID_SUBSCRIPTION_ADDRESS,
                     "expected an address of at most " + MAX_URL + " characters, as https://partner.example/hooks");
         }
         if (!parsed.username().isEmpty() || !parsed.password().isEmpty()) {
             throw new KontorException(
-                    "KON-4501", "the address has a user or password; leave them out, the signature proves the sender");
+                    Code.INVALID_SUBSCRIPTION_ADDRESS,
+                    "the address has a user or password; leave them out, the signature proves the sender");
         }
         return parsed;
     }
@@ -63,7 +65,7 @@ public final class Sender {
     private void requireTls(HttpUrl url) {
         if (!url.isHttps() && !client.isListed(url)) {
             throw new KontorException(
-                    "KON-4501",
+                    Code.INVALID_SUBSCRIPTION_ADDRESS,
                     "the address is http, so anybody on the way could read the events; use https, or name " + url.host()
                             + " in subscriptions.allow");
         }
@@ -72,7 +74,7 @@ public final class Sender {
     // Omits the resolved IP address, because the partner may see this message.
     private static KontorException inside(HttpUrl url) {
         return new KontorException(
-                "KON-4502",
+                Code.SUBSCRIPTION_ADDRESS_NOT_PUBLIC,
                 url.host() + " is not a public address; use a public one, or name the host or its network in"
                         + " subscriptions.allow");
     }

@@ -21,6 +21,7 @@ import kontor.kernel.message.Ids;
 import kontor.kernel.webhook.IncomingWebhook.Headers;
 import kontor.sdk.KontorException;
 import kontor.sdk.RawBody;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +62,7 @@ final class SignedRequest {
         var value = headers.get(name);
         if (value == null || value.isBlank()) {
             throw new KontorException(
-                    "KON-1601",
+                    Code.INVALID_SIGNATURE,
                     "the header " + name + " is missing; the sender must sign each request with the secret");
         }
         return value.strip();
@@ -85,7 +86,8 @@ final class SignedRequest {
 
     private KontorException noTime(String expected) {
         return new KontorException(
-                "KON-1601", "the header " + format.timestampHeader() + " has no time; expected " + expected);
+                Code.INVALID_SIGNATURE,
+                "the header " + format.timestampHeader() + " has no time; expected " + expected);
     }
 
     /** The signed time; null where the scheme has none. */

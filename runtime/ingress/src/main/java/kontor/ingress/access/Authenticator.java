@@ -12,6 +12,7 @@ import kontor.ingress.IngressSettings;
 import kontor.kernel.access.Policy;
 import kontor.kernel.access.Rights;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,7 +90,7 @@ public final class Authenticator {
             return Principal.LOCAL;
         }
         if (token == null) {
-            throw new KontorException("KON-1401", "a key is needed; send Authorization: Bearer <key>");
+            throw new KontorException(Code.NOT_AUTHENTICATED, "a key is needed; send Authorization: Bearer <key>");
         }
         var found = configured(token);
         if (found == null && stored) {
@@ -99,7 +100,7 @@ public final class Authenticator {
         }
         if (found == null) {
             throw new KontorException(
-                    "KON-1401",
+                    Code.NOT_AUTHENTICATED,
                     stored
                             ? "the key or session is unknown, revoked or expired; ask an administrator for a key, or sign in again"
                             : "the key is not one of this node's (./kontor keys, KONTOR_HTTP_KEYS or http.keys-file)"

@@ -33,6 +33,7 @@ import java.util.stream.Collectors;
 import javax.crypto.spec.SecretKeySpec;
 import kontor.ingress.JwtSettings;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -122,7 +123,8 @@ public final class JwtVerifier {
         try {
             return new ImmutableJWKSet<>(JWKSet.parse(set));
         } catch (ParseException e) {
-            throw new KontorException("KON-1203", "http.jwt.keys-file is not a JWK set: " + e.getMessage(), e);
+            throw new KontorException(
+                    Code.INVALID_JWT_SETTINGS, "http.jwt.keys-file is not a JWK set: " + e.getMessage(), e);
         }
     }
 
@@ -141,7 +143,7 @@ public final class JwtVerifier {
                     .healthReporting(this::logHealth)
                     .build();
         } catch (MalformedURLException e) {
-            throw new KontorException("KON-1203", "http.jwt.url is not a URL: " + url, e);
+            throw new KontorException(Code.INVALID_JWT_SETTINGS, "http.jwt.url is not a URL: " + url, e);
         }
     }
 
@@ -196,6 +198,7 @@ public final class JwtVerifier {
 
     private static KontorException unreachable() {
         return new KontorException(
-                "KON-1506", "the keys that tokens are checked with cannot be read just now; try again in a moment");
+                Code.ISSUER_UNREACHABLE,
+                "the keys that tokens are checked with cannot be read just now; try again in a moment");
     }
 }

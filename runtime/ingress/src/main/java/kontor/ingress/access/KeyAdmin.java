@@ -17,6 +17,7 @@ import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
 import kontor.kernel.text.TimeText;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,14 +47,14 @@ public final class KeyAdmin {
         refuseConfigured(name);
         if (wanted.isEmpty() || wanted.size() > MAX_ROLES) {
             throw new KontorException(
-                    "KON-1651",
+                    Code.INVALID_ROLE,
                     "a key has 1 to " + MAX_ROLES + " roles, as reader or write:Customer.signup; this one has "
                             + wanted.size());
         }
         var change = new Change("add", by, keys.now());
         if (expiresAt != null && !expiresAt.isAfter(change.at())) {
             throw new KontorException(
-                    "KON-1653",
+                    Code.INVALID_KEY,
                     "the key would expire at " + TimeText.of(expiresAt) + "; expected a time in the future");
         }
         var given = wanted.stream().map(roles::require).distinct().toList();
@@ -69,7 +70,7 @@ public final class KeyAdmin {
     private static KeyRing bounded(KeyRing ring) {
         if (Wire.write(new KeyRing(false, ring.keys(), List.of()), KeyRing.class).length > MAX_RING_BYTES) {
             throw new KontorException(
-                    "KON-1654",
+                    Code.TOO_MANY_KEYS,
                     "the keys and their roles would take more than 1 MiB; name long lists of permissions in http.roles");
         }
         return ring;
@@ -79,7 +80,7 @@ public final class KeyAdmin {
     public ObjectNode rotate(String name, Duration grace, @Nullable String by) {
         if (grace.isNegative() || grace.compareTo(MAX_GRACE) > 0) {
             throw new KontorException(
-                    "KON-1653", "the grace period is " + grace.toSeconds() + " s; expected 0 to 30 days");
+                    Code.INVALID_KEY, "the grace period is " + grace.toSeconds() + " s; expected 0 to 30 days");
         }
         refuseOnlyConfigured(name);
         var secret = Keys.newSecret();
@@ -108,7 +109,7 @@ public final class KeyAdmin {
     private void refuseConfigured(String name) {
         if (configured.contains(name)) {
             throw new KontorException(
-                    "KON-1652",
+                    Code.KEY_CONFLICT,
                     "'" + name + "' is a key of the configuration; change it in KONTOR_HTTP_KEYS or http.keys-file, and"
                             + " restart");
         }

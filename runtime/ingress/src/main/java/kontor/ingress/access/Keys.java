@@ -20,6 +20,7 @@ import kontor.kernel.access.KeyRingStore;
 import kontor.kernel.access.KeyRingStore.Version;
 import kontor.kernel.access.StoredKey;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -131,7 +132,7 @@ public final class Keys implements AutoCloseable {
         if (holder == null && follower != null) {
             if (!refresh()) {
                 throw new KontorException(
-                        "KON-1655",
+                        Code.KEYS_UNAVAILABLE,
                         "this node does not know the key, and cannot read the store; try again in a moment");
             }
             holder = current().byHash().get(hash);
@@ -174,7 +175,7 @@ public final class Keys implements AutoCloseable {
                 }
             }
         }
-        throw new KontorException("KON-1655", "other nodes keep changing the keys; try again in a moment");
+        throw new KontorException(Code.KEYS_UNAVAILABLE, "other nodes keep changing the keys; try again in a moment");
     }
 
     /** Starts a session, and returns its token. */

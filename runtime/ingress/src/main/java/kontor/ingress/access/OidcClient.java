@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import kontor.ingress.JwtSettings;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /**
  * The authorization code flow of <a href="https://openid.net/specs/openid-connect-core-1_0.html#CodeFlowAuth">OpenID Connect</a>
@@ -52,7 +53,7 @@ public final class OidcClient {
     public OidcClient(OidcSettings settings, InstantSource clock) {
         if (!JwtSettings.isTrusted(settings.issuer())) {
             throw new KontorException(
-                    "KON-1660",
+                    Code.INVALID_SIGN_IN_SETTINGS,
                     "http.oidc.issuer is " + settings.issuer() + "; expected https, or http on this machine");
         }
         this.settings = settings;
@@ -190,7 +191,7 @@ public final class OidcClient {
     }
 
     private static KontorException failed(String reason) {
-        return new KontorException("KON-1661", "the sign-in failed: " + reason);
+        return new KontorException(Code.SIGN_IN_NOT_CONFIRMED, "the sign-in failed: " + reason);
     }
 
     private String random() {

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeoutException;
 import kontor.ingress.JwtSettings;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -118,7 +119,8 @@ final class OidcProvider {
     /** Calls an endpoint. Redirects are not followed: the request may carry the client's secret. */
     Response call(HttpRequest.Builder request) {
         if (!free.tryAcquire()) {
-            throw new KontorException("KON-1663", "too many sign-ins are in progress; try again in a moment");
+            throw new KontorException(
+                    Code.IDENTITY_PROVIDER_UNREACHABLE, "too many sign-ins are in progress; try again in a moment");
         }
         var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         try {
@@ -151,7 +153,7 @@ final class OidcProvider {
     KontorException unusable(String reason) {
         LOG.warn("the identity provider {} cannot be used: {}", settings.issuer(), reason);
         return new KontorException(
-                "KON-1663",
+                Code.IDENTITY_PROVIDER_UNREACHABLE,
                 "the identity provider " + settings.issuer() + " cannot be used: " + reason
                         + "; try again, or check http.oidc");
     }

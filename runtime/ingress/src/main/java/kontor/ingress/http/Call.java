@@ -16,6 +16,7 @@ import kontor.kernel.message.TraceContext;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Tracing;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** One HTTP request, as a route's handler sees it. */
@@ -113,7 +114,7 @@ public final class Call {
                 ? "no role"
                 : "roles: " + String.join(", ", principal.roles());
         return new KontorException(
-                "KON-1650",
+                Code.NOT_PERMITTED,
                 (by() == null ? "the caller" : by()) + " (" + roles + ") is not allowed to do this: it needs " + missing
                         + "; ask an administrator for that permission");
     }
@@ -217,7 +218,7 @@ public final class Call {
             }
             return bytes;
         } catch (IOException e) {
-            throw new KontorException("KON-1400", String.valueOf(e.getMessage()), e);
+            throw new KontorException(Code.MALFORMED_REQUEST, String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -235,6 +236,6 @@ public final class Call {
 
     private static KontorException tooLarge(int maxBytes) {
         return new KontorException(
-                "KON-1413", "the body has more than the " + maxBytes + " bytes that are accepted here");
+                Code.BODY_TOO_LARGE, "the body has more than the " + maxBytes + " bytes that are accepted here");
     }
 }

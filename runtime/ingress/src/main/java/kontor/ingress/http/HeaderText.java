@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** Decodes header values. Clients send them in UTF-8 or, as HTTP once specified, in Latin-1. */
 public final class HeaderText {
@@ -41,7 +42,7 @@ public final class HeaderText {
     public static String requireIntact(String name, String value) {
         if (value.indexOf(REPLACEMENT) >= 0) {
             throw new KontorException(
-                    "KON-1440",
+                    Code.GARBLED_HEADER,
                     "the header " + name + " has characters outside ASCII that did not arrive: '" + value
                             + "'; send it in ASCII, or in UTF-8 over HTTP/1.1");
         }

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import kontor.sdk.KontorException;
 import kontor.sdk.RawBody;
+import kontor.sdk.spi.Code;
 
 /**
  * The media type of a request's body.
@@ -60,7 +61,8 @@ public record MediaType(String type, String charset) {
     /** Refuses (KON-1415) any type other than JSON. */
     public void requireJson() {
         if (!isJson()) {
-            throw new KontorException("KON-1415", "the Content-Type is " + type + "; expected application/json");
+            throw new KontorException(
+                    Code.UNSUPPORTED_MEDIA_TYPE, "the Content-Type is " + type + "; expected application/json");
         }
     }
 
@@ -82,12 +84,13 @@ public record MediaType(String type, String charset) {
             // JSON always begins with an ASCII character, so any other means that the header names the wrong charset.
             if (isJson() && text.strip().chars().limit(1).anyMatch(first -> first > 0x7f)) {
                 throw new KontorException(
-                        "KON-1415", "the body is not in " + given + ", as its Content-Type says; expected utf-8");
+                        Code.UNSUPPORTED_MEDIA_TYPE,
+                        "the body is not in " + given + ", as its Content-Type says; expected utf-8");
             }
             return text.getBytes(StandardCharsets.UTF_8);
         } catch (CharacterCodingException e) {
             throw new KontorException(
-                    isJson() ? "KON-1400" : "KON-1415",
+                    isJson() ? Code.MALFORMED_REQUEST : Code.UNSUPPORTED_MEDIA_TYPE,
                     "the body is not in " + given + "; send it in UTF-8, or name its charset, as in"
                             + " Content-Type: application/json; charset=windows-1252",
                     e);
@@ -98,7 +101,8 @@ public record MediaType(String type, String charset) {
         try {
             return Charset.forName(charset);
         } catch (IllegalArgumentException e) {
-            throw new KontorException("KON-1415", "the charset '" + charset + "' is unknown; expected utf-8", e);
+            throw new KontorException(
+                    Code.UNSUPPORTED_MEDIA_TYPE, "the charset '" + charset + "' is unknown; expected utf-8", e);
         }
     }
 }

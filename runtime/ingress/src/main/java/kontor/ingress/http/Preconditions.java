@@ -3,6 +3,7 @@ package kontor.ingress.http;
 import io.helidon.http.HeaderNames;
 import java.util.stream.Stream;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Conditional requests: {@code If-Match} and {@code If-None-Match}. An entity's ETag is its version in quotes. */
@@ -58,6 +59,6 @@ public final class Preconditions {
     }
 
     public static KontorException failed(String detail) {
-        return new KontorException("KON-2412", detail);
+        return new KontorException(Code.OTHER_VERSION, detail);
     }
 }

@@ -10,6 +10,7 @@ import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Problem;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,76 +21,7 @@ public final class Problems {
 
     private static final Logger LOG = LoggerFactory.getLogger(Problems.class);
     private static final SecureRandom RANDOM = new SecureRandom();
-    private static final String REFUSED_BY_BUSINESS = "KON-2500";
     private static final String RETRY_AFTER_SECONDS = "1";
-
-    private static final Map<String, Integer> STATUS = Map.ofEntries(
-            Map.entry("KON-1400", 400),
-            Map.entry("KON-1401", 401),
-            Map.entry("KON-1403", 403),
-            Map.entry("KON-1404", 404),
-            Map.entry("KON-1405", 405),
-            Map.entry("KON-1409", 409),
-            Map.entry("KON-1410", 409),
-            Map.entry("KON-1413", 413),
-            Map.entry("KON-1415", 415),
-            Map.entry("KON-1421", 422),
-            Map.entry("KON-1422", 422),
-            Map.entry("KON-1423", 422),
-            Map.entry("KON-1424", 422),
-            Map.entry("KON-1425", 422),
-            Map.entry("KON-1426", 422),
-            Map.entry("KON-1429", 429),
-            Map.entry("KON-1430", 422),
-            Map.entry("KON-1431", 422),
-            Map.entry("KON-1440", 400),
-            Map.entry("KON-1441", 422),
-            Map.entry("KON-1442", 422),
-            Map.entry("KON-1500", 500),
-            Map.entry("KON-1501", 501),
-            Map.entry("KON-1502", 502),
-            Map.entry("KON-1503", 503),
-            Map.entry("KON-1504", 503),
-            Map.entry("KON-1505", 504),
-            Map.entry("KON-1506", 503),
-            Map.entry("KON-1507", 503),
-            Map.entry("KON-1601", 401),
-            Map.entry("KON-1602", 401),
-            Map.entry("KON-1603", 422),
-            Map.entry("KON-1610", 422),
-            Map.entry("KON-1611", 409),
-            Map.entry("KON-1612", 422),
-            Map.entry("KON-1650", 403),
-            Map.entry("KON-1651", 422),
-            Map.entry("KON-1652", 409),
-            Map.entry("KON-1653", 422),
-            Map.entry("KON-1654", 422),
-            Map.entry("KON-1655", 503),
-            Map.entry("KON-1661", 401),
-            Map.entry("KON-1662", 403),
-            Map.entry("KON-1663", 503),
-            Map.entry("KON-2404", 404),
-            Map.entry("KON-2409", 409),
-            Map.entry("KON-2410", 410),
-            Map.entry("KON-2411", 409),
-            Map.entry("KON-2412", 412),
-            Map.entry("KON-2414", 413),
-            Map.entry("KON-3012", 409),
-            Map.entry("KON-3017", 409),
-            Map.entry("KON-3013", 422),
-            Map.entry("KON-3404", 404),
-            Map.entry("KON-3413", 422),
-            Map.entry("KON-3414", 422),
-            Map.entry("KON-3415", 422),
-            Map.entry("KON-3422", 422),
-            Map.entry("KON-3601", 410),
-            Map.entry("KON-3602", 410),
-            Map.entry("KON-3605", 409),
-            Map.entry("KON-3606", 422),
-            Map.entry("KON-3607", 410),
-            Map.entry("KON-3471", 422),
-            Map.entry("KON-3430", 422),
-            Map.entry("KON-3431", 422));
 
     private static final Map<Integer, String> TITLES = Map.ofEntries(
             Map.entry(400, "Malformed request"),
@@ -115,19 +47,9 @@ public final class Problems {
 
     private Problems() {}
 
-    /**
-     * Returns the HTTP status of a code. KON-2xxx are refusals by the business, 3xxx store errors, 4xxx refusals by
-     * external services.
-     */
+    /** Returns the HTTP status of a code. */
     public static int status(String code) {
-        var known = STATUS.get(code);
-        if (known != null) {
-            return known;
-        }
-        if (code.startsWith("KON-2") || code.startsWith("KON-4")) {
-            return 422;
-        }
-        return code.startsWith("KON-3") ? 503 : 500;
+        return Code.statusOf(code);
     }
 
     /**
@@ -141,15 +63,17 @@ public final class Problems {
         var id = HexFormat.of().toHexDigits(RANDOM.nextLong());
         LOG.error("error {} while answering a request", id, failure);
         return of(
-                500,
-                "KON-1500",
-                "something went wrong inside the node; its log has the details under the error id " + id,
-                List.of());
+                Code.INTERNAL_ERROR,
+                "something went wrong inside the node; its log has the details under the error id " + id);
     }
 
     private static Reply of(KontorException known) {
         var problems = known instanceof Refusal refusal ? refusal.problems() : List.<Problem>of();
         return of(status(known.code()), known.code(), known.getMessage(), problems);
+    }
+
+    public static Reply of(Code code, String detail) {
+        return of(code.id(), detail);
     }
 
     /** Returns the problem for a refusal, such as one from a run. */
@@ -162,7 +86,7 @@ public final class Problems {
      * state.
      */
     public static Reply ofRefusedVerb(String code, String detail) {
-        return of(code.equals(REFUSED_BY_BUSINESS) ? 409 : status(code), code, detail, List.of());
+        return of(Code.REFUSED_BY_RULE.is(code) ? 409 : status(code), code, detail, List.of());
     }
 
     public static Reply of(int status, String code, @Nullable String detail, List<Problem> problems) {

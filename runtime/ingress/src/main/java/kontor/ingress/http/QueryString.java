@@ -14,6 +14,7 @@ import kontor.kernel.model.Nearest;
 import kontor.kernel.text.NumberText;
 import kontor.kernel.text.TimeText;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** A request's query parameters. An invalid one is refused with KON-1442. */
@@ -127,11 +128,11 @@ public final class QueryString {
         try {
             return Json.parseWhole(text.getBytes(StandardCharsets.UTF_8));
         } catch (KontorException e) {
-            if (!e.code().equals("KON-1400")) {
+            if (!Code.MALFORMED_REQUEST.is(e.code())) {
                 throw e;
             }
             throw new KontorException(
-                    "KON-1400",
+                    Code.MALFORMED_REQUEST,
                     "the parameter '" + name + "' is '" + text + "'; "
                             + (isJson("{" + text + "}")
                                     ? "expected an object as {" + text + "} (curl keeps the braces with -g)"
@@ -195,6 +196,6 @@ public final class QueryString {
     }
 
     private static KontorException refused(String name, String detail) {
-        return new KontorException("KON-1442", "the parameter '" + name + "' " + detail);
+        return new KontorException(Code.INVALID_PARAMETER, "the parameter '" + name + "' " + detail);
     }
 }

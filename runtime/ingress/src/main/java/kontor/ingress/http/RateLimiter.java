@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** Limits each caller's requests per second, with a burst of up to one second's worth. */
 public final class RateLimiter {
@@ -46,6 +47,7 @@ public final class RateLimiter {
 
     private KontorException refused() {
         return new KontorException(
-                "KON-1429", "more than " + perSecond + " requests in a second (http.limits.per-second); slow down");
+                Code.RATE_EXCEEDED,
+                "more than " + perSecond + " requests in a second (http.limits.per-second); slow down");
     }
 }

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** Splits, decodes and encodes URL paths. A slash in an id is {@code %2F}, so a path is split before it is decoded. */
 public final class UrlPaths {
@@ -37,7 +38,8 @@ public final class UrlPaths {
     static String decode(String raw) {
         if (raw.chars().anyMatch(c -> c >= 0x80)) {
             throw new KontorException(
-                    "KON-1400", "the request line holds bytes that are not ASCII; percent-encode them as UTF-8");
+                    Code.MALFORMED_REQUEST,
+                    "the request line holds bytes that are not ASCII; percent-encode them as UTF-8");
         }
         return raw.indexOf('%') < 0 ? raw : decoded(raw);
     }
@@ -64,7 +66,8 @@ public final class UrlPaths {
                     .decode(ByteBuffer.wrap(bytes.toByteArray()))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw new KontorException("KON-1400", "'" + abbreviate(raw) + "' is not percent-encoded UTF-8", e);
+            throw new KontorException(
+                    Code.MALFORMED_REQUEST, "'" + abbreviate(raw) + "' is not percent-encoded UTF-8", e);
         }
     }
 
@@ -72,7 +75,8 @@ public final class UrlPaths {
         int high = percent + 2 < raw.length() ? Character.digit(raw.charAt(percent + 1), 16) : -1;
         int low = high < 0 ? -1 : Character.digit(raw.charAt(percent + 2), 16);
         if (low < 0) {
-            throw new KontorException("KON-1400", "'" + abbreviate(raw) + "' has a % without two hexadecimal digits");
+            throw new KontorException(
+                    Code.MALFORMED_REQUEST, "'" + abbreviate(raw) + "' has a % without two hexadecimal digits");
         }
         return high * 16 + low;
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import kontor.ingress.http.Reply;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,11 @@ record JsonRpc(String method, ObjectNode params, @Nullable JsonNode id) {
         private final int error;
         private final transient ObjectNode data;
 
-        RpcException(int status, int error, String code, String detail) {
+        RpcException(int status, int error, Code code, String detail) {
+            this(status, error, code.id(), detail);
+        }
+
+        private RpcException(int status, int error, String code, String detail) {
             super(code, detail);
             this.status = status;
             this.error = error;
@@ -95,7 +100,7 @@ record JsonRpc(String method, ObjectNode params, @Nullable JsonNode id) {
     }
 
     static RpcException invalid(String detail) {
-        return new RpcException(400, INVALID_REQUEST, "KON-1450", detail);
+        return new RpcException(400, INVALID_REQUEST, Code.MCP_INVALID_REQUEST, detail);
     }
 
     /** Returns the response to this request. */

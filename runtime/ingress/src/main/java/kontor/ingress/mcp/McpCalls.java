@@ -23,6 +23,7 @@ import kontor.kernel.model.Fit;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.model.Problem;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Executes a tool by calling one of the API's own routes. The route's reply or problem becomes the tool's result. */
@@ -70,7 +71,7 @@ final class McpCalls {
             route.authorize(call);
             return route.handler().handle(call);
         }
-        return Problems.of("KON-1404", "there is nothing at /" + String.join("/", call.path()));
+        return Problems.of(Code.NOT_FOUND, "there is nothing at /" + String.join("/", call.path()));
     }
 
     private static Call call(Request request) {
@@ -105,7 +106,7 @@ final class McpCalls {
                 problems.add(new Problem("/" + name.asText(), "missing"));
             }
         });
-        return problems.isEmpty() ? null : Refusal.misfit("KON-1422", "the call of " + tool.name(), problems);
+        return problems.isEmpty() ? null : Refusal.misfit(Code.BODY_MISFIT, "the call of " + tool.name(), problems);
     }
 
     // --- results

@@ -11,6 +11,7 @@ import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.BuiltIns;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Nearest;
+import kontor.sdk.spi.Code;
 
 /**
  * {@code POST /mcp}: the businesses as tools of the Model Context Protocol, over its streamable HTTP transport, with
@@ -117,7 +118,7 @@ public final class McpRoutes {
         return new RpcException(
                 status,
                 JsonRpc.METHOD_NOT_FOUND,
-                "KON-1453",
+                Code.MCP_UNKNOWN_METHOD,
                 "there is no method '" + method + "' here; this server offers tools/list and tools/call");
     }
 
@@ -194,7 +195,7 @@ public final class McpRoutes {
             throw new RpcException(
                     200,
                     JsonRpc.INVALID_PARAMS,
-                    "KON-1454",
+                    Code.MCP_UNKNOWN_TOOL,
                     "there is no tool '" + name + "'; " + Nearest.hint(name, names, "tools/list lists them"));
         }
         var arguments = message.params().get("arguments");
@@ -205,6 +206,6 @@ public final class McpRoutes {
     }
 
     private static RpcException badParams(String detail) {
-        return new RpcException(200, JsonRpc.INVALID_PARAMS, "KON-1455", detail);
+        return new RpcException(200, JsonRpc.INVALID_PARAMS, Code.MCP_INVALID_PARAMETERS, detail);
     }
 }

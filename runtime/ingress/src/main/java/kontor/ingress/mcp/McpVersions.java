@@ -8,6 +8,7 @@ import java.util.List;
 import kontor.ingress.http.Call;
 import kontor.ingress.mcp.JsonRpc.RpcException;
 import kontor.kernel.model.Json;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** The supported versions of the Model Context Protocol, and the checks of the version that a request states. */
@@ -38,7 +39,7 @@ final class McpVersions {
                 throw new RpcException(
                                 400,
                                 JsonRpc.UNSUPPORTED_VERSION,
-                                "KON-1451",
+                                Code.MCP_UNSUPPORTED_VERSION,
                                 "the protocol version " + version + " is not supported; expected one of " + SUPPORTED)
                         .with("supported", Json.of(SUPPORTED))
                         .with("requested", Json.of(version));
@@ -65,7 +66,7 @@ final class McpVersions {
             throw new RpcException(
                     400,
                     JsonRpc.INVALID_PARAMS,
-                    "KON-1455",
+                    Code.MCP_INVALID_PARAMETERS,
                     "expected _meta with " + META + "protocolVersion and " + META + "clientCapabilities");
         }
         requireHeader(VERSION, call, inBody);
@@ -81,7 +82,7 @@ final class McpVersions {
             throw new RpcException(
                     400,
                     JsonRpc.HEADER_MISMATCH,
-                    "KON-1452",
+                    Code.MCP_HEADER_MISMATCH,
                     "the header " + header.defaultCase() + " is " + (given == null ? "missing" : "'" + given + "'")
                             + ", the body says '" + value + "'");
         }

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kontor.ingress.http.Call;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,7 @@ final class Origins {
                 .anyMatch(name -> name != null && host(name).equals(host));
         if (host.isEmpty() || !(own || LOCALHOST.matcher(host).matches())) {
             throw new KontorException(
-                    "KON-1403",
+                    Code.NOT_LOCAL,
                     "the request comes from a page of another site, " + origin
                             + "; only pages of this node's address or of your own machine may call its tools");
         }

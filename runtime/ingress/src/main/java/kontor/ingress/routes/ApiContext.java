@@ -14,6 +14,7 @@ import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Queries;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /**
  * The dependencies that the routes of one release share.
@@ -40,7 +41,7 @@ public record ApiContext(
         if (noun == null) {
             var known = model.nouns().stream().map(NounModel::name).toList();
             throw new KontorException(
-                    "KON-1404",
+                    Code.NOT_FOUND,
                     "there is no noun '" + name + "'; " + Nearest.hint(name, known, "GET /db lists the nouns"));
         }
         return noun;

@@ -3,6 +3,7 @@ package kontor.ingress.routes;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import kontor.kernel.message.Refusal;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the text members of a request body. A refusal (KON-1422) has a pointer that begins with {@code at}. */
@@ -15,7 +16,7 @@ public final class JsonMembers {
             return null;
         }
         if (!value.isTextual() || value.textValue().isEmpty()) {
-            throw Refusal.at("KON-1422", at + "/" + name, "expected text that is not empty");
+            throw Refusal.at(Code.BODY_MISFIT, at + "/" + name, "expected text that is not empty");
         }
         return value.textValue();
     }
@@ -29,6 +30,6 @@ public final class JsonMembers {
     }
 
     public static Refusal missing(String pointer) {
-        return Refusal.at("KON-1422", pointer, "missing; expected text");
+        return Refusal.at(Code.BODY_MISFIT, pointer, "missing; expected text");
     }
 }

@@ -10,6 +10,7 @@ import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Gateway.Admitted;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** Passes messages to the gateway, and limits the number of requests that wait for runs. */
 public final class Submitter {
@@ -34,7 +35,7 @@ public final class Submitter {
         }
         if (!free.tryAcquire()) {
             throw new KontorException(
-                    "KON-1504",
+                    Code.TOO_MANY_WAITING,
                     maxWaiting + " requests are waiting for their runs already (http.limits.waiters); send it"
                             + " without Prefer: wait, or again later. Nothing was stored");
         }

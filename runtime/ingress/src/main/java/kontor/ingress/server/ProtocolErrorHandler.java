@@ -7,6 +7,7 @@ import io.helidon.http.Status;
 import java.util.List;
 import kontor.ingress.http.Problems;
 import kontor.ingress.http.Reply;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Turns errors that occur before routing (a malformed request line, oversized headers) into problem responses. */
@@ -25,10 +26,10 @@ final class ProtocolErrorHandler implements DirectHandler {
             @Nullable String message) {
         var reported = message != null && message.contains("Header size exceeded") ? HEADERS_TOO_LARGE : status;
         var code = switch (reported.code()) {
-            case 413 -> "KON-1413";
-            case 414, 431 -> "KON-1414";
-            case 503 -> "KON-1503";
-            default -> reported.code() < 500 ? "KON-1400" : "KON-1500";
+            case 413 -> Code.BODY_TOO_LARGE.id();
+            case 414, 431 -> Code.HEAD_TOO_LONG.id();
+            case 503 -> Code.NODE_UNAVAILABLE.id();
+            default -> reported.code() < 500 ? Code.MALFORMED_REQUEST.id() : Code.INTERNAL_ERROR.id();
         };
         var reply = Problems.of(reported.code(), code, detail(reported, message), List.of());
         var response =

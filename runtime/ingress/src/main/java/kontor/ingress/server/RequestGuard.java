@@ -12,6 +12,7 @@ import kontor.ingress.http.Call;
 import kontor.ingress.http.RateLimiter;
 import kontor.ingress.http.Route;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Checks every request before it reaches a route: its origin, its credential and its rate. */
@@ -77,7 +78,7 @@ public final class RequestGuard {
             var name = header.name().toLowerCase(Locale.ROOT);
             if (PROXY_HEADERS.contains(name) || name.startsWith(FORWARDED)) {
                 throw new KontorException(
-                        "KON-1403",
+                        Code.NOT_LOCAL,
                         "the request was forwarded by a proxy (" + header.name()
                                 + "), but without keys the node answers only to this machine; configure keys"
                                 + " (KONTOR_HTTP_KEYS or http.keys-file)");
@@ -90,7 +91,7 @@ public final class RequestGuard {
     private void refuseOtherSites(String authority, @Nullable String origin, @Nullable String site) {
         if (!isThisMachine(host(authority))) {
             throw new KontorException(
-                    "KON-1403",
+                    Code.NOT_LOCAL,
                     "the Host header is '" + authority + "', but without keys the node answers only to"
                             + " names of this machine, as localhost; configure keys (KONTOR_HTTP_KEYS or http.keys-file) to use another"
                             + " name");
@@ -99,7 +100,7 @@ public final class RequestGuard {
                 || "cross-site".equals(site);
         if (foreign) {
             throw new KontorException(
-                    "KON-1403",
+                    Code.NOT_LOCAL,
                     "the request comes from a page of another site" + (origin == null ? "" : ", " + origin)
                             + "; without keys only pages of this machine are answered");
         }

@@ -27,6 +27,7 @@ import kontor.ingress.http.UrlPaths;
 import kontor.ingress.metrics.PrometheusMetrics;
 import kontor.kernel.message.TraceContext;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -181,7 +182,8 @@ public final class RequestHandler implements Filter {
         try {
             var path = UrlPaths.split(prologue.uriPath().rawPath());
             if (!activeRequests.open() && !path.getFirst().equals("health")) {
-                throw new KontorException("KON-1503", "the node is shutting down; send it again, to another one");
+                throw new KontorException(
+                        Code.NODE_UNAVAILABLE, "the node is shutting down; send it again, to another one");
             }
             var query = prologue.query().rawValue();
             var call = new Call(prologue.method().text(), path, query, request.headers(), body);
@@ -208,7 +210,8 @@ public final class RequestHandler implements Filter {
 
     private static Reply unknown(Call call) {
         return Problems.of(
-                "KON-1404", "there is no /" + String.join("/", call.path()) + "; GET /openapi.json lists the routes");
+                Code.NOT_FOUND,
+                "there is no /" + String.join("/", call.path()) + "; GET /openapi.json lists the routes");
     }
 
     private static Reply handle(Route route, Call call) {
@@ -235,7 +238,7 @@ public final class RequestHandler implements Filter {
     private static Reply otherMethod(Call call, String allowed) {
         var reply = call.method().equals("OPTIONS")
                 ? Reply.empty(204)
-                : Problems.of("KON-1405", call.method() + " is not allowed here; allowed are " + allowed);
+                : Problems.of(Code.METHOD_NOT_ALLOWED, call.method() + " is not allowed here; allowed are " + allowed);
         return reply.with(HeaderNames.ALLOW, allowed);
     }
 

@@ -10,6 +10,7 @@ import kontor.kernel.access.StoredKey.Change;
 import kontor.kernel.access.StoredKey.Secret;
 import kontor.kernel.model.Nearest;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,14 +50,15 @@ public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessio
     public KeyRing add(String name, List<String> roles, String hash, @Nullable Instant expiresAt, Change change) {
         if (!NAME.matcher(name).matches() || name.equals("anonymous")) {
             throw new KontorException(
-                    "KON-1653",
+                    Code.INVALID_KEY,
                     "a key's name has 1 to 64 letters, digits, dots, - and _, begins with a letter or digit, and is not"
                             + " 'anonymous'; expected one such as billing-export");
         }
         var before = key(name);
         if (before != null && before.isActive(change.at())) {
             throw new KontorException(
-                    "KON-1652", "there is a key '" + name + "' already; rotate it, revoke it, or choose another name");
+                    Code.KEY_CONFLICT,
+                    "there is a key '" + name + "' already; rotate it, revoke it, or choose another name");
         }
         var changes = before == null ? List.of(change) : before.changesWith(change);
         var key = new StoredKey(name, List.copyOf(roles), List.of(new Secret(hash, null)), expiresAt, changes);
@@ -71,7 +73,7 @@ public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessio
                 .filter(key -> !key.isActive(now))
                 .findFirst()
                 .orElseThrow(() -> new KontorException(
-                        "KON-1654",
+                        Code.TOO_MANY_KEYS,
                         "there are " + MOST_KEYS + " active keys, which is the limit; revoke one, or use JSON Web"
                                 + " Tokens with roles"));
         return new KeyRing(
@@ -83,7 +85,8 @@ public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessio
         var key = required(name);
         if (!key.isActive(change.at())) {
             throw new KontorException(
-                    "KON-1652", "the key '" + name + "' is " + key.state(change.at()) + "; add it again instead");
+                    Code.KEY_CONFLICT,
+                    "the key '" + name + "' is " + key.state(change.at()) + "; add it again instead");
         }
         var fresh = new Secret(hash, null);
         var old = new Secret(key.secrets().getLast().hash(), change.at().plus(grace));
@@ -109,7 +112,7 @@ public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessio
                     keys.stream().map(StoredKey::name),
                     sessions.stream().map(Session::name).distinct());
             throw new KontorException(
-                    "KON-1404",
+                    Code.NOT_FOUND,
                     "there is no key '" + name + "'; "
                             + Nearest.hint(name, known.toList(), "./kontor keys list shows all"));
         }

@@ -1,6 +1,7 @@
 package kontor.kernel.access;
 
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** The durable storage of the key ring, shared by all nodes of a cluster. Calls block. */
 public interface KeyRingStore {
@@ -13,7 +14,8 @@ public interface KeyRingStore {
 
         @Override
         public boolean replace(Version before, KeyRing next) {
-            throw new KontorException("KON-1501", "this node stores no keys; configure them with KONTOR_HTTP_KEYS");
+            throw new KontorException(
+                    Code.NOT_SUPPORTED, "this node stores no keys; configure them with KONTOR_HTTP_KEYS");
         }
     };
 

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,7 +80,8 @@ public record Permission(Operation operation, Scope scope, String name) {
     public static Permission parse(String text) {
         if (text.length() > MAX_LENGTH || text.chars().anyMatch(Character::isISOControl)) {
             throw new KontorException(
-                    "KON-1651", "a permission has at most " + MAX_LENGTH + " characters, and no control characters");
+                    Code.INVALID_ROLE,
+                    "a permission has at most " + MAX_LENGTH + " characters, and no control characters");
         }
         var parts = text.split(":", 2);
         var operation = Operation.of(parts[0]);
@@ -128,7 +130,7 @@ public record Permission(Operation operation, Scope scope, String name) {
     }
 
     private static KontorException invalid(String text, String reason) {
-        return new KontorException("KON-1651", "'" + text + "' is not a permission: " + reason);
+        return new KontorException(Code.INVALID_ROLE, "'" + text + "' is not a permission: " + reason);
     }
 
     /** Returns the form that {@link #parse} reads. */

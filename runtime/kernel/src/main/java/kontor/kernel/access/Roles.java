@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kontor.kernel.model.Nearest;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,12 +38,13 @@ public record Roles(List<Role> configured) {
             var name = role.name();
             if (!NAME.matcher(name).matches()) {
                 throw new KontorException(
-                        "KON-1651",
+                        Code.INVALID_ROLE,
                         "'" + name + "' is not a valid role name; expected up to 64 letters, digits, - and _");
             }
             if (Permission.looksLikePermission(name)
                     || BUILT_IN.stream().anyMatch(own -> own.name().equalsIgnoreCase(name))) {
-                throw new KontorException("KON-1651", "the role '" + name + "' is built in; choose another name");
+                throw new KontorException(
+                        Code.INVALID_ROLE, "the role '" + name + "' is built in; choose another name");
             }
         }
     }
@@ -71,7 +73,7 @@ public record Roles(List<Role> configured) {
         var names = all().stream().map(Role::name).toList();
         var shown = NAME.matcher(role).matches() ? "'" + role + "'" : "of this name";
         throw new KontorException(
-                "KON-1651",
+                Code.INVALID_ROLE,
                 "there is no role " + shown + "; "
                         + Nearest.hint(
                                 role,

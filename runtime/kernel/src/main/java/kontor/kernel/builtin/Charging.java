@@ -18,6 +18,7 @@ import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment;
 import kontor.sdk.builtin.Payment.Status;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,9 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Charging {
     /** No provider is configured, or it rejects the credentials: no customer has been charged. */
-    static final Set<String> NO_PROVIDER = Set.of("KON-4210", "KON-4211");
+    static final Set<String> NO_PROVIDER = Code.ids(Code.STRIPE_NOT_CONFIGURED, Code.STRIPE_KEY_REFUSED);
     /** The provider, or the connector's own validation, rejected the request. */
-    static final Set<String> REFUSED = Set.of("KON-4213", "KON-4214", "KON-4220");
+    static final Set<String> REFUSED = Code.ids(Code.INVALID_AMOUNT, Code.NO_STRIPE_CUSTOMER, Code.STRIPE_REFUSED);
 
     private static final String CURRENCY = "eur";
 

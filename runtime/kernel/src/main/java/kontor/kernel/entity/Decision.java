@@ -3,6 +3,7 @@ package kontor.kernel.entity;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import kontor.kernel.model.Problem;
+import kontor.sdk.spi.Code;
 
 /** An entity's decision about a command. */
 public sealed interface Decision {
@@ -20,5 +21,9 @@ public sealed interface Decision {
      * @param detail the given and the expected value, and the remedy
      * @param problems the values that do not fit, with pointers relative to the entity
      */
-    record Refused(String code, String detail, List<Problem> problems) implements Decision {}
+    record Refused(String code, String detail, List<Problem> problems) implements Decision {
+        public Refused(Code code, String detail, List<Problem> problems) {
+            this(code.id(), detail, problems);
+        }
+    }
 }

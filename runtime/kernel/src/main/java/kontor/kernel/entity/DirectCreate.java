@@ -7,6 +7,7 @@ import java.util.function.Function;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /**
  * Creates an entity of another shard with one write, without loading it: a fact, or an entity under an id that its run
@@ -42,7 +43,7 @@ public final class DirectCreate {
                 write.apply(stored)
                         .thenApply(_ -> EntityWrites.done(stored.after()))
                         .exceptionallyCompose(failure -> failure.getCause() instanceof KontorException refused
-                                        && refused.code().equals("KON-3009")
+                                        && Code.WRITE_CONFLICT.is(refused.code())
                                 ? entity.apply(asRetry(request, stored))
                                 : CompletableFuture.failedStage(failure));
         };

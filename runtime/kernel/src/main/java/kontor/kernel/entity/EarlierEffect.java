@@ -9,6 +9,7 @@ import kontor.kernel.model.Translation;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
+import kontor.sdk.spi.Code;
 
 /** Finds out from an entity's history whether a retried step has taken effect, and what its answer was. */
 final class EarlierEffect {
@@ -52,7 +53,7 @@ final class EarlierEffect {
             return EntityWrites.done(Entities.evolve(request.noun(), before, event));
         }
         return new EntityAnswer.Refused(
-                "KON-5106",
+                Code.STEP_APPLIED_DIFFERENTLY,
                 "step " + event.key().step() + " of this run has changed "
                         + request.noun().name() + " '" + request.id() + "' already (version " + event.version()
                         + "), and now asks for something else: the code changed under the run; put the"

@@ -29,6 +29,7 @@ import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.model.Translation;
 import kontor.kernel.text.InstantText;
 import kontor.kernel.where.Matching;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Decides and evolves: pure functions over an entity's state. */
@@ -58,7 +59,7 @@ public final class Entities {
     private static Decision otherVersion(NounModel noun, String id, EntityState state, long version) {
         var is = state.exists() ? "is at version " + state.version() : "does not exist";
         return refused(
-                "KON-2412",
+                Code.OTHER_VERSION,
                 noun.name() + " '" + id + "' " + is + ", not at version " + (version < 0 ? "any" : version)
                         + "; read it again, and decide based on its current state");
     }
@@ -66,7 +67,7 @@ public final class Entities {
     private static Decision create(NounModel noun, String id, EntityState state, ObjectNode fresh, Asked asked) {
         if (state.exists()) {
             return refused(
-                    "KON-2409",
+                    Code.ENTITY_EXISTS,
                     noun.name() + " '" + id + "' exists already; use another id, update, or upsert to make it equal");
         }
         return happens(Kind.CREATED, state, fresh, asked);
@@ -74,8 +75,10 @@ public final class Entities {
 
     private static Decision missing(NounModel noun, String id, EntityState state) {
         return state.deleted()
-                ? refused("KON-2410", noun.name() + " '" + id + "' was deleted (version " + state.version() + ")")
-                : refused("KON-2404", "there is no " + noun.name() + " '" + id + "'; create it first, or use find");
+                ? refused(
+                        Code.ENTITY_DELETED,
+                        noun.name() + " '" + id + "' was deleted (version " + state.version() + ")")
+                : refused(Code.NO_ENTITY, "there is no " + noun.name() + " '" + id + "'; create it first, or use find");
     }
 
     private static Decision update(NounModel noun, String id, EntityState state, Update update, Asked asked) {
@@ -94,7 +97,7 @@ public final class Entities {
         return fit.fits()
                 ? happens(Kind.CREATED, state, (ObjectNode) fit.value(), asked)
                 : new Decision.Refused(
-                        "KON-2422",
+                        Code.VALUE_MISFIT,
                         noun.name() + " '" + id + "': "
                                 + fit.problems().getFirst().detail() + " ("
                                 + fit.problems().getFirst().pointer() + ")",
@@ -309,7 +312,7 @@ public final class Entities {
         return state;
     }
 
-    private static Decision refused(String code, String detail) {
+    private static Decision refused(Code code, String detail) {
         return new Decision.Refused(code, detail, List.of());
     }
 }

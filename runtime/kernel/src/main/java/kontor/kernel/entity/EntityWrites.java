@@ -9,6 +9,7 @@ import kontor.kernel.model.Sizes;
 import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
+import kontor.sdk.spi.Code;
 
 /**
  * Turns a step on an entity into a write, or into an answer if nothing is to be written.
@@ -71,7 +72,7 @@ public record EntityWrites(Model model, LogicalClock clock, int shard, long epoc
 
     private static Plan tooLarge(String detail) {
         return new Plan.Answer(new EntityAnswer.Refused(
-                "KON-2414",
+                Code.ENTITY_TOO_LARGE,
                 detail + ". Nothing was changed; keep long lists as entities of their own, and files elsewhere",
                 List.of()));
     }

@@ -10,6 +10,7 @@ import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.port.Store.Claim;
 import kontor.kernel.where.Matching;
 import kontor.sdk.MailAddress;
+import kontor.sdk.spi.Code;
 
 /**
  * The values that no two entities of a noun may share, and the protocol that ensures this.
@@ -102,7 +103,7 @@ public final class UniqueValues {
     static Decision.Refused taken(NounModel noun, String id, Value value, String owner, boolean isPersonal) {
         var what = value.field() + (isPersonal ? "" : " '" + value.text() + "'") + " is taken by '" + owner + "'";
         return new Decision.Refused(
-                "KON-2411",
+                Code.VALUE_TAKEN,
                 noun.name() + " '" + id + "': " + what + "; choose another one",
                 List.of(new Problem("/" + Fit.escape(value.field()), what)));
     }

@@ -19,6 +19,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.KeyFunction;
 import kontor.sdk.Rate;
 import kontor.sdk.Rule;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Command;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +74,7 @@ public final class FlowControls<P> {
             var other = group == null ? null : first.putIfAbsent(group, rule);
             if (other != null && !describe(other).equals(describe(rule))) {
                 throw new KontorException(
-                        "KON-1742",
+                        Code.SHARED_LIMITS_DIFFER,
                         "the rules that share '" + group + "' need the same limits, but " + other.name() + " has "
                                 + describe(other) + " and " + rule.name() + " has " + describe(rule));
             }
@@ -195,11 +196,11 @@ public final class FlowControls<P> {
 
     private void require(boolean holds, String problem) {
         if (!holds) {
-            throw new KontorException("KON-1740", "rule " + rule + ": " + problem);
+            throw new KontorException(Code.FLOW_OUT_OF_RANGE, "rule " + rule + ": " + problem);
         }
     }
 
     private KontorException misfit(String problem) {
-        return new KontorException("KON-1741", "rule " + rule + ": " + problem);
+        return new KontorException(Code.CONFLICTING_OPTIONS, "rule " + rule + ": " + problem);
     }
 }

@@ -11,6 +11,7 @@ import kontor.kernel.message.Wire;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.shard.EachPage;
+import kontor.sdk.spi.Code;
 
 /**
  * The keys and the priority of a run's message.
@@ -62,7 +63,7 @@ public record RunKeys(Map<String, String> keys, int priority) {
     /** Returns the error of a new run that has no keys. */
     public static Outcome.Refused error(Guard.Failure failure) {
         return new Outcome.Refused(
-                "KON-5300",
+                Code.FLOW_KEY_FAILED,
                 "a key or priority of the rule's flow control " + failure.getMessage()
                         + "; it must be a quick, pure function of the payload. Fix it, and retry the run");
     }

@@ -19,6 +19,7 @@ import kontor.kernel.release.Manifest;
 import kontor.kernel.where.Wanted;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Index;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +59,8 @@ public final class BusinessCode {
         try {
             return Class.forName(name, true, index.getClass().getClassLoader());
         } catch (ClassNotFoundException e) {
-            throw new KontorException("KON-1033", "the vocabulary " + name + " is not there; build its jar again", e);
+            throw new KontorException(
+                    Code.BUSINESS_NOT_LOADED, "the vocabulary " + name + " is not there; build its jar again", e);
         }
     }
 
@@ -111,7 +113,8 @@ public final class BusinessCode {
             var race = races.get(rule.fingerprint());
             if (race != null && losesTurn(rule, race) && !Manifest.isBuiltIn(rule.name())) {
                 warnings.add(
-                        "KON-1750 rule " + rule.name() + " reads (line " + race.read() + "), calls outside (line "
+                        Code.CHECK_THEN_ACT + " rule " + rule.name() + " reads (line " + race.read()
+                                + "), calls outside (line "
                                 + race.call()
                                 + "), then writes (line " + race.write() + "): "
                                 + (rule.options().inOrder()
@@ -120,9 +123,9 @@ public final class BusinessCode {
                                 + ", other runs of its subject pass, and what it has read may be outdated. Add .exclusive(), or .parallel() where that does no harm");
             }
             if (rule.flow().priority() != null && rule.flow().limits().isEmpty()) {
-                warnings.add(
-                        "KON-1751 rule " + rule.name() + " has a priority, which orders only the runs that wait for"
-                                + " concurrency(...) or throttle(...); add one of these, or remove the priority");
+                warnings.add(Code.PRIORITY_WITHOUT_LIMIT + " rule " + rule.name()
+                        + " has a priority, which orders only the runs that wait for"
+                        + " concurrency(...) or throttle(...); add one of these, or remove the priority");
             }
         }
         return warnings;
@@ -167,7 +170,7 @@ public final class BusinessCode {
         var futile = futileWaits();
         if (!futile.isEmpty()) {
             throw new KontorException(
-                    "KON-1114",
+                    Code.UNKNOWN_WAIT_FIELD,
                     futile.stream()
                             .map(wait -> wait.rule() + " waits for " + wait.type() + ", which can never match: "
                                     + wait.problem())

@@ -11,6 +11,7 @@ import kontor.kernel.model.Nearest;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.model.WebhookWords;
 import kontor.kernel.webhook.IncomingWebhook;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Validates external input and turns it into a message. It is pure: nothing is stored. */
@@ -68,27 +69,27 @@ public final class Admission {
         var verb = verbOf(model, inbound.type());
         if (!verb.external() && WebhookWords.isInternal(verb.shape().type())) {
             throw Refusal.at(
-                    "KON-1424",
+                    Code.NOT_SENDABLE,
                     "/type",
                     inbound.type() + " is sent by the node alone; see the routes of webhooks in GET /openapi.json");
         }
         if (inbound.source().startsWith(IncomingWebhook.SOURCE)) {
             throw Refusal.at(
-                    "KON-1603",
+                    Code.RESERVED_SOURCE,
                     "/source",
                     "sources that begin with " + IncomingWebhook.SOURCE
                             + " belong to verified webhooks; use another one");
         }
         if (!verb.external()) {
             throw Refusal.at(
-                    "KON-1424",
+                    Code.NOT_SENDABLE,
                     "/type",
                     inbound.type()
                             + " is caused by an entity's own writes; change the entity instead (POST, PATCH or DELETE /db/...)");
         }
         if (verb.kind() != VerbModel.Kind.EVENT && !model.isHeard(verb.name())) {
             throw Refusal.at(
-                    "KON-1423",
+                    Code.UNHANDLED_REQUEST,
                     "/type",
                     verb.name() + " is " + article(verb) + ", and no rule of a loaded business"
                             + " carries it out; load the business that does (--business path/to/business.jar)");
@@ -108,7 +109,7 @@ public final class Admission {
         }
         var fit = Fit.whole(inbound.data(), verb.shape(), inbound.pointer());
         if (!fit.fits()) {
-            throw Refusal.misfit("KON-1422", "the data of " + verb.name(), fit.problems());
+            throw Refusal.misfit(Code.BODY_MISFIT, "the data of " + verb.name(), fit.problems());
         }
         return message(verb, inbound, fit.value());
     }
@@ -136,7 +137,7 @@ public final class Admission {
         var bytes = id.getBytes(StandardCharsets.UTF_8).length;
         if (id.isEmpty() || bytes > MAX_ID || id.codePoints().anyMatch(Admission::isNotAllowed)) {
             throw Refusal.at(
-                    "KON-1425",
+                    Code.INVALID_ID,
                     pointer,
                     "an id or subject has 1 to " + MAX_ID
                             + " bytes and no control characters or half characters; this one has " + bytes + " bytes");
@@ -157,7 +158,7 @@ public final class Admission {
     static void refuseTooLarge(String text, String pointer, String what) {
         var bytes = bytesIfLarge(text);
         if (bytes > MAX_DATA) {
-            throw Refusal.at("KON-1413", pointer, Limits.exceeded(what, bytes, MAX_DATA));
+            throw Refusal.at(Code.BODY_TOO_LARGE, pointer, Limits.exceeded(what, bytes, MAX_DATA));
         }
     }
 
@@ -165,7 +166,7 @@ public final class Admission {
         var verb = model.verb(type);
         if (verb == null) {
             var hint = Nearest.hint(type, model.types(), "GET /openapi.json lists the known ones");
-            throw Refusal.at("KON-1421", "/type", "unknown type '" + brief(type) + "'; " + hint);
+            throw Refusal.at(Code.UNKNOWN_TYPE, "/type", "unknown type '" + brief(type) + "'; " + hint);
         }
         return verb;
     }

@@ -17,6 +17,7 @@ import kontor.kernel.model.Problem;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.model.WebhookWords;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Change;
 import org.jspecify.annotations.Nullable;
 
@@ -65,13 +66,13 @@ public final class HttpWrite {
     /** Returns the message that creates an entity. Refused (KON-1422) if the state does not fit. */
     public static Message create(NounModel noun, String id, JsonNode body, Asked asked) {
         if (!body.isObject()) {
-            throw Refusal.at("KON-1422", "", "expected an object with the fields of " + noun.name());
+            throw Refusal.at(Code.BODY_MISFIT, "", "expected an object with the fields of " + noun.name());
         }
         Admission.checkId(id, "/id");
         var state = ((ObjectNode) body).deepCopy().put("id", id);
         var fit = Fit.whole(state, noun.shape(), "");
         if (!fit.fits()) {
-            throw Refusal.misfit("KON-1422", noun.name(), fit.problems());
+            throw Refusal.misfit(Code.BODY_MISFIT, noun.name(), fit.problems());
         }
         return message(noun, id, Json.object().put("op", "create").<ObjectNode>set("entity", fit.value()), asked);
     }
@@ -79,7 +80,7 @@ public final class HttpWrite {
     /** Returns the message that changes some fields. Refused (KON-1422) if they do not fit. */
     public static Message update(NounModel noun, String id, JsonNode body, Asked asked) {
         if (!body.isObject()) {
-            throw Refusal.at("KON-1422", "", "expected an object with the fields to change");
+            throw Refusal.at(Code.BODY_MISFIT, "", "expected an object with the fields to change");
         }
         var changes = (ArrayNode) Json.of(List.of());
         var problems = new ArrayList<Problem>();
@@ -87,7 +88,7 @@ public final class HttpWrite {
             change(noun, member.getKey(), member.getValue(), changes, problems);
         }
         if (!problems.isEmpty()) {
-            throw Refusal.misfit("KON-1422", noun.name(), problems);
+            throw Refusal.misfit(Code.BODY_MISFIT, noun.name(), problems);
         }
         return message(noun, id, Json.object().put("op", "update").<ObjectNode>set("changes", changes), asked);
     }
@@ -150,7 +151,10 @@ public final class HttpWrite {
 
     private static Message message(NounModel noun, String id, ObjectNode data, Asked asked) {
         if (WebhookWords.isInternal(noun.shape().type())) {
-            throw Refusal.at("KON-1612", "", noun.name() + " is written by the node alone; use /subscriptions");
+            throw Refusal.at(
+                    Code.SUBSCRIPTION_NOT_WRITABLE,
+                    "",
+                    noun.name() + " is written by the node alone; use /subscriptions");
         }
         data.put("noun", noun.name()).put("id", id);
         if (asked.ifMatch() != null) {

@@ -3,6 +3,7 @@ package kontor.kernel.message;
 import com.fasterxml.jackson.databind.JsonNode;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** The outcome of a step or a run. */
 public sealed interface Outcome {
@@ -16,6 +17,10 @@ public sealed interface Outcome {
      * @param detail the explanation: what was given, what was expected, and what to do
      */
     record Refused(String code, String detail) implements Outcome {
+        public Refused(Code code, String detail) {
+            this(code.id(), detail);
+        }
+
         /** Returns the exception that the author's code sees. */
         public KontorException thrown() {
             return new KontorException(code, detail);
@@ -23,7 +28,7 @@ public sealed interface Outcome {
     }
 
     /** The outcome that the callers waiting for a run get when it is cancelled. */
-    Refused CANCELLED = new Refused("KON-2501", "the run that answers was cancelled");
+    Refused CANCELLED = new Refused(Code.ANSWER_CANCELLED, "the run that answers was cancelled");
 
     /** Returns a success without a result. */
     static Outcome done() {

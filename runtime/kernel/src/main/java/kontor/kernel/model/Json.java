@@ -38,6 +38,7 @@ import java.util.regex.Pattern;
 import kontor.kernel.message.Refusal;
 import kontor.sdk.KontorException;
 import kontor.sdk.Ref;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,13 +143,13 @@ public final class Json {
         try {
             var node = MAPPER.readTree(utf8);
             if (node instanceof MissingNode) {
-                throw new KontorException("KON-1400", "the body is empty; expected JSON");
+                throw new KontorException(Code.MALFORMED_REQUEST, "the body is empty; expected JSON");
             }
             return node;
         } catch (JsonProcessingException e) {
             throw malformed(e);
         } catch (IOException e) {
-            throw new KontorException("KON-1400", "the body could not be read as UTF-8 JSON");
+            throw new KontorException(Code.MALFORMED_REQUEST, "the body could not be read as UTF-8 JSON");
         }
     }
 
@@ -160,7 +161,7 @@ public final class Json {
         var half = HalfCharacters.place(utf8);
         if (half != null) {
             throw Refusal.at(
-                    "KON-1441",
+                    Code.HALF_CHARACTER,
                     half,
                     "the text has half of a character, as a cut through an emoji leaves it; cut between whole characters");
         }
@@ -177,7 +178,8 @@ public final class Json {
         var where = at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
         var problem = PLACE.matcher(e.getOriginalMessage()).replaceAll("line $1, column $2");
         return new KontorException(
-                "KON-1400", "not JSON" + where + ": " + SETTING.matcher(problem).replaceAll(""));
+                Code.MALFORMED_REQUEST,
+                "not JSON" + where + ": " + SETTING.matcher(problem).replaceAll(""));
     }
 
     /** Writes compact text. */
@@ -232,7 +234,7 @@ public final class Json {
             return MAPPER.treeToValue(node, type);
         } catch (JsonProcessingException e) {
             throw new KontorException(
-                    "KON-1422", "JSON does not fit " + type.getSimpleName() + ": " + e.getOriginalMessage());
+                    Code.BODY_MISFIT, "JSON does not fit " + type.getSimpleName() + ": " + e.getOriginalMessage());
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -232,7 +233,7 @@ public record Lineage(List<String> names, @Nullable String backfill, List<Lineag
             for (var other : names.apply(name)) {
                 if (!other.equals(name) && present.contains(other)) {
                     throw new KontorException(
-                            "KON-1115",
+                            Code.NAME_REUSED,
                             things + " " + name + " and " + other
                                     + " are the same according to a @Was in this or an earlier release; give the new one a name that was never used");
                 }

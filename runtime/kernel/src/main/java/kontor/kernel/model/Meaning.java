@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.stream.Collectors;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** The text that is embedded for semantic search: an entity's searchable fields, joined. */
@@ -69,7 +70,7 @@ public final class Meaning {
 
     private static KontorException refused(NounModel noun, FieldShape field, String marked, String why) {
         return new KontorException(
-                "KON-1113",
+                Code.MISPLACED_ANNOTATION,
                 noun.noun().type().getName() + "." + field.name() + " is " + marked + ", and is "
                         + field.shape().word() + (noun.fact() ? " of a fact" : "") + ": " + why
                         + "; remove the annotation");

@@ -18,6 +18,7 @@ import kontor.sdk.Business;
 import kontor.sdk.KontorException;
 import kontor.sdk.Rule;
 import kontor.sdk.Subject;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Command;
 import kontor.sdk.words.Event;
 import kontor.sdk.words.Index;
@@ -81,7 +82,7 @@ public final class ModelBuilder {
         var other = nouns.put(noun.name(), model);
         if (other != null && other.noun().type() != noun.type()) {
             throw new KontorException(
-                    "KON-1104",
+                    Code.DUPLICATE_WORD,
                     "two records claim the noun " + noun.name() + ": "
                             + other.noun().type().getName() + " and "
                             + noun.type().getName() + "; give one another name: @Noun(name = \"...\")");
@@ -112,7 +113,8 @@ public final class ModelBuilder {
         lineage = lineage.with(lineageOf(model, verb.payload()));
         if (verbs.put(verb.name(), model) != null) {
             throw new KontorException(
-                    "KON-1104", "the verb " + verb.name() + " is declared twice; give one of them another name");
+                    Code.DUPLICATE_WORD,
+                    "the verb " + verb.name() + " is declared twice; give one of them another name");
         }
     }
 
@@ -200,7 +202,8 @@ public final class ModelBuilder {
         };
         if (rules.put(name, model) != null) {
             throw new KontorException(
-                    "KON-1106", "two rules are named " + name + "; rename the field or the class of one of them");
+                    Code.DUPLICATE_RULE,
+                    "two rules are named " + name + "; rename the field or the class of one of them");
         }
     }
 
@@ -229,14 +232,14 @@ public final class ModelBuilder {
             }
             if (!verbs.containsKey(type)) {
                 throw new KontorException(
-                        "KON-1107",
+                        Code.VERB_NOT_LOADED,
                         rule.name() + " listens to " + type + ", which no loaded vocabulary declares; add the"
                                 + " vocabulary's jar to the class path");
             }
             var other = answers ? answering.put(type, rule.name()) : null;
             if (other != null) {
                 throw new KontorException(
-                        "KON-1108",
+                        Code.TWO_HANDLERS,
                         "two rules carry out " + type + ": " + other + " and " + rule.name()
                                 + "; only one may, let the other listen to an event instead");
             }

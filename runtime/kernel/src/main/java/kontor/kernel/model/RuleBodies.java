@@ -12,6 +12,7 @@ import kontor.kernel.model.RuleModel.When;
 import kontor.kernel.schedule.Cron;
 import kontor.sdk.KontorException;
 import kontor.sdk.Rule;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.AnyOf;
 import kontor.sdk.words.From;
 import kontor.sdk.words.Source;
@@ -124,7 +125,7 @@ final class RuleBodies {
             throw new KontorException(e.code(), "rule " + rule + ": " + e.getMessage(), e);
         }
         throw new KontorException(
-                "KON-1102",
+                Code.INVALID_CRON,
                 "rule " + rule + ": '" + every.schedule().cron() + "' never ticks: none of its months has such a day");
     }
 
@@ -144,7 +145,7 @@ final class RuleBodies {
         @Nullable T value = Json.as(message.data(), type);
         if (value == null) {
             throw new KontorException(
-                    "KON-1422",
+                    Code.BODY_MISFIT,
                     "the message " + message.id() + " of type " + message.type() + " has no data; expected "
                             + type.getSimpleName());
         }

@@ -13,6 +13,7 @@ import java.util.Map;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
 import kontor.sdk.Rule;
+import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Collector;
 
 /** Finds the rules in the fields of a business and of its nested classes. */
@@ -96,12 +97,13 @@ final class RuleFields {
             var rule = (Rule) field.get(holder);
             if (rule == null) {
                 throw new KontorException(
-                        "KON-1109", "the rule field " + field + " is null; give it on(...) or every(...)");
+                        Code.BUSINESS_NOT_CREATED,
+                        "the rule field " + field + " is null; give it on(...) or every(...)");
             }
             return rule;
         } catch (IllegalAccessException | InaccessibleObjectException e) {
             throw new KontorException(
-                    "KON-1109", "the rule field " + field + " cannot be read; make its class public", e);
+                    Code.BUSINESS_NOT_CREATED, "the rule field " + field + " cannot be read; make its class public", e);
         }
     }
 
@@ -112,7 +114,7 @@ final class RuleFields {
             return constructor.newInstance();
         } catch (ReflectiveOperationException e) {
             throw new KontorException(
-                    "KON-1109",
+                    Code.BUSINESS_NOT_CREATED,
                     type.getName() + " cannot be constructed; a business and the classes that hold its rules need a"
                             + " constructor without parameters that does not fail: " + cause(e),
                     e);
@@ -129,7 +131,7 @@ final class RuleFields {
         var lost = made.stream().filter(rule -> !kept.containsKey(rule)).count();
         if (lost > 0) {
             throw new KontorException(
-                    "KON-1110",
+                    Code.RULE_WITHOUT_FIELD,
                     type.getName() + " makes " + lost + " rule(s) that no field keeps; write"
                             + " `final Rule name = on(...)` so that each has a name");
         }

@@ -33,6 +33,7 @@ import kontor.sdk.Secret;
 import kontor.sdk.Unique;
 import kontor.sdk.Verb;
 import kontor.sdk.Was;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Derives shapes from records by reflection, once for each class. */
@@ -77,7 +78,8 @@ public final class Shapes {
     private static Shape.Struct struct(Class<?> record, Set<Class<?>> above) {
         if (!above.add(record)) {
             throw new KontorException(
-                    "KON-1105", record.getName() + " contains itself; use a Ref or an id instead of the record");
+                    Code.RECURSIVE_RECORD,
+                    record.getName() + " contains itself; use a Ref or an id instead of the record");
         }
         var fields = new ArrayList<FieldShape>();
         for (var component : record.getRecordComponents()) {
@@ -129,7 +131,7 @@ public final class Shapes {
         var fit = Fit.whole(value(declared.value(), shape), shape, "");
         if (!fit.fits()) {
             throw new KontorException(
-                    "KON-1116",
+                    Code.INVALID_DEFAULT,
                     "the @Default of " + component.getDeclaringRecord().getName() + "." + component.getName()
                             + " does not fit: " + fit.problems().getFirst().detail()
                             + "; write a text, a time or a constant as it is, and other values as JSON");

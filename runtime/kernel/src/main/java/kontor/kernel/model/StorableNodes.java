@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ValueNode;
 import java.math.BigDecimal;
 import kontor.kernel.text.NumberText;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,7 @@ final class StorableNodes extends JsonNodeFactory {
     public ValueNode numberNode(BigDecimal value) {
         if (Math.abs((long) value.scale()) > MAX_DIGITS || value.precision() > MAX_DIGITS) {
             throw new KontorException(
-                    "KON-1400",
+                    Code.MALFORMED_REQUEST,
                     "a number has more than " + MAX_DIGITS + " digits; use fewer digits, or write it as text");
         }
         return super.numberNode(value);

@@ -8,6 +8,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Undo;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** The placeholders for forgotten data, and the errors of runs and writes that encounter it. */
@@ -63,7 +64,7 @@ public final class Erasure {
     public static Outcome.Refused noPerson(PersonalData data, NounModel noun) {
         var persons = data.persons();
         return new Outcome.Refused(
-                "KON-3606",
+                Code.NO_PERSONAL_DATA,
                 noun.name() + " has no @Personal data of its own, so nothing was forgotten; "
                         + (persons.isEmpty()
                                 ? "mark the components that are personal"
@@ -73,13 +74,13 @@ public final class Erasure {
     /** Returns the refusal to forget a person of whom nothing is stored, which usually means a mistyped id. */
     public static Outcome.Refused unknown(NounModel noun, String id) {
         return new Outcome.Refused(
-                "KON-2404", "there has never been a " + noun.name() + " '" + id + "', so nothing was forgotten");
+                Code.NO_ENTITY, "there has never been a " + noun.name() + " '" + id + "', so nothing was forgotten");
     }
 
     /** Returns the refusal of a write that contains personal values of a forgotten person. */
     public static Outcome.Refused ofWrite(NounModel noun, String id) {
         return new Outcome.Refused(
-                "KON-3607",
+                Code.WRITE_OF_FORGOTTEN,
                 noun.name() + " '" + id + "' would get personal data of a person who was forgotten. Leave the personal"
                         + " fields out; a person who returns needs a new id");
     }

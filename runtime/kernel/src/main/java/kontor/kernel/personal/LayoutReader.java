@@ -22,6 +22,7 @@ import kontor.sdk.Ref;
 import kontor.sdk.builtin.Delivery;
 import kontor.sdk.builtin.Event;
 import kontor.sdk.builtin.Task;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -184,7 +185,7 @@ final class LayoutReader {
         var noun = field == null ? null : nounNamedBy(struct, field);
         if (field == null || noun == null) {
             throw new KontorException(
-                    "KON-1721",
+                    Code.INVALID_PERSONAL_OF,
                     struct.type().getName() + "." + marked.name() + " is @Personal(of = \"" + of + "\"), but "
                             + (field == null ? "the record has no such component" : of + " does not name an entity")
                             + "; expected a component such as Ref<Patient> " + of
@@ -219,7 +220,7 @@ final class LayoutReader {
 
     private static KontorException personalIdRefusal(Shape.Struct struct, String component, String role) {
         return new KontorException(
-                "KON-1720",
+                Code.PERSONAL_ID,
                 struct.type().getName() + "." + component + " is personal, and is " + role
                         + ". Ids and subjects are never encrypted; use one that says nothing about the person, and keep"
                         + " the personal value in another component");

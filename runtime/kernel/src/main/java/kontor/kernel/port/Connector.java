@@ -3,6 +3,7 @@ package kontor.kernel.port;
 import com.fasterxml.jackson.databind.JsonNode;
 import kontor.kernel.port.Meters.Called;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /**
  * An adapter for an external service: mail, Slack, a payment provider. It is called on a virtual thread and may block.
@@ -42,6 +43,7 @@ public interface Connector {
     /** Returns the refusal of an operation that a connector does not have (KON-4002); {@code known} lists those that it has. */
     static KontorException unknownOperation(String connector, String operation, String known) {
         return new KontorException(
-                "KON-4002", "the connector '" + connector + "' has no operation '" + operation + "'; it has " + known);
+                Code.UNKNOWN_OPERATION,
+                "the connector '" + connector + "' has no operation '" + operation + "'; it has " + known);
     }
 }

@@ -8,6 +8,7 @@ import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.port.Store.Claim;
+import kontor.sdk.spi.Code;
 
 /** The part of the {@link Store} for an entity's data outside its log: earlier steps, unique values and embeddings. */
 public interface EntityStore {
@@ -37,8 +38,8 @@ public interface EntityStore {
      * never encrypted (KON-3605).
      */
     default CompletionStage<Outcome> forget(String noun, String id) {
-        return CompletableFuture.completedStage(
-                new Outcome.Refused("KON-3606", "this store keeps no keys of persons, so nothing was forgotten"));
+        return CompletableFuture.completedStage(new Outcome.Refused(
+                Code.NO_PERSONAL_DATA, "this store keeps no keys of persons, so nothing was forgotten"));
     }
 
     /** Whether a {@linkplain kontor.kernel.personal.Persons person} is forgotten. */

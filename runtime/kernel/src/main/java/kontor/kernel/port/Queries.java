@@ -22,6 +22,7 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachState;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Sort;
 import org.jspecify.annotations.Nullable;
 
@@ -125,7 +126,8 @@ public interface Queries {
      * sentence.
      */
     default CompletionStage<List<String>> problems(@Nullable String noun) {
-        return CompletableFuture.failedStage(new KontorException("KON-1501", "this store cannot verify its histories"));
+        return CompletableFuture.failedStage(
+                new KontorException(Code.NOT_SUPPORTED, "this store cannot verify its histories"));
     }
 
     /** Returns the kind of store, for display: {@code embedded}, {@code cassandra}, … */

@@ -13,6 +13,7 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.schedule.ScheduleChange;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +29,7 @@ public interface Store extends ShardStore, EntityStore, Queries, Maintenance {
 
     /** Whether a write was refused for lack of room, in the queue (KON-3503) or on the disk: it had no effect, and may be repeated. */
     static boolean lacksRoom(KontorException refusal) {
-        return refusal.code().equals("KON-3503") || refusal.code().equals(DISK_FULL);
+        return Code.STORE_OVERLOADED.is(refusal.code()) || refusal.code().equals(DISK_FULL);
     }
 
     /**

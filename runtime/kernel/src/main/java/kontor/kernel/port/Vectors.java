@@ -1,6 +1,7 @@
 package kontor.kernel.port;
 
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** Validation and similarity of embedding vectors, shared by all stores. */
 public final class Vectors {
@@ -12,11 +13,13 @@ public final class Vectors {
     /** Refuses (KON-3013) a vector that is too long or has a component that is not finite. */
     public static void check(float[] vector) {
         if (vector.length > LONGEST) {
-            throw new KontorException("KON-3013", "a vector of " + vector.length + " numbers; the limit is " + LONGEST);
+            throw new KontorException(
+                    Code.INVALID_EMBEDDING, "a vector of " + vector.length + " numbers; the limit is " + LONGEST);
         }
         for (float number : vector) {
             if (!Float.isFinite(number)) {
-                throw new KontorException("KON-3013", "a vector with " + number + " in it; its numbers must be finite");
+                throw new KontorException(
+                        Code.INVALID_EMBEDDING, "a vector with " + number + " in it; its numbers must be finite");
             }
         }
     }

@@ -19,6 +19,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.release.ChangeReport.Data;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of the nouns that a release changes, and counts those that the release could not read unchanged. */
@@ -77,7 +78,7 @@ public final class DataCheck {
         var refused = problems.stream().filter(Data::refused).map(Data::line).toList();
         if (!refused.isEmpty()) {
             throw new KontorException(
-                    "KON-1119",
+                    Code.UNREADABLE_ROWS,
                     "this release cannot read what is stored, and nothing was changed. " + String.join(". ", refused));
         }
     }

@@ -7,6 +7,7 @@ import kontor.kernel.model.Sizes;
 import kontor.kernel.run.RunHost.End;
 import kontor.sdk.EarlyAnswer;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** The author's code, which may throw anything. */
 @FunctionalInterface
@@ -18,7 +19,7 @@ interface AttemptBody {
         try {
             return answered(answers);
         } catch (Throwable e) {
-            return new End.Threw("KON-5001", Excerpts.brief(e));
+            return new End.Threw(Code.RULE_THREW, Excerpts.brief(e));
         }
     }
 
@@ -32,7 +33,7 @@ interface AttemptBody {
             return new End.Stopped(e.code(), detail(e));
         } catch (KontorException e) {
             // The failure of the run that answered a command is recorded, so every retry would get it again.
-            return e.code().startsWith("KON-5")
+            return Code.Area.RUNS.has(e.code())
                     ? new End.Stopped(e.code(), detail(e))
                     : new End.Threw(e.code(), detail(e));
         }
@@ -42,7 +43,7 @@ interface AttemptBody {
         return answers
                 ? returned(answer)
                 : new End.Stopped(
-                        "KON-2401",
+                        Code.EARLY_ANSWER_WITHOUT_CALLER,
                         "answered early with " + Excerpts.brief(Json.text(answer))
                                 + ", but no caller waits for an answer: only a rule that answers a command may do so, and not in each");
     }
@@ -52,7 +53,7 @@ interface AttemptBody {
         return bytes <= Limits.VALUE
                 ? new End.Returned(answer)
                 : new End.Stopped(
-                        "KON-5108",
+                        Code.ANSWER_TOO_LARGE,
                         Limits.exceeded("the rule's answer", bytes, Limits.VALUE)
                                 + "; answer with a part, or with ids of entities");
     }

@@ -11,6 +11,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Translation;
 import kontor.kernel.personal.Erasure;
 import kontor.kernel.personal.RunPersons;
+import kontor.sdk.spi.Code;
 
 /** The two steps with which a batch's run begins: the list of its messages, and their data. */
 public final class BatchSteps {
@@ -62,7 +63,7 @@ public final class BatchSteps {
             var found = host.await(reads.get(i));
             if (found.isEmpty()) {
                 return new Outcome.Refused(
-                        "KON-5301",
+                        Code.BATCH_MESSAGE_DELETED,
                         "the message '" + members.get(i).get("id").asText() + "' of this batch was deleted by retention"
                                 + " before the batch ran; send the messages of its first step again, and dismiss this run");
             }

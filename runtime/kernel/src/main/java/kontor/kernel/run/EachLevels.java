@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import kontor.kernel.message.Message;
 import kontor.kernel.shard.EachPage;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +36,7 @@ final class EachLevels {
             host.finish(
                     RunHost.Progress.NONE,
                     new RunHost.End.Stopped(
-                            "KON-5109",
+                            Code.PARENT_DELETED,
                             "the run " + page.parent()
                                     + ", whose each(...) this row belongs to, was deleted by retention; cancel this run, and send the message again"));
         }

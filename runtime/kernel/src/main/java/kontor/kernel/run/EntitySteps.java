@@ -31,6 +31,7 @@ import kontor.kernel.where.FilterTranslation;
 import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Change;
 import kontor.sdk.words.Sort;
 import kontor.sdk.words.Where;
@@ -56,7 +57,7 @@ final class EntitySteps {
         var noun = steps.code().noun(name);
         if (noun == null) {
             throw new KontorException(
-                    "KON-1111", name + " is not a noun of a loaded vocabulary (rule " + rule.name() + ")");
+                    Code.NOUN_NOT_LOADED, name + " is not a noun of a loaded vocabulary (rule " + rule.name() + ")");
         }
         return noun;
     }
@@ -80,7 +81,7 @@ final class EntitySteps {
         }
         var fit = Fit.whole(given, noun.shape(), "");
         if (!fit.fits()) {
-            throw Refusal.misfit("KON-2422", noun.name(), fit.problems());
+            throw Refusal.misfit(Code.VALUE_MISFIT, noun.name(), fit.problems());
         }
         return (ObjectNode) fit.value();
     }
@@ -191,7 +192,8 @@ final class EntitySteps {
             return state.exists()
                     ? new Done(answer.apply(state))
                     : new Refused(
-                            "KON-2404", "there is no " + noun.name() + " '" + id + "'; create it first, or use find");
+                            Code.NO_ENTITY,
+                            "there is no " + noun.name() + " '" + id + "'; create it first, or use find");
         }));
     }
 
@@ -250,7 +252,7 @@ final class EntitySteps {
         } while (cursor != null && rows.size() < max && bytes < OVER_LIMIT);
         return rows.size() > KernelRun.MAX_ROWS
                 ? new Refused(
-                        "KON-2301",
+                        Code.TOO_MANY_ROWS,
                         "more than " + KernelRun.MAX_ROWS + " " + noun.name()
                                 + " match; use each(...), which starts a run for every one, or a limit")
                 : new Done(rows);

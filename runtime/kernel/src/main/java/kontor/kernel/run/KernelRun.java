@@ -36,6 +36,7 @@ import kontor.sdk.Rate;
 import kontor.sdk.Receipt;
 import kontor.sdk.Unless;
 import kontor.sdk.spi.Aggregate;
+import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Run;
 import kontor.sdk.words.Action;
 import kontor.sdk.words.Awaitable;
@@ -214,7 +215,8 @@ public final class KernelRun implements Run {
 
     private boolean sleep(Steps.Deadline until, Unless unless) {
         if (until.asked().isAfter(now().plus(MAX_SLEEP))) {
-            throw new KontorException("KON-2466", "cannot sleep until " + until.asked() + ": the limit is five years");
+            throw new KontorException(
+                    Code.SLEEP_TOO_LONG, "cannot sleep until " + until.asked() + ": the limit is five years");
         }
         return waits.sleep(until, unless);
     }
@@ -293,7 +295,7 @@ public final class KernelRun implements Run {
     public <E> E get(Class<E> type, String id) {
         var noun = steps.code().noun(type);
         if (noun == null) {
-            throw new KontorException("KON-1111", type.getName() + " is not a noun of a loaded vocabulary");
+            throw new KontorException(Code.NOUN_NOT_LOADED, type.getName() + " is not a noun of a loaded vocabulary");
         }
         return Values.of(steps.entity(noun, entities.get(noun, id)), type);
     }

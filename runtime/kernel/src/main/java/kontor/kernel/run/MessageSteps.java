@@ -20,6 +20,7 @@ import kontor.kernel.model.VerbModel;
 import kontor.kernel.model.WebhookWords;
 import kontor.kernel.run.RunHost.Outgoing;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Action;
 import kontor.sdk.words.Command;
 import kontor.sdk.words.Verb;
@@ -65,7 +66,7 @@ final class MessageSteps {
             var message = message(command, data, step, new ReplyTo(ticket.run().shard(), steps.runId(), step, chain));
             if (chain.contains(answering.name() + "|" + message.subject())) {
                 throw new KontorException(
-                        "KON-2465",
+                        Code.WAITS_FOR_ITSELF,
                         command.name() + " for '" + message.subject() + "' waits for itself: "
                                 + String.join(" -> ", chain) + "; answer without asking back");
             }
@@ -77,7 +78,7 @@ final class MessageSteps {
         var answering = steps.code().answering(verb.name());
         if (answering == null) {
             throw new KontorException(
-                    "KON-2423",
+                    Code.UNHANDLED_SEND,
                     "no rule carries out " + verb.name() + "; load the business that does, or send an event");
         }
         return answering;
@@ -91,19 +92,19 @@ final class MessageSteps {
     private Message message(Verb<?> verb, JsonNode given, int step, @Nullable ReplyTo replyTo) {
         var model = steps.code().verb(verb.name());
         if (model == null) {
-            throw new KontorException("KON-1421", "no loaded vocabulary declares " + verb.name());
+            throw new KontorException(Code.UNKNOWN_TYPE, "no loaded vocabulary declares " + verb.name());
         }
         int depth =
                 WebhookWords.isChained(verb.payload()) ? 0 : ticket.message().depth();
         if (depth >= KernelRun.MAX_DEPTH) {
             throw new KontorException(
-                    "KON-2464",
+                    Code.CHAIN_TOO_DEEP,
                     KernelRun.MAX_DEPTH + " sends led to one another; " + rule.name() + " sends " + verb.name()
                             + " once more: look for rules that cause each other");
         }
         var fit = Fit.whole(given, model.shape(), "");
         if (!fit.fits()) {
-            throw Refusal.misfit("KON-2422", verb.name(), fit.problems());
+            throw Refusal.misfit(Code.VALUE_MISFIT, verb.name(), fit.problems());
         }
         var data = fit.value();
         if (steps.isOldRelease()) {
@@ -134,7 +135,8 @@ final class MessageSteps {
     private static void refuseTooLarge(Verb<?> verb, String text) {
         var bytes = Admission.bytesIfLarge(text);
         if (bytes > Admission.MAX_DATA) {
-            throw new KontorException("KON-2413", Limits.exceeded("the data of " + verb.name(), bytes, Limits.MESSAGE));
+            throw new KontorException(
+                    Code.MESSAGE_TOO_LARGE, Limits.exceeded("the data of " + verb.name(), bytes, Limits.MESSAGE));
         }
     }
 }

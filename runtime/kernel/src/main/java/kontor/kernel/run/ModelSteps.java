@@ -19,6 +19,7 @@ import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shapes;
 import kontor.sdk.Embedding;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** The verbs of {@code ai} as steps of the connector {@code ai}. */
@@ -73,7 +74,7 @@ final class ModelSteps {
                 .map(problem -> (problem.pointer().isEmpty() ? "" : problem.pointer() + ": ") + problem.detail())
                 .collect(Collectors.joining("; "));
         return new Refused(
-                "KON-2424",
+                Code.MODEL_ANSWER_MISFIT,
                 "the model " + answer.path("model").asText("(unnamed)") + " twice gave an answer that does not fit "
                         + type.getSimpleName() + ": " + wrong + "; ask more clearly, allow more tokens, or use another"
                         + " model");
@@ -99,7 +100,7 @@ final class ModelSteps {
         }
         if (!type.isRecord()) {
             throw new KontorException(
-                    "KON-2422",
+                    Code.VALUE_MISFIT,
                     "ai.generate was asked for " + type.getSimpleName() + "; it generates only records and texts");
         }
         return Shapes.struct(type);
@@ -114,7 +115,8 @@ final class ModelSteps {
 
     private static Embedding embedding(JsonNode answer) {
         if (!answer.path("embedding").isArray() || answer.get("embedding").isEmpty()) {
-            throw new KontorException("KON-2424", "the connector ai returned no embedding: " + Json.text(answer));
+            throw new KontorException(
+                    Code.MODEL_ANSWER_MISFIT, "the connector ai returned no embedding: " + Json.text(answer));
         }
         return Values.of(Json.object().set("values", answer.get("embedding")), Embedding.class);
     }

@@ -30,6 +30,7 @@ import kontor.kernel.where.Filters;
 import kontor.sdk.Embedding;
 import kontor.sdk.Found;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Where;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +42,15 @@ final class QuerySteps {
     static final int MAX_FOUND = 1_000;
 
     // These errors are about the query, not about the store, so a retry would change nothing.
-    private static final Set<String> REFUSALS =
-            Set.of("KON-3012", "KON-3013", "KON-3017", "KON-3413", "KON-3414", "KON-3415", "KON-3430", "KON-3431");
+    private static final Set<String> REFUSALS = Code.ids(
+            Code.OTHER_EMBEDDING_MODEL,
+            Code.INVALID_EMBEDDING,
+            Code.TOO_MANY_EMBEDDING_LENGTHS,
+            Code.CONDITION_TOO_LONG,
+            Code.TOO_MANY_GROUPS,
+            Code.SCAN_TOO_LARGE,
+            Code.UNKNOWN_FIELD,
+            Code.INVALID_AGGREGATE);
 
     private final RunHost host;
     private final Steps steps;
@@ -95,7 +103,7 @@ final class QuerySteps {
                 || shape instanceof Shape.MapOf
                 || shape instanceof Shape.Struct) {
             throw new KontorException(
-                    "KON-2422",
+                    Code.VALUE_MISFIT,
                     noun.name() + " cannot be grouped by " + field + ", which is "
                             + (shape == null ? "not one of its fields" : shape.word())
                             + "; group by a text, a number, a time or a choice");
@@ -116,7 +124,7 @@ final class QuerySteps {
         return answer(host.store().aggregate(noun.name(), filter, aggregation, limit), figures -> {
             if (figures.size() > MAX_GROUPS) {
                 return new Refused(
-                        "KON-2301",
+                        Code.TOO_MANY_ROWS,
                         "more than " + MAX_GROUPS + " values of " + aggregation.by() + " among these " + noun.name()
                                 + "; group by a field with fewer, or narrow the condition");
             }
@@ -146,7 +154,7 @@ final class QuerySteps {
     <E> List<Found<E>> search(NounModel noun, Class<E> type, Embedding embedding, Where<E> where, int limit) {
         if (limit < 1 || limit > MAX_FOUND) {
             throw new KontorException(
-                    "KON-2422", "a search for " + limit + " " + noun.name() + "; expected 1 to " + MAX_FOUND);
+                    Code.VALUE_MISFIT, "a search for " + limit + " " + noun.name() + "; expected 1 to " + MAX_FOUND);
         }
         var filter = Filters.of(noun, where);
         var request = Json.object().put("limit", limit);

@@ -12,6 +12,7 @@ import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.webhook.ForwardRule;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,7 +114,7 @@ public final class Resumption implements Trial {
             try {
                 return host.release(newest.releaseOf(run));
             } catch (RuntimeException e) {
-                if (!(e instanceof KontorException refused) || !refused.code().equals("KON-1035")) {
+                if (!(e instanceof KontorException refused) || !Code.RELEASE_NOT_LOADED.is(refused.code())) {
                     end(new End.Unreachable(e.toString()));
                 }
                 unavailable = e.toString();
@@ -139,7 +140,7 @@ public final class Resumption implements Trial {
     /** Returns the error of a run that neither the newest code nor its own can continue. */
     public static Refused blocked(boolean interrupted, String newest, String own) {
         return new Refused(
-                interrupted ? "KON-5103" : "KON-5102",
+                interrupted ? Code.CHANGED_DURING_STEP : Code.REPLAY_DIFFERS,
                 "the newest code does not fit this run: " + newest + ". Its own code is not available: " + own
                         + ". Deploy the old code once more, or look at its steps and then retry --newest, or cancel it");
     }

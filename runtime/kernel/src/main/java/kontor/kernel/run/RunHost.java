@@ -21,6 +21,7 @@ import kontor.kernel.port.Store;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,7 @@ public interface RunHost {
      * does not respond.
      */
     default Model release(String id) {
-        throw new KontorException("KON-1035", "the release " + id + " is not kept");
+        throw new KontorException(Code.RELEASE_NOT_LOADED, "the release " + id + " is not kept");
     }
 
     /** Returns the store once everything that the run's shard has decided is durable, so that a run sees its own writes. */
@@ -165,13 +166,25 @@ public interface RunHost {
         record Returned(JsonNode value) implements End {}
 
         /** The body or a step threw; the run is to be retried. */
-        record Threw(String code, String detail) implements End {}
+        record Threw(String code, String detail) implements End {
+            public Threw(Code code, String detail) {
+                this(code.id(), detail);
+            }
+        }
 
         /** The run must stop: its code does not fit its record, it passed a limit, or its author refused. */
-        record Stopped(String code, String detail) implements End {}
+        record Stopped(String code, String detail) implements End {
+            public Stopped(Code code, String detail) {
+                this(code.id(), detail);
+            }
+        }
 
         /** No code can continue the run. It is retried after the next deployment. */
-        record Blocked(String code, String detail) implements End {}
+        record Blocked(String code, String detail) implements End {
+            public Blocked(Code code, String detail) {
+                this(code.id(), detail);
+            }
+        }
 
         /** The run had failed permanently with this error, and its compensations have now run. */
         record Undone(Outcome.Refused error) implements End {}
@@ -209,7 +222,11 @@ public interface RunHost {
         record Done(@Nullable JsonNode state, long version) implements EntityAnswer {}
 
         /** The step was refused. */
-        record Refused(String code, String detail, List<Problem> problems) implements EntityAnswer {}
+        record Refused(String code, String detail, List<Problem> problems) implements EntityAnswer {
+            public Refused(Code code, String detail, List<Problem> problems) {
+                this(code.id(), detail, problems);
+            }
+        }
 
         /** The entity could not finish the step, which may have taken effect. The host ends the attempt, and the run is retried. */
         record Unavailable(String detail) implements EntityAnswer {}

@@ -23,6 +23,7 @@ import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Outgoing;
 import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.run.RunHost.Suspension;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -143,7 +144,7 @@ final class RunJournal {
     void advance() {
         if (next - skipped >= MAX_STEPS) {
             end(new End.Stopped(
-                    "KON-5104",
+                    Code.TOO_MANY_STEPS,
                     "the run has " + MAX_STEPS + " steps, which is the limit; split its work with each(...) or send"));
         }
         if (unrecordedBytes > Limits.PROGRESS) {
@@ -163,7 +164,7 @@ final class RunJournal {
             differs(match.difference(before, kind, target, request));
             finish(
                     new End.Stopped(
-                            "KON-5102",
+                            Code.REPLAY_DIFFERS,
                             "the code behaves differently when it is replayed: step " + step + " was recorded as "
                                     + brief(before.kind(), before.target(), before.request())
                                     + ", now the code asks for " + brief(kind, target, request)
@@ -218,7 +219,7 @@ final class RunJournal {
         if (left != null) {
             differs("step " + next + " was " + StepMatch.brief(left.kind(), left.target()) + ", now the code "
                     + (end instanceof End.Returned ? "ends" : "fails") + " before it");
-        } else if (end instanceof End.Threw(var code, var _) && code.equals("KON-1422")) {
+        } else if (end instanceof End.Threw(var code, var _) && Code.BODY_MISFIT.is(code)) {
             differs("the answer to step " + (next - 1) + " does not fit its new record");
         }
     }
@@ -262,7 +263,8 @@ final class RunJournal {
         if (bytes > Limits.VALUE) {
             var what = part + " of step " + step + " (" + kind + " " + target + ")";
             finish(new End.Stopped(
-                    "KON-5105", Limits.exceeded(what, bytes, Limits.VALUE) + "; ask for less, or use each(...)"));
+                    Code.STEP_TOO_LARGE,
+                    Limits.exceeded(what, bytes, Limits.VALUE) + "; ask for less, or use each(...)"));
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.Objects;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.port.Gateway.Operation;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -248,13 +249,13 @@ public record RunRecord(
 
     /** Whether its last attempt was interrupted, so that a step may have taken effect without being recorded. */
     public boolean wasInterrupted() {
-        return state == RunState.RUNNING
-                || (error != null
-                        && switch (error.code()) {
-                            case "KON-5003", "KON-5201" -> state == RunState.RETRYING || state == RunState.FAILED;
-                            case "KON-5103" -> state == RunState.BLOCKED;
-                            default -> false;
-                        });
+        if (error == null || state == RunState.RUNNING) {
+            return state == RunState.RUNNING;
+        }
+        return state == RunState.BLOCKED
+                ? Code.CHANGED_DURING_STEP.is(error.code())
+                : (state == RunState.RETRYING || state == RunState.FAILED)
+                        && (Code.UNREACHABLE.is(error.code()) || Code.TIMED_OUT.is(error.code()));
     }
 
     /** Returns the caller that cancelled the run; null if it was not cancelled, or the caller is unknown. */

@@ -31,6 +31,7 @@ import kontor.kernel.where.FilterTranslation;
 import kontor.kernel.where.Filters;
 import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.Task;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,7 +107,7 @@ final class Steps {
     /** Blocks a run whose old code needs something that the newest release lacks. Never returns. */
     IllegalStateException block(String reason) {
         journal.finish(new End.Blocked(
-                "KON-5110",
+                Code.RELEASE_OUTDATED,
                 "the run continues in release " + code.release() + ", and " + reason
                         + ". Deploy a release that has what it needs, or cancel it"));
         return new IllegalStateException("a blocked run continued");
@@ -274,7 +275,8 @@ final class Steps {
 
     void each(NounModel noun, Filter filter, RowBody body) {
         if (journal.compensations().isCompensating()) {
-            throw new KontorException("KON-2468", "each(...) is not allowed inside undo(...); send a message instead");
+            throw new KontorException(
+                    Code.NOT_ALLOWED_IN_UNDO, "each(...) is not allowed inside undo(...); send a message instead");
         }
         if (levels.isNext(journal.next())) {
             journal.requireEach(noun.name(), Filters.json(filter));
@@ -322,7 +324,7 @@ final class Steps {
     void undo(Task compensation) {
         var compensations = journal.compensations();
         if (compensations.isCompensating()) {
-            throw new KontorException("KON-2468", "undo(...) is not allowed inside undo(...)");
+            throw new KontorException(Code.NOT_ALLOWED_IN_UNDO, "undo(...) is not allowed inside undo(...)");
         }
         if (compensations.isBeyond(journal.next())) {
             journal.advance();
@@ -370,7 +372,8 @@ final class Steps {
         } catch (KontorException e) {
             return new Refused(e.code(), String.valueOf(e.getMessage()));
         } catch (Exception e) {
-            journal.finish(new End.Threw("KON-5002", connector + "." + operation + " failed: " + Excerpts.brief(e)));
+            journal.finish(
+                    new End.Threw(Code.CALL_FAILED, connector + "." + operation + " failed: " + Excerpts.brief(e)));
             throw new IllegalStateException("a finished run continued");
         }
     }

@@ -5,6 +5,7 @@ import java.util.Set;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Json;
 import kontor.kernel.personal.Erasure;
+import kontor.sdk.spi.Code;
 
 /**
  * The markers that compensation leaves among a run's steps. Each {@code undo} that the author registers is a step. When
@@ -21,7 +22,8 @@ public final class Undo {
     public static final String DONE = "undone";
 
     // After a change of code, it is unknown what the compensations would reverse.
-    private static final Set<String> CODE_CHANGED = Set.of("KON-5102", "KON-5103", "KON-5106");
+    private static final Set<String> CODE_CHANGED =
+            Code.ids(Code.REPLAY_DIFFERS, Code.CHANGED_DURING_STEP, Code.STEP_APPLIED_DIFFERENTLY);
 
     private Undo() {}
 
@@ -55,7 +57,7 @@ public final class Undo {
     public static Refused error(StepRecord marker) {
         return marker.outcome() instanceof Refused refused
                 ? refused
-                : new Refused("KON-5001", "the record does not contain the run's error");
+                : new Refused(Code.RULE_THREW, "the record does not contain the run's error");
     }
 
     static int next(StepRecord done) {

@@ -13,6 +13,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shapes;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** JSON as values of the author's types. */
 final class Values {
@@ -23,7 +24,7 @@ final class Values {
     static <T> T of(JsonNode json, Class<T> type) {
         var value = Json.as(json, type);
         if (value == null && type != Void.class) {
-            throw new KontorException("KON-2422", "expected " + type.getSimpleName() + ", got nothing");
+            throw new KontorException(Code.VALUE_MISFIT, "expected " + type.getSimpleName() + ", got nothing");
         }
         return value;
     }
@@ -61,7 +62,7 @@ final class Values {
     private static JsonNode fitting(JsonNode json, Shape shape, Class<?> type) {
         var fit = Fit.known(json, shape, "");
         if (!fit.fits()) {
-            throw Refusal.misfit("KON-2422", type.getSimpleName(), fit.problems());
+            throw Refusal.misfit(Code.VALUE_MISFIT, type.getSimpleName(), fit.problems());
         }
         return fit.value();
     }

@@ -23,6 +23,7 @@ import kontor.kernel.where.Wanted;
 import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.Test;
 import kontor.sdk.Unless;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Awaitable;
 import kontor.sdk.words.Condition;
 import kontor.sdk.words.Trigger;
@@ -134,7 +135,8 @@ public final class WaitSteps {
         for (var one : cases) {
             var reason = whyNever(steps.code(), one.type(), one.where());
             if (reason != null) {
-                throw new KontorException("KON-2467", "the wait for " + one.type() + " can never match: " + reason);
+                throw new KontorException(
+                        Code.INVALID_WAIT, "the wait for " + one.type() + " can never match: " + reason);
             }
         }
         var waits = cases.stream()
@@ -173,7 +175,7 @@ public final class WaitSteps {
             case Condition.All<?>(var all) -> all.forEach(one -> equalities(one, equals));
             default ->
                 throw new KontorException(
-                        "KON-2467",
+                        Code.INVALID_WAIT,
                         "next(...) waits for equalities, as $.Return.id.is(id); put anything else into its test");
         }
     }

@@ -13,6 +13,7 @@ import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.sdk.Retry;
+import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Run;
 
 /** The rule that carries out writes over HTTP: a run like any other, so that history names its cause. */
@@ -62,8 +63,8 @@ public final class WriteRule {
         // An entity that is already deleted still has a history to forget.
         if (!data.get("op").asText().equals(HttpWrite.FORGET)
                 && run.write(noun, id, HttpWrite.command(data)) instanceof EntityAnswer.Refused refused
-                && !refused.code().equals("KON-2404")
-                && !refused.code().equals("KON-2410")) {
+                && !Code.NO_ENTITY.is(refused.code())
+                && !Code.ENTITY_DELETED.is(refused.code())) {
             return problem(refused);
         }
         return run.forget(noun, id) instanceof Outcome.Refused(var code, var detail)
@@ -81,16 +82,10 @@ public final class WriteRule {
     }
 
     private static JsonNode problem(EntityAnswer.Refused refused) {
-        var status = switch (refused.code()) {
-            case "KON-2404" -> 404;
-            case "KON-2409", "KON-2411", "KON-3605" -> 409;
-            case "KON-2410", "KON-3607" -> 410;
-            case "KON-2412" -> 412;
-            case "KON-2414" -> 413;
-            default -> 422;
-        };
-        var problem =
-                Json.object().put("status", status).put("code", refused.code()).put("detail", refused.detail());
+        var problem = Json.object()
+                .put("status", Code.statusOf(refused.code()))
+                .put("code", refused.code())
+                .put("detail", refused.detail());
         var errors = problem.putArray("errors");
         List.copyOf(refused.problems())
                 .forEach(one -> errors.addObject().put("pointer", one.pointer()).put("detail", one.detail()));

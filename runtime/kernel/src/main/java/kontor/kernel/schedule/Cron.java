@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /**
  * A cron expression in a time zone, with five fields (minute, hour, day of month, month, day of week) or six with
@@ -39,7 +40,7 @@ public final class Cron {
             return new Cron(expression, zone, WallTimes.of(expression));
         } catch (IllegalArgumentException e) {
             throw new KontorException(
-                    "KON-1102",
+                    Code.INVALID_CRON,
                     "'" + expression + "' is not a cron expression: " + e.getMessage()
                             + "; expected five fields (minute hour day-of-month month day-of-week), or six with seconds"
                             + " first");

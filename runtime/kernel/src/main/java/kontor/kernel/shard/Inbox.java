@@ -24,6 +24,7 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.shard.Effect.Result;
 import kontor.kernel.shard.ShardMachine.Settings;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Accepts messages and starts the runs of the rules that listen. */
@@ -228,6 +229,6 @@ final class Inbox {
 
     static KontorException noSchedule(String rule) {
         return new KontorException(
-                "KON-1404", "no rule named '" + rule + "' runs by a schedule; GET /schedules lists them");
+                Code.NOT_FOUND, "no rule named '" + rule + "' runs by a schedule; GET /schedules lists them");
     }
 }

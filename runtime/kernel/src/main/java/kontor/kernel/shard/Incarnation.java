@@ -16,6 +16,7 @@ import kontor.kernel.message.Ids;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -180,6 +181,7 @@ public final class Incarnation {
 
     private KontorException ended() {
         return new KontorException(
-                "KON-1507", "shard " + shard + " restarted or moved before its decisions were durable; try again");
+                Code.SHARD_MOVED,
+                "shard " + shard + " restarted or moved before its decisions were durable; try again");
     }
 }

@@ -6,6 +6,7 @@ import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.AuthorsWhen;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +34,7 @@ record Listener(boolean starts, @Nullable Refused error) {
             return new Listener(
                     true,
                     new Refused(
-                            "KON-5300",
+                            Code.FLOW_KEY_FAILED,
                             "the rule's when(...) " + e.getMessage()
                                     + "; it must be a quick, pure function of the payload. Fix it, and retry the run"));
         }

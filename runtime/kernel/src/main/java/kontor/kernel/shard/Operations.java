@@ -18,6 +18,7 @@ import kontor.kernel.run.WaitKey;
 import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,7 +131,7 @@ final class Operations {
             case WAKE -> "only a sleeping or retrying run, or one that waits with a timeout, can be woken";
             case CANCEL -> "a run that has ended cannot be cancelled, unless it has failed";
         };
-        return new KontorException("KON-1410", "the run is " + state.word() + "; " + which);
+        return new KontorException(Code.WRONG_RUN_STATE, "the run is " + state.word() + "; " + which);
     }
 
     // --- retry

@@ -8,6 +8,7 @@ import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.message.RowFailure;
 import kontor.kernel.run.StepRecord;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Derives a run's error from its {@code each} steps: if a row has failed, so has the run. */
@@ -42,7 +43,7 @@ final class RowFailures {
                 .map(RowFailures::name)
                 .toList();
         return new Refused(
-                "KON-5150",
+                Code.ROWS_FAILED,
                 failed + " of " + all + " rows did not complete"
                         + (named.isEmpty() ? "" : ": " + String.join(", ", named))
                         + (named.size() < failed ? ", …" : "")

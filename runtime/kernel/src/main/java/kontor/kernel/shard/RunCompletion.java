@@ -12,6 +12,7 @@ import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.Undo;
 import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.sdk.Retry;
+import kontor.sdk.spi.Code;
 
 /** Decides what follows an attempt: completion, a retry, or failure, which runs the compensations first. */
 final class RunCompletion {
@@ -45,7 +46,7 @@ final class RunCompletion {
             case End.Unreachable(var detail) -> {
                 var uncounted = loaded.run.starting(loaded.run.attempts() - 1, loaded.run.fingerprint());
                 var pause = UNREACHABLE_PAUSE.plusMillis((long) (jitter.getAsDouble() * 1000));
-                runs.retry(loaded, uncounted, new Refused("KON-5003", detail), now.plus(pause), out);
+                runs.retry(loaded, uncounted, new Refused(Code.UNREACHABLE, detail), now.plus(pause), out);
             }
         }
     }
@@ -91,7 +92,7 @@ final class RunCompletion {
 
     private static Refused compensationFailed(Refused first, Refused then) {
         return new Refused(
-                "KON-5107",
+                Code.UNDO_FAILED,
                 "the run failed with " + first.code() + " (" + first.detail()
                         + ") and its compensation failed with " + then.code() + " (" + then.detail()
                         + "); fix that and retry the run, which then continues the compensation");

@@ -6,6 +6,7 @@ import java.util.Set;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Store;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,7 +130,8 @@ public final class ShardDriver {
         }
         return full != null || decided.fullRecords() > MAX_WAITING_RECORDS
                 ? new KontorException(
-                        "KON-1503", "too many writes of shard " + shard + " wait for the store; try again in a moment")
+                        Code.NODE_UNAVAILABLE,
+                        "too many writes of shard " + shard + " wait for the store; try again in a moment")
                 : null;
     }
 

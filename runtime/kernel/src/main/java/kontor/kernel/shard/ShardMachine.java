@@ -14,6 +14,7 @@ import kontor.kernel.run.OperationRecord;
 import kontor.kernel.schedule.ScheduleChange;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -292,6 +293,6 @@ public final class ShardMachine {
 
     /** Returns the error for a run that does not exist. */
     public static KontorException noRun(String run) {
-        return new KontorException("KON-1404", "there is no run '" + run + "'; GET /runs lists them");
+        return new KontorException(Code.NOT_FOUND, "there is no run '" + run + "'; GET /runs lists them");
     }
 }

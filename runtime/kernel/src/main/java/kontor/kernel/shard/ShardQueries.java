@@ -7,6 +7,7 @@ import kontor.kernel.port.Store;
 import kontor.kernel.where.FilterTranslation;
 import kontor.kernel.where.Filters;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** Carries out the effects with which a shard reads the store. Each result is a command for the shard. */
 public final class ShardQueries {
@@ -31,7 +32,7 @@ public final class ShardQueries {
         var noun = model.noun(page.state().noun());
         if (noun == null) {
             throw new KontorException(
-                    "KON-1111",
+                    Code.NOUN_NOT_LOADED,
                     "run " + page.run() + " visits " + page.state().noun()
                             + ", which no loaded vocabulary has; load it and start again");
         }

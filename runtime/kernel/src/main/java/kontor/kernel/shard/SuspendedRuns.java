@@ -18,6 +18,7 @@ import kontor.kernel.shard.LoadedRun.Start;
 import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** The runs that are only in the store. They resume after a crash, when their time has come, or when an answer arrives. */
 final class SuspendedRuns {
@@ -153,7 +154,7 @@ final class SuspendedRuns {
             operations.refuse(
                     run,
                     new KontorException(
-                            "KON-1503",
+                            Code.NODE_UNAVAILABLE,
                             "the run '" + run + "' cannot be read from the store now; try again in a moment"),
                     out);
         } else if (reads.isCurrent(run, out)) {

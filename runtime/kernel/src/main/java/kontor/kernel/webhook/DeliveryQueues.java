@@ -21,6 +21,7 @@ import kontor.sdk.builtin.WebhookDelivery.State;
 import kontor.sdk.builtin.WebhookQueue;
 import kontor.sdk.builtin.WebhookQueue.Deliver;
 import kontor.sdk.builtin.WebhookSubscription;
+import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
 
@@ -198,7 +199,7 @@ final class DeliveryQueues {
                 subscription.id(),
                 $.WebhookSubscription.state.to(WebhookSubscription.State.PAUSED),
                 $.WebhookSubscription.reason.to(reason));
-        var warning = "KON-4503 the subscription " + subscription.id() + " is paused: " + reason
+        var warning = Code.SUBSCRIPTION_PAUSED + " the subscription " + subscription.id() + " is paused: " + reason
                 + "; fix the cause, then POST /subscriptions/" + subscription.id() + "/resume";
         Run.current().call(Outgoing.CONNECTOR, Outgoing.WARN, warning, Void.class);
     }

@@ -12,6 +12,7 @@ import kontor.kernel.model.Nearest;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Translation;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Condition;
 import kontor.sdk.words.Condition.Operator;
 import kontor.sdk.words.Sort;
@@ -222,7 +223,7 @@ public final class Filters {
     private static JsonNode fitting(Shape shape, JsonNode value, String pointer) {
         var fit = Fit.whole(value, wide(shape), pointer);
         if (!fit.fits()) {
-            throw new Refusal("KON-1430", fit.problems().getFirst().detail(), fit.problems());
+            throw new Refusal(Code.WHERE_MISFIT, fit.problems().getFirst().detail(), fit.problems());
         }
         return fit.value();
     }
@@ -265,7 +266,7 @@ public final class Filters {
             var shape = shape(noun, field);
             if (shape == null || !(ordered(shape) || shape instanceof Shape.Bool)) {
                 throw new kontor.sdk.KontorException(
-                        "KON-1431",
+                        Code.INVALID_SORT,
                         shape == null
                                 ? new Filters(noun).unknownField(field)
                                 : "cannot sort by " + field + ", which is " + shape.word());
@@ -276,6 +277,6 @@ public final class Filters {
     }
 
     private static Refusal refused(String pointer, String detail) {
-        return Refusal.at("KON-1430", pointer, detail);
+        return Refusal.at(Code.WHERE_MISFIT, pointer, detail);
     }
 }

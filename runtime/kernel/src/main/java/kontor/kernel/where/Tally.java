@@ -12,6 +12,7 @@ import kontor.kernel.port.Store.Aggregation;
 import kontor.kernel.port.Store.Aggregation.Function;
 import kontor.kernel.port.Store.Figure;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +50,7 @@ public final class Tally {
     private Shape shape(String field) {
         var shape = Filters.shape(noun, field);
         if (shape == null) {
-            throw new KontorException("KON-3430", noun.name() + " has no field '" + field + "'");
+            throw new KontorException(Code.UNKNOWN_FIELD, noun.name() + " has no field '" + field + "'");
         }
         return shape;
     }
@@ -57,7 +58,7 @@ public final class Tally {
     private void check(String field, String complaint, boolean fits) {
         if (!fits) {
             throw new KontorException(
-                    "KON-3431",
+                    Code.INVALID_AGGREGATE,
                     "the field '" + field + "' of " + noun.name() + " " + complaint + ": it is "
                             + shape(field).word());
         }
@@ -113,7 +114,7 @@ public final class Tally {
     private void refuseTooMany() {
         if (groups.size() > MOST_GROUPS) {
             throw new KontorException(
-                    "KON-3414",
+                    Code.TOO_MANY_GROUPS,
                     "the field '" + what.by() + "' of " + noun.name() + " has more than " + MOST_GROUPS
                             + " values among these rows; group by one with fewer, or narrow the condition");
         }

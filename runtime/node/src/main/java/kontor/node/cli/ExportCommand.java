@@ -24,6 +24,7 @@ import kontor.node.cli.transfer.FormatConverters;
 import kontor.node.cli.transfer.TableExporter;
 import kontor.node.transfer.CsvExport;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -107,7 +108,8 @@ final class ExportCommand extends NodeCommand {
         try {
             return intoFile(client, table, file.toAbsolutePath());
         } catch (IOException e) {
-            throw new KontorException("KON-1901", "the file " + file.toAbsolutePath() + " cannot be written: " + e, e);
+            throw new KontorException(
+                    Code.EXPORT_FILE_UNUSABLE, "the file " + file.toAbsolutePath() + " cannot be written: " + e, e);
         }
     }
 
@@ -141,7 +143,7 @@ final class ExportCommand extends NodeCommand {
 
     private int intoFile(NodeClient client, @Nullable TableExporter table, Path target) throws IOException {
         if (Files.exists(target)) {
-            throw new KontorException("KON-1901", target + " exists already; name another file");
+            throw new KontorException(Code.EXPORT_FILE_UNUSABLE, target + " exists already; name another file");
         }
         var part = Files.createTempFile(target.getParent(), target.getFileName() + ".", ".part");
         try {

@@ -29,6 +29,7 @@ import kontor.node.transfer.ImportOptions;
 import kontor.node.transfer.Questions;
 import kontor.node.transfer.Unclear;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -133,7 +134,7 @@ final class ImportCommand extends NodeCommand {
             throw usage(String.valueOf(e.getMessage()));
         } catch (KontorException e) {
             // The file's encoding could not be detected.
-            throw e.code().equals("KON-1902") ? usage(e.getMessage() + ": --encoding NAME") : e;
+            throw Code.UNKNOWN_ENCODING.is(e.code()) ? usage(e.getMessage() + ": --encoding NAME") : e;
         } catch (IOException | UncheckedIOException e) {
             throw usage("the file " + file + " cannot be read" + (Files.exists(file) ? ": " + e : ": there is none"));
         }

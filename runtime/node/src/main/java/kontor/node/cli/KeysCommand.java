@@ -22,6 +22,7 @@ import kontor.node.cli.terminal.Text;
 import kontor.node.cli.terminal.TextTable;
 import kontor.node.cli.terminal.TimeFormat;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -182,7 +183,7 @@ final class KeysCommand extends NodeCommand {
                 && config.cassandra() == null
                 && !Files.exists(config.data().resolve("kontor.db"))) {
             throw new KontorException(
-                    "KON-1404",
+                    Code.NOT_FOUND,
                     "there is no store in " + config.data().toAbsolutePath()
                             + "; name the node's data folder with --data");
         }

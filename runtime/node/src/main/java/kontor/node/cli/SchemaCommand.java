@@ -6,6 +6,7 @@ import kontor.node.Businesses;
 import kontor.node.cli.terminal.Text;
 import kontor.node.release.Candidate;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.cassandra.CassandraStore;
 import kontor.store.personal.PersonalStore;
 import picocli.CommandLine.Command;
@@ -30,7 +31,7 @@ final class SchemaCommand extends BaseCommand {
         var cassandra = config.cassandra();
         if (cassandra == null) {
             throw new KontorException(
-                    "KON-1001",
+                    Code.INVALID_CONFIGURATION,
                     "the store is embedded, which makes its tables itself; for Cassandra set store.kind = cassandra"
                             + " (KONTOR_STORE)");
         }

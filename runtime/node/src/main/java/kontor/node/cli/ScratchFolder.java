@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import kontor.node.config.NodeConfig;
 import kontor.node.dev.Folders;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** A temporary folder for commands that only read a store. Opening an embedded store writes to it, so they open a copy. */
 final class ScratchFolder {
@@ -27,7 +28,7 @@ final class ScratchFolder {
             }
         } catch (IOException e) {
             throw new KontorException(
-                    "KON-3005",
+                    Code.FOLDER_UNUSABLE,
                     "the store in " + config.data() + " cannot be copied to the temporary folder: " + e
                             + "; make room there, or ask a node with --url",
                     e);

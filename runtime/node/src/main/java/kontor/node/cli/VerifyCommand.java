@@ -24,6 +24,7 @@ import kontor.node.cli.terminal.Text;
 import kontor.node.config.NodeConfig;
 import kontor.node.release.DeployedModel;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.cassandra.CassandraSettings;
 import kontor.store.cassandra.CassandraStore;
 import kontor.store.embedded.Backups;
@@ -129,7 +130,7 @@ final class VerifyCommand extends NodeCommand {
                 .map(NounModel::name)
                 .findFirst()
                 .orElseThrow(() -> new KontorException(
-                        "KON-1404",
+                        Code.NOT_FOUND,
                         "there is no noun '" + name + "'; "
                                 + Nearest.hint(
                                         name,

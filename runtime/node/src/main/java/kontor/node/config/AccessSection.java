@@ -18,6 +18,7 @@ import kontor.kernel.access.Role;
 import kontor.kernel.access.Roles;
 import kontor.kernel.model.Nearest;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Reads roles and identity providers: {@code http.roles}, {@code http.jwt.roles-claim} and {@code http.oidc}. */
@@ -130,6 +131,6 @@ final class AccessSection {
     }
 
     private static KontorException invalid(String detail) {
-        return new KontorException("KON-1660", detail);
+        return new KontorException(Code.INVALID_SIGN_IN_SETTINGS, detail);
     }
 }

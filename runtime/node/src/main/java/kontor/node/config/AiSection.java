@@ -11,6 +11,7 @@ import kontor.connectors.ai.AiSettings.Provider;
 import kontor.connectors.ai.AiSettings.Served;
 import kontor.kernel.text.NumberText;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +63,7 @@ final class AiSection {
         var tokens = config.hasPath("reasoning-tokens") ? config.getInt("reasoning-tokens") : 0;
         if (tokens < 0) {
             throw new KontorException(
-                    "KON-1001",
+                    Code.INVALID_CONFIGURATION,
                     "reasoning-tokens of " + where + " is " + tokens + "; expected 0 or more, such as 8192");
         }
         return tokens;
@@ -71,7 +72,7 @@ final class AiSection {
     private static @Nullable String http(@Nullable String url, String name) {
         if (url != null && !url.strip().matches("https?://\\S+")) {
             throw new KontorException(
-                    "KON-1001",
+                    Code.INVALID_CONFIGURATION,
                     "the url of ai.providers." + name + " is '" + url
                             + "'; expected one such as http://localhost:11434/v1");
         }
@@ -82,7 +83,7 @@ final class AiSection {
         var provider = config.getString("provider");
         if (!providers.containsKey(provider)) {
             throw new KontorException(
-                    "KON-1001",
+                    Code.INVALID_CONFIGURATION,
                     "the model '" + name + "' names the provider '" + provider + "'; ai.providers has "
                             + String.join(", ", providers.keySet()));
         }
@@ -107,7 +108,9 @@ final class AiSection {
             return NumberText.decimal(config.getString(key));
         } catch (NumberFormatException e) {
             throw new KontorException(
-                    "KON-1001", key + " is '" + config.getString(key) + "'; expected a number, such as 1.25", e);
+                    Code.INVALID_CONFIGURATION,
+                    key + " is '" + config.getString(key) + "'; expected a number, such as 1.25",
+                    e);
         }
     }
 }

@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import kontor.pekko.ClusterSettings;
 import kontor.pekko.ClusterSettings.Tls;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Reads {@code cluster}: how nodes find and reach each other. */
@@ -166,7 +167,7 @@ final class ClusterSection {
             return InetAddress.getByName(bind).isLoopbackAddress();
         } catch (UnknownHostException e) {
             throw new KontorException(
-                    "KON-1204",
+                    Code.INVALID_CLUSTER_SETTINGS,
                     "the address '" + bind
                             + "' to listen on for other nodes cannot be resolved; set KONTOR_CLUSTER_HOST, or"
                             + " KONTOR_CLUSTER_BIND to an address of this machine",
@@ -175,6 +176,6 @@ final class ClusterSection {
     }
 
     private static KontorException refused(String detail) {
-        return new KontorException("KON-1204", detail);
+        return new KontorException(Code.INVALID_CLUSTER_SETTINGS, detail);
     }
 }

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kontor.kernel.text.NumberText;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +59,7 @@ final class ConfigCheck {
         }
         if (!check.problems.isEmpty()) {
             throw new KontorException(
-                    "KON-1001",
+                    Code.INVALID_CONFIGURATION,
                     "the configuration cannot be used: " + String.join("; ", check.problems)
                             + "; conf/kontor.conf explains every key");
         }

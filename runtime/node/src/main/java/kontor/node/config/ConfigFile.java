@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import kontor.node.text.SavedText;
 import kontor.node.text.TextInput;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** A configuration file with its includes, each read as {@link SavedText}. */
@@ -39,7 +40,8 @@ final class ConfigFile {
     /** Reads a file. Refused with KON-1001 if it is missing, or KON-1230 if its encoding cannot be detected. */
     ConfigFile(Path file) {
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
-            throw new KontorException("KON-1001", "there is no readable configuration file " + file.toAbsolutePath());
+            throw new KontorException(
+                    Code.INVALID_CONFIGURATION, "there is no readable configuration file " + file.toAbsolutePath());
         }
         config = parsed(file);
         description = file + encoding(file);
@@ -94,7 +96,8 @@ final class ConfigFile {
                             .setOriginDescription(file.toString())
                             .setIncluder(new Includes(place.getParent(), null)));
         } catch (IOException e) {
-            throw new KontorException("KON-1001", "the configuration file " + file + " cannot be read: " + e, e);
+            throw new KontorException(
+                    Code.INVALID_CONFIGURATION, "the configuration file " + file + " cannot be read: " + e, e);
         } finally {
             open.remove(place);
         }

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import kontor.kernel.text.NumberText;
 import kontor.node.text.SavedText;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +59,8 @@ record ConfigSource(Config config, Map<String, String> environment, Map<String, 
         } catch (NumberFormatException e) {
             // Reported below.
         }
-        throw new KontorException("KON-1001", variable + " is '" + value + "'; expected a number, such as 8080");
+        throw new KontorException(
+                Code.INVALID_CONFIGURATION, variable + " is '" + value + "'; expected a number, such as 8080");
     }
 
     boolean flag(String variable, String key) {
@@ -69,7 +71,9 @@ record ConfigSource(Config config, Map<String, String> environment, Map<String, 
         return switch (value.toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on", "1" -> true;
             case "false", "no", "off", "0" -> false;
-            default -> throw new KontorException("KON-1001", variable + " is '" + value + "'; expected true or false");
+            default ->
+                throw new KontorException(
+                        Code.INVALID_CONFIGURATION, variable + " is '" + value + "'; expected true or false");
         };
     }
 
@@ -87,7 +91,8 @@ record ConfigSource(Config config, Map<String, String> environment, Map<String, 
             // Reported below.
         }
         throw new KontorException(
-                "KON-1001", variable + " is '" + value + "'; expected a time with its unit, such as 60 s");
+                Code.INVALID_CONFIGURATION,
+                variable + " is '" + value + "'; expected a time with its unit, such as 60 s");
     }
 
     /** Returns an enum constant, ignoring case. */
@@ -101,7 +106,8 @@ record ConfigSource(Config config, Map<String, String> environment, Map<String, 
                 .filter(one -> one.name().equalsIgnoreCase(given.strip()))
                 .findFirst()
                 .orElseThrow(() -> new KontorException(
-                        "KON-1001", name + " is '" + given + "'; expected one of " + words(type.getEnumConstants())));
+                        Code.INVALID_CONFIGURATION,
+                        name + " is '" + given + "'; expected one of " + words(type.getEnumConstants())));
     }
 
     private static String words(Enum<?>[] all) {
@@ -120,7 +126,7 @@ record ConfigSource(Config config, Map<String, String> environment, Map<String, 
     static Path required(String named, String name) {
         var path = pathOrNull(named, name);
         if (path == null) {
-            throw new KontorException("KON-1001", name + " is empty; expected a file or folder");
+            throw new KontorException(Code.INVALID_CONFIGURATION, name + " is empty; expected a file or folder");
         }
         return path;
     }
@@ -134,7 +140,7 @@ record ConfigSource(Config config, Map<String, String> environment, Map<String, 
         }
         if (OF_SHELLS.matcher(text).lookingAt()) {
             throw new KontorException(
-                    "KON-1001",
+                    Code.INVALID_CONFIGURATION,
                     name + " is '" + text + "', which only a shell expands; write the full path, such as "
                             + System.getProperty("user.home") + "/kontor");
         }
@@ -142,7 +148,7 @@ record ConfigSource(Config config, Map<String, String> environment, Map<String, 
             return Path.of(text);
         } catch (InvalidPathException e) {
             throw new KontorException(
-                    "KON-1001",
+                    Code.INVALID_CONFIGURATION,
                     name + " is '" + text + "', which is not a valid path: " + e.getReason()
                             + "; for non-ASCII characters start with LANG=C.UTF-8",
                     e);
@@ -161,7 +167,7 @@ record ConfigSource(Config config, Map<String, String> environment, Map<String, 
         var secret = secretText(variable, file);
         if (secret != null && secret.chars().anyMatch(Character::isISOControl)) {
             throw new KontorException(
-                    "KON-1001",
+                    Code.INVALID_CONFIGURATION,
                     (variable(variable) != null ? variable : "the file " + file)
                             + " has more than one line; expected the secret alone");
         }
@@ -182,7 +188,8 @@ record ConfigSource(Config config, Map<String, String> environment, Map<String, 
         }
         var secret = content(path).strip();
         if (secret.isEmpty()) {
-            throw new KontorException("KON-1001", "the file " + path.toAbsolutePath() + " is empty; expected a secret");
+            throw new KontorException(
+                    Code.INVALID_CONFIGURATION, "the file " + path.toAbsolutePath() + " is empty; expected a secret");
         }
         return secret;
     }
@@ -207,7 +214,7 @@ record ConfigSource(Config config, Map<String, String> environment, Map<String, 
         var stripped = value.strip();
         if (Quotes.around(stripped)) {
             throw new KontorException(
-                    "KON-1001",
+                    Code.INVALID_CONFIGURATION,
                     name + " has quotes around its value, which would belong to it; leave them out (docker's --env-file"
                             + " takes them as they are)");
         }
@@ -224,9 +231,10 @@ record ConfigSource(Config config, Map<String, String> environment, Map<String, 
         try {
             return SavedText.of(file);
         } catch (NoSuchFileException e) {
-            throw new KontorException("KON-1001", "there is no file " + file.toAbsolutePath(), e);
+            throw new KontorException(Code.INVALID_CONFIGURATION, "there is no file " + file.toAbsolutePath(), e);
         } catch (IOException e) {
-            throw new KontorException("KON-1001", "the file " + file.toAbsolutePath() + " cannot be read: " + e, e);
+            throw new KontorException(
+                    Code.INVALID_CONFIGURATION, "the file " + file.toAbsolutePath() + " cannot be read: " + e, e);
         }
     }
 }

@@ -12,6 +12,7 @@ import kontor.connectors.fetch.FetchSettings;
 import kontor.connectors.shippo.ShippoSettings;
 import kontor.connectors.stripe.StripeSettings;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,7 +80,7 @@ public record ConnectorSettings(
         var folder = ConfigSource.pathOrNull(source.config().getString("templates"), "kontor.templates");
         if (folder != null && !Files.isDirectory(folder)) {
             throw new KontorException(
-                    "KON-1001",
+                    Code.INVALID_CONFIGURATION,
                     "there is no folder " + folder.toAbsolutePath()
                             + " (kontor.templates); make it, or leave the setting out for the texts of the businesses");
         }
@@ -97,7 +98,7 @@ public record ConnectorSettings(
             }
         } catch (IOException e) {
             throw new KontorException(
-                    "KON-1001", "the folder " + folder + " (kontor.templates) cannot be read: " + e, e);
+                    Code.INVALID_CONFIGURATION, "the folder " + folder + " (kontor.templates) cannot be read: " + e, e);
         }
     }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import kontor.connectors.fetch.FetchSettings;
 import kontor.connectors.fetch.FetchSettings.Credential;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** Reads {@code fetch}: the limits, allowed addresses and credentials of {@code api.fetch}. */
 final class FetchSection {
@@ -36,7 +37,7 @@ final class FetchSection {
         var value = source.secretIn(text(config, "variable", ""), text(config, "file", ""));
         if (value == null) {
             throw new KontorException(
-                    "KON-1001",
+                    Code.INVALID_CONFIGURATION,
                     "fetch.credentials for '" + host
                             + "' has no value; name an environment variable that is set, or a file");
         }

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /**
  * Reads the callers' keys: {@code name=key} pairs, separated by commas or line breaks, from {@code KONTOR_HTTP_KEYS} or
@@ -36,7 +37,7 @@ final class HttpKeys {
     private static Map<String, String> required(Map<String, String> keys, String where) {
         if (keys.isEmpty()) {
             throw new KontorException(
-                    "KON-1001",
+                    Code.INVALID_CONFIGURATION,
                     where + " has no key, and without keys everybody on this machine may do everything; give one as"
                             + " name=key, or leave the setting out");
         }
@@ -63,7 +64,7 @@ final class HttpKeys {
         var name = pair.substring(0, Math.max(at, 0)).strip();
         if (!NAME.matcher(name).matches()) {
             throw new KontorException(
-                    "KON-1001",
+                    Code.INVALID_CONFIGURATION,
                     where + ": "
                             + (name.isEmpty() ? "a key has no name" : "'" + name + "' is not a valid name")
                             + "; expected name=key, and # before a comment");
@@ -71,7 +72,7 @@ final class HttpKeys {
         var key = pair.substring(at + 1).strip();
         if (!KEY.matcher(key).matches() || Quotes.around(key)) {
             throw new KontorException(
-                    "KON-1001",
+                    Code.INVALID_CONFIGURATION,
                     where + ": the key of '" + name
                             + "' has quotes or a non-ASCII character; generate one with: openssl rand -hex 32");
         }

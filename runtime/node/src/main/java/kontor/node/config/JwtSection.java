@@ -7,6 +7,7 @@ import java.util.Set;
 import kontor.ingress.JwtSettings;
 import kontor.ingress.JwtSettings.Keys;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Reads {@code http.jwt}: the JWTs that {@code /api} accepts. */
@@ -19,7 +20,7 @@ final class JwtSection {
         if (keys == null) {
             if (!issuer.isEmpty()) {
                 throw new KontorException(
-                        "KON-1203",
+                        Code.INVALID_JWT_SETTINGS,
                         "http.jwt has an issuer but no keys; give one of http.jwt.keys-file, url and secret-file");
             }
             return null;
@@ -52,7 +53,7 @@ final class JwtSection {
         }
         if (given.size() > 1) {
             throw new KontorException(
-                    "KON-1203",
+                    Code.INVALID_JWT_SETTINGS,
                     "http.jwt names keys in " + given.size()
                             + " ways; expected one of keys-file, url and secret-file (KONTOR_JWT_KEYS_FILE, _URL,"
                             + " _SECRET_FILE, _SECRET)");
@@ -64,7 +65,7 @@ final class JwtSection {
         try {
             return new URI(text.strip());
         } catch (URISyntaxException e) {
-            throw new KontorException("KON-1203", "http.jwt.url is not a URL: " + e.getMessage(), e);
+            throw new KontorException(Code.INVALID_JWT_SETTINGS, "http.jwt.url is not a URL: " + e.getMessage(), e);
         }
     }
 }

@@ -14,6 +14,7 @@ import kontor.ingress.IngressSettings;
 import kontor.pekko.ClusterSettings;
 import kontor.pekko.NodeSettings;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.cassandra.CassandraSettings;
 import kontor.store.personal.PersonalSettings;
 import org.jspecify.annotations.Nullable;
@@ -143,7 +144,7 @@ public record NodeConfig(
             return read(all, read, ConfigReport.values(all, defaults), environment);
         } catch (ConfigException e) {
             throw new KontorException(
-                    "KON-1001",
+                    Code.INVALID_CONFIGURATION,
                     "the configuration cannot be used: " + e.getMessage() + "; conf/kontor.conf explains every key",
                     e);
         }
@@ -193,7 +194,7 @@ public record NodeConfig(
         var retention = config.getDuration("retention");
         if (retention.isZero()) {
             throw new KontorException(
-                    "KON-1001",
+                    Code.INVALID_CONFIGURATION,
                     "kontor.retention is 0, which would delete every message at once; to keep them all, write 36500 days");
         }
         return retention;
@@ -224,7 +225,7 @@ public record NodeConfig(
     public void refuseOpenProduction() {
         if (production() && http.open()) {
             throw new KontorException(
-                    "KON-1231",
+                    Code.NO_KEY_IN_PRODUCTION,
                     "in production a node needs keys, also on " + http.host()
                             + ", where a proxy would let everybody in; set KONTOR_HTTP_KEYS=\"name=$(openssl rand -hex 32)\""
                             + " or http.keys-file, or make a key with ./kontor keys add NAME --role admin --data FOLDER");

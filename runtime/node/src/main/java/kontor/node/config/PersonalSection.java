@@ -2,6 +2,7 @@ package kontor.node.config;
 
 import java.util.List;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.personal.PersonalSettings;
 
 /** Reads {@code personal}: the folder of the keys for personal data, and the master keys that encrypt them. */
@@ -18,7 +19,7 @@ final class PersonalSection {
         var masterKeys = secret == null ? List.<String>of() : List.of(secret.split("[\\s,]+"));
         if (masterKeys.stream().anyMatch(key -> key.length() < MIN_KEY_LENGTH)) {
             throw new KontorException(
-                    "KON-1001",
+                    Code.INVALID_CONFIGURATION,
                     MASTER_KEY + " or personal.master-key-file has a key of fewer than " + MIN_KEY_LENGTH
                             + " characters; make one with: openssl rand -hex 32");
         }

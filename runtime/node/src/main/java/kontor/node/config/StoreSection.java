@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.cassandra.CassandraSettings;
 import kontor.store.cassandra.CassandraSettings.Credentials;
 import kontor.store.cassandra.CassandraSettings.Replication;
@@ -52,7 +53,8 @@ final class StoreSection {
                 source.text("KONTOR_CASSANDRA_CA_FILE", "store.cassandra.ca-file"), "store.cassandra.ca-file");
         if (file != null && !Files.isReadable(file)) {
             throw new KontorException(
-                    "KON-1001", "there is no readable file " + file.toAbsolutePath() + " (store.cassandra.ca-file)");
+                    Code.INVALID_CONFIGURATION,
+                    "there is no readable file " + file.toAbsolutePath() + " (store.cassandra.ca-file)");
         }
         return file;
     }
@@ -81,7 +83,7 @@ final class StoreSection {
                 source.text("KONTOR_CASSANDRA_PASSWORD_FILE", "store.cassandra.password-file"));
         if ((user == null) != (password == null)) {
             throw new KontorException(
-                    "KON-1001",
+                    Code.INVALID_CONFIGURATION,
                     "for Cassandra "
                             + (user == null ? "a password is given but no user" : "a user is given but no password")
                             + "; give both (KONTOR_CASSANDRA_USER, KONTOR_CASSANDRA_PASSWORD or _PASSWORD_FILE), or neither");
@@ -110,7 +112,7 @@ final class StoreSection {
                     text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
         } catch (IllegalArgumentException e) {
             throw new KontorException(
-                    "KON-1001",
+                    Code.INVALID_CONFIGURATION,
                     "KONTOR_CASSANDRA_CONTACT_POINTS or store.cassandra.contact-points has '" + text
                             + "'; expected host:port, such as cassandra-1:9042",
                     e);

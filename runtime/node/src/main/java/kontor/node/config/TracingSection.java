@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** Reads {@code tracing}, which OpenTelemetry's own variables override. */
 final class TracingSection {
@@ -59,7 +60,8 @@ final class TracingSection {
 
     private static double sample(double given) {
         if (!(given >= 0 && given <= 1)) {
-            throw new KontorException("KON-1001", "tracing.sample is " + given + "; expected a number from 0 to 1");
+            throw new KontorException(
+                    Code.INVALID_CONFIGURATION, "tracing.sample is " + given + "; expected a number from 0 to 1");
         }
         return given;
     }
@@ -69,7 +71,7 @@ final class TracingSection {
             var given = properties.get(protocol);
             if (!HTTP.equals(given)) {
                 throw new KontorException(
-                        "KON-1001",
+                        Code.INVALID_CONFIGURATION,
                         protocol.toUpperCase(Locale.ROOT).replace('.', '_') + " is '" + given + "'; expected " + HTTP
                                 + ", which collectors take at port 4318");
             }

@@ -3,6 +3,7 @@ package kontor.node.config;
 import kontor.connectors.shippo.ShippoSettings;
 import kontor.connectors.stripe.StripeSettings;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Reads {@code stripe} and {@code shippo}: the vendor accounts. */
@@ -40,7 +41,7 @@ final class VendorSections {
                 : stripe.key().matches("[a-z]+_test_.*");
         if (ships && madeUp) {
             throw new KontorException(
-                    "KON-1232",
+                    Code.LIVE_SHIPPING_WITHOUT_PAYMENTS,
                     "the key for Shippo is a live one, but payments are simulated ("
                             + (stripe == null ? "there is no key for Stripe" : "the key for Stripe is a test key")
                             + "): unpaid parcels would be shipped; give KONTOR_STRIPE_KEY a live key, or"

@@ -18,6 +18,7 @@ import kontor.connectors.webhook.Scheme;
 import kontor.connectors.webhook.SenderSettings;
 import kontor.connectors.webhook.StandardSecrets;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** Reads each entry of {@code webhooks}, and {@code subscriptions}. */
 final class WebhookSection {
@@ -74,7 +75,8 @@ final class WebhookSection {
         }
         var outgoing = source.config().getConfig("subscriptions");
         if (outgoing.getDuration("timeout").toMillis() == 0) {
-            throw new KontorException("KON-1001", "kontor.subscriptions.timeout is 0; expected one such as 20 seconds");
+            throw new KontorException(
+                    Code.INVALID_CONFIGURATION, "kontor.subscriptions.timeout is 0; expected one such as 20 seconds");
         }
         return new WebhookSettings(
                 Map.copyOf(incoming),
@@ -184,6 +186,6 @@ final class WebhookSection {
     }
 
     private KontorException refused(String key, String problem) {
-        return new KontorException("KON-1001", path + key + " " + problem);
+        return new KontorException(Code.INVALID_CONFIGURATION, path + key + " " + problem);
     }
 }

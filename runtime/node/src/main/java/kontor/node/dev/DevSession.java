@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.node.config.NodeConfig;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -76,8 +77,8 @@ public final class DevSession implements AutoCloseable {
         log.begin(folder.getFileName() + ":");
         var refused = attempt(true);
         if (refused != null
-                && !refused.code().startsWith("KON-11")
-                && !refused.code().equals("KON-1033")) {
+                && !Code.Area.BUSINESS.has(refused.code())
+                && !Code.BUSINESS_NOT_LOADED.is(refused.code())) {
             throw refused;
         }
         reportRefusal(refused);

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,13 +21,13 @@ record Installation(Path folder) {
         var home = fromProperty();
         if (home == null) {
             throw new KontorException(
-                    "KON-1950",
+                    Code.INCOMPLETE_INSTALLATION,
                     "this command needs the files that come with Kontor, and kontor.home does not say where they are:"
                             + " call it as bin/kontor of the unpacked archive");
         }
         if (!Files.isDirectory(home.repository().resolve("kontor"))) {
             throw new KontorException(
-                    "KON-1950",
+                    Code.INCOMPLETE_INSTALLATION,
                     "there is no repository/kontor in " + home.folder() + "; unpack the archive again as a whole");
         }
         return home;

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import javax.lang.model.SourceVersion;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +52,8 @@ record ProjectNames(String artifact, String pack, String type) {
     private static String checked(String pack) {
         if (!SourceVersion.isName(pack) || isReserved(pack)) {
             throw new KontorException(
-                    "KON-1951", "'" + pack + "' cannot be used as a package; give one such as com.example.orders");
+                    Code.INVALID_NEW_PROJECT,
+                    "'" + pack + "' cannot be used as a package; give one such as com.example.orders");
         }
         return pack;
     }

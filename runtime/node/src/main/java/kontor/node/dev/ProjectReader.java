@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.apache.maven.model.Model;
 import org.apache.maven.model.Resource;
 import org.eclipse.aether.RepositoryException;
@@ -53,7 +54,7 @@ final class ProjectReader {
                     .readModel(ModelRequest.builder().setPomFile(pom).build());
             return new ProjectReader(context, response, folder).project();
         } catch (RepositoryException | RuntimeException e) {
-            throw new KontorException("KON-1952", pom + " cannot be used: " + rootMessage(e), e);
+            throw new KontorException(Code.UNREADABLE_PROJECT, pom + " cannot be used: " + rootMessage(e), e);
         }
     }
 
@@ -62,7 +63,8 @@ final class ProjectReader {
         var pom = folder.resolve("pom.xml");
         if (!Files.isReadable(pom)) {
             throw new KontorException(
-                    "KON-1952", "there is no pom.xml in " + folder + "; `kontor new NAME` writes a project");
+                    Code.UNREADABLE_PROJECT,
+                    "there is no pom.xml in " + folder + "; `kontor new NAME` writes a project");
         }
         return pom;
     }

@@ -17,6 +17,7 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /**
  * Compiles one project with this JVM's compiler, which stays warm and keeps the project's jars open. All sources are
@@ -56,7 +57,7 @@ final class SourceCompiler implements AutoCloseable {
         var javac = ToolProvider.getSystemJavaCompiler();
         if (javac == null) {
             throw new KontorException(
-                    "KON-1953",
+                    Code.NO_COMPILER,
                     "the Java at " + System.getProperty("java.home")
                             + " has no compiler; install a JDK, or point KONTOR_JAVA_HOME at one");
         }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +48,7 @@ public final class Template {
 
     private static void refuseFiles(Path project) throws IOException {
         if (Files.exists(project) && !Files.isDirectory(project)) {
-            throw new KontorException("KON-1951", project + " is a file; give a new or an empty folder");
+            throw new KontorException(Code.INVALID_NEW_PROJECT, project + " is a file; give a new or an empty folder");
         }
         if (Files.isDirectory(project)) {
             try (var files = Files.list(project)) {
@@ -57,7 +58,7 @@ public final class Template {
                         .findFirst();
                 if (found.isPresent()) {
                     throw new KontorException(
-                            "KON-1951",
+                            Code.INVALID_NEW_PROJECT,
                             "the folder " + project + " is not empty: it has " + found.get()
                                     + "; give a new or an empty one");
                 }

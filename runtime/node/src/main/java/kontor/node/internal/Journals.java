@@ -5,6 +5,7 @@ import static kontor.kernel.port.Futures.await;
 import java.util.List;
 import java.util.UUID;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.journal.PlainJournal;
 import kontor.store.journal.PlainJournal.Entry;
 import kontor.store.journal.PlainJournal.Packed;
@@ -28,7 +29,7 @@ public final class Journals {
             append(journal, name, sequence, bytes);
             return true;
         } catch (KontorException e) {
-            if (e.code().equals("KON-3009")) {
+            if (Code.WRITE_CONFLICT.is(e.code())) {
                 return false;
             }
             throw e;

@@ -18,6 +18,7 @@ import kontor.kernel.run.DryRun;
 import kontor.kernel.run.OpenRun;
 import kontor.node.Businesses;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
 
 /** Businesses that are to be checked or deployed. */
@@ -60,7 +61,7 @@ public final class Candidate {
                     .join();
         } catch (CompletionException e) {
             throw new KontorException(
-                    "KON-1118",
+                    Code.ENDLESS_REPLAY,
                     "the replay of run " + open.run().id() + " with the new code of "
                             + open.run().rule() + " came to no result within " + REPLAY_SECONDS + " s (" + e.getCause()
                             + "); look for a loop without steps",

@@ -21,6 +21,7 @@ import kontor.node.config.NodeConfig;
 import kontor.pekko.LiveModel;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -151,7 +152,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
             store.refill(running.since());
             run(release, model, catalog);
         } catch (KontorException e) {
-            if (e.code().equals("KON-1035")) {
+            if (Code.RELEASE_NOT_LOADED.is(e.code())) {
                 lost.complete(e.toString());
             }
             throw e;

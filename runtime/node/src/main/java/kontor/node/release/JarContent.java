@@ -13,6 +13,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** The bytes of a jar, or of a folder of classes packed as one. */
 final class JarContent {
@@ -26,7 +27,7 @@ final class JarContent {
             this.bytes = Files.isDirectory(path) ? packed(path.toRealPath()) : whole(path);
         } catch (IOException e) {
             throw new KontorException(
-                    "KON-1033",
+                    Code.BUSINESS_NOT_LOADED,
                     "the business jar " + path + " cannot be read: " + e.getMessage() + "; build or copy it again",
                     e);
         }

@@ -14,6 +14,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.release.Catalog;
 import kontor.node.Businesses;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,7 +86,9 @@ final class ReleaseLoader {
             return one;
         } catch (RuntimeException | LinkageError e) {
             throw new KontorException(
-                    "KON-1035", "the release " + id + " cannot be loaded by this version of Kontor: " + e, e);
+                    Code.RELEASE_NOT_LOADED,
+                    "the release " + id + " cannot be loaded by this version of Kontor: " + e,
+                    e);
         }
     }
 
@@ -98,7 +101,8 @@ final class ReleaseLoader {
         return store.read()
                 .catalog()
                 .release(id)
-                .orElseThrow(() -> new KontorException("KON-1035", "the release " + id + " is not kept any more"));
+                .orElseThrow(() ->
+                        new KontorException(Code.RELEASE_NOT_LOADED, "the release " + id + " is not kept any more"));
     }
 
     private Path file(Catalog.Jar jar) {
@@ -115,7 +119,7 @@ final class ReleaseLoader {
             return file;
         } catch (IOException e) {
             throw new KontorException(
-                    "KON-3005",
+                    Code.FOLDER_UNUSABLE,
                     "the jar " + jar.name() + " of a kept release cannot be written: " + e
                             + "; is there room in the data folder?",
                     e);

@@ -16,6 +16,7 @@ import kontor.kernel.release.Catalog.Jar;
 import kontor.kernel.release.Manifest;
 import kontor.node.internal.Journals;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.journal.PlainJournal;
 import kontor.store.journal.PlainJournal.Bounds;
 import kontor.store.journal.PlainJournal.Snapshot;
@@ -119,7 +120,7 @@ final class ReleaseStore {
                     .release(id)
                     .or(() -> read().catalog.release(id))
                     .orElseThrow(() -> new KontorException(
-                            "KON-1404", "there is no release '" + id + "'; GET /releases lists them"));
+                            Code.NOT_FOUND, "there is no release '" + id + "'; GET /releases lists them"));
             known = Wire.read(load(key(release)), Manifest.class);
             manifests.put(id, known);
         }
@@ -136,7 +137,7 @@ final class ReleaseStore {
         var bytes = load(key(jar));
         if (!JarContent.hash(bytes).equals(jar.hash())) {
             throw new KontorException(
-                    "KON-1035",
+                    Code.RELEASE_NOT_LOADED,
                     "the stored jar " + jar.name() + " does not have its SHA-256 " + jar.hash()
                             + "; restore the store from a backup");
         }

@@ -11,6 +11,7 @@ import kontor.connectors.Renderer;
 import kontor.connectors.Templates;
 import kontor.node.text.SavedText;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * fields under their earlier names.
  */
 final class ReleaseTemplates implements Renderer {
-    private static final Set<String> MISFITS = Set.of("KON-4101", "KON-4102");
+    private static final Set<String> MISFITS = Code.ids(Code.NO_TEMPLATE, Code.TEMPLATE_VALUE_MISSING);
 
     private final @Nullable Path folder;
     private final Templates newest;

@@ -12,6 +12,7 @@ import kontor.kernel.release.Inventory;
 import kontor.node.config.NodeConfig;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -103,7 +104,7 @@ final class Rollout {
                 .toList();
         if (!rules.isEmpty()) {
             throw new KontorException(
-                    "KON-1112",
+                    Code.LOST_RULES,
                     "open runs belong to rules that are gone: " + String.join(", ", rules)
                             + ". Either load the business that has them (a renamed rule needs @Was), or start once with --allow-lost-rules, which leaves the runs blocked, and cancel them: ./kontor cancel RUN");
         }
@@ -113,7 +114,7 @@ final class Rollout {
                 .toList();
         if (config.cassandra() != null && inventory.catalog().newest().isPresent() && !nouns.isEmpty()) {
             throw new KontorException(
-                    "KON-1112",
+                    Code.LOST_RULES,
                     "all nodes would follow this release, which lacks nouns that have rows: " + String.join(", ", nouns)
                             + ". Either load their businesses, or start once with --allow-lost-rules");
         }

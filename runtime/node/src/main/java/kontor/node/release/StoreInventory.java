@@ -17,6 +17,7 @@ import kontor.kernel.release.Manifest;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.RunState;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +68,8 @@ public final class StoreInventory implements Inventory {
         var place = CURSOR.matcher(cursor == null ? "0." : cursor);
         int state = place.matches() ? Integer.parseInt(place.group(1)) : OpenRun.STATES.size();
         if (state >= OpenRun.STATES.size()) {
-            throw new KontorException("KON-3422", "the cursor does not belong to this list; begin without one");
+            throw new KontorException(
+                    Code.FOREIGN_CURSOR, "the cursor does not belong to this list; begin without one");
         }
         var page = await(store.forPeople().runs(OpenRun.STATES.get(state), rule, PAGE, place.group(2)));
         var reads =

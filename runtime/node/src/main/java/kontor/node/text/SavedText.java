@@ -5,6 +5,7 @@ import java.nio.charset.MalformedInputException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,6 @@ public final class SavedText {
     }
 
     private static KontorException refused(String name, String what, @Nullable Exception cause) {
-        return new KontorException("KON-1230", name + " " + what + "; save it as UTF-8", cause);
+        return new KontorException(Code.FILE_NOT_UNICODE, name + " " + what + "; save it as UTF-8", cause);
     }
 }

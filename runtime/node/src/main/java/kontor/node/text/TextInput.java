@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -158,7 +159,8 @@ public final class TextInput {
 
     private KontorException refused(String why) {
         return new KontorException(
-                "KON-1902", name + ": " + why + "; say which encoding it has, such as IBM850 or windows-1250");
+                Code.UNKNOWN_ENCODING,
+                name + ": " + why + "; say which encoding it has, such as IBM850 or windows-1250");
     }
 
     /** Reports the line of any bytes that are invalid in the encoding. */

@@ -15,6 +15,7 @@ import java.nio.charset.CharsetEncoder;
 import java.nio.charset.CodingErrorAction;
 import java.util.List;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** Writes CSV that {@link CsvTable} reads back unchanged. Characters that the encoding lacks are refused (KON-1904). */
 final class CsvOutput implements AutoCloseable {
@@ -77,7 +78,7 @@ final class CsvOutput implements AutoCloseable {
     private RuntimeException refused(UncheckedIOException failure) {
         return failure.getCause() instanceof CharacterCodingException
                 ? new KontorException(
-                        "KON-1904",
+                        Code.ENCODING_LACKS_CHARACTERS,
                         "there is text with characters that " + charset.name() + " does not have; write it in UTF-8",
                         failure)
                 : failure;

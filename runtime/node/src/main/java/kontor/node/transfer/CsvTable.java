@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import kontor.node.text.TextInput;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** A CSV file with any separator. */
@@ -67,7 +68,7 @@ final class CsvTable implements Table {
             }
         } catch (CsvParseException e) {
             throw new KontorException(
-                    "KON-1903",
+                    Code.UNREADABLE_IMPORT,
                     "the rest of the table cannot be read: " + reason(e)
                             + "; a quote is missing, or one too many, there or before",
                     e);

@@ -19,6 +19,7 @@ import java.util.function.Predicate;
 import kontor.kernel.model.Json;
 import kontor.node.text.TextInput;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,7 +91,7 @@ final class JsonTable implements Table {
         } catch (JsonProcessingException e) {
             var at = e.getLocation();
             throw new KontorException(
-                    "KON-1903",
+                    Code.UNREADABLE_IMPORT,
                     "no JSON" + (at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr()) + ": "
                             + e.getOriginalMessage().replaceFirst(": enable .*", ""),
                     e);
@@ -99,7 +100,8 @@ final class JsonTable implements Table {
 
     private static ObjectNode object(JsonNode value, long line) {
         if (!(value instanceof ObjectNode object)) {
-            throw new KontorException("KON-1903", "line " + line + " holds no object; expected one for each row");
+            throw new KontorException(
+                    Code.UNREADABLE_IMPORT, "line " + line + " holds no object; expected one for each row");
         }
         var stored = object.path("state") instanceof ObjectNode && object.has("version") && object.has("updatedAt");
         return stored ? (ObjectNode) object.get("state") : object;

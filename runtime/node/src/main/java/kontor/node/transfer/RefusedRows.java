@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +57,7 @@ public final class RefusedRows implements AutoCloseable {
     }
 
     private KontorException unwritable(Exception e) {
-        return new KontorException("KON-1901", "the file " + file + " cannot be written: " + e, e);
+        return new KontorException(Code.EXPORT_FILE_UNUSABLE, "the file " + file + " cannot be written: " + e, e);
     }
 
     /** Returns the file, or null if no row has been refused. */

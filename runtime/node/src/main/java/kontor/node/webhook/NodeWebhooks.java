@@ -15,6 +15,7 @@ import kontor.kernel.webhook.IncomingWebhook;
 import kontor.node.config.WebhookSettings;
 import kontor.pekko.LiveModel;
 import kontor.pekko.PekkoNode;
+import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,14 +59,15 @@ public final class NodeWebhooks implements AutoCloseable {
 
     private void warn(Model model) {
         if (!WebhookWords.sends(model)) {
-            LOG.warn(
-                    "KON-1604 /subscriptions is not served, because a business has a WebhookSubscription, WebhookQueue or"
-                            + " WebhookDelivery of its own; give that noun another name");
+            LOG.warn(Code.WEBHOOK_WORDS_TAKEN
+                    + " /subscriptions is not served, because a business has a WebhookSubscription, WebhookQueue or"
+                    + " WebhookDelivery of its own; give that noun another name");
         }
         if (!WebhookWords.receives(model)) {
             if (!incoming.isEmpty()) {
                 LOG.warn(
-                        "KON-1604 the webhooks {} are not served, because a business has a Webhook.received of its"
+                        Code.WEBHOOK_WORDS_TAKEN
+                                + " the webhooks {} are not served, because a business has a Webhook.received of its"
                                 + " own; give that verb another name",
                         incoming.keySet());
             }
@@ -74,7 +76,8 @@ public final class NodeWebhooks implements AutoCloseable {
         for (var rule : model.rulesFor(IncomingWebhook.RECEIVED)) {
             if (rule.when() instanceof SenderFilter filter && !incoming.containsKey(filter.sender())) {
                 LOG.warn(
-                        "KON-1605 {} listens to the webhook '{}', but kontor.webhooks has only {}; configure it, or"
+                        Code.WEBHOOK_NOT_CONFIGURED
+                                + " {} listens to the webhook '{}', but kontor.webhooks has only {}; configure it, or"
                                 + " fix the name",
                         rule.name(),
                         filter.sender(),

@@ -25,6 +25,7 @@ import kontor.kernel.webhook.Outgoing.Targets;
 import kontor.kernel.webhook.Subscribers;
 import kontor.pekko.LiveModel;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
 import kontor.store.personal.PersonalStore;
 import org.slf4j.Logger;
@@ -88,7 +89,7 @@ final class SubscriptionConnector implements Connector, Subscribers {
             return Json.of(null);
         } catch (KontorException e) {
             // A store failure is temporary, so it must not be recorded as a refusal.
-            if (e.code().startsWith("KON-3")) {
+            if (Code.Area.STORE.has(e.code())) {
                 throw new IOException(e.toString(), e);
             }
             throw e;
@@ -138,7 +139,8 @@ final class SubscriptionConnector implements Connector, Subscribers {
     @Override
     public String secret(String subscription) {
         return secrets.of(subscription)
-                .orElseThrow(() -> new KontorException("KON-1404", "there is no subscription '" + subscription + "'"))
+                .orElseThrow(
+                        () -> new KontorException(Code.NOT_FOUND, "there is no subscription '" + subscription + "'"))
                 .current();
     }
 

@@ -3,6 +3,7 @@ package kontor.sdk.api;
 import java.util.List;
 import java.util.Map;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +36,7 @@ public record Fetched(
     public List<Fetched> items() {
         if (!(body instanceof List<?> list)) {
             throw new KontorException(
-                    "KON-2422", "expected a list, got " + (body == null ? "nothing" : "something else"));
+                    Code.VALUE_MISFIT, "expected a list, got " + (body == null ? "nothing" : "something else"));
         }
         return list.stream().map(one -> new Fetched(status, headers, one)).toList();
     }

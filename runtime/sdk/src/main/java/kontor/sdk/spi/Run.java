@@ -42,7 +42,7 @@ public interface Run {
     static Run current() {
         if (!CURRENT.isBound()) {
             throw new KontorException(
-                    "KON-1101",
+                    Code.WORD_OUTSIDE_RULE,
                     "a verb (send, db, now, sleep, ...) was used outside a rule's body, or on a thread that the body"
                             + " started itself: use it directly inside on(...) or every(...)");
         }

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.cql.Parallel;
 import kontor.store.cassandra.cql.Retries;
@@ -106,7 +107,7 @@ final class CassandraJournal implements PlainJournal {
                 .thenCompose(stored -> same(stored, entries)
                         ? CompletableFuture.completedStage(null)
                         : CompletableFuture.failedStage(new KontorException(
-                                "KON-3009",
+                                Code.WRITE_CONFLICT,
                                 "event " + first.sequence() + " of '" + first.actor() + "' is in the store already")));
     }
 

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,7 +126,7 @@ public record CassandraSettings(
     }
 
     private static KontorException refused(String message) {
-        return new KontorException("KON-3007", message);
+        return new KontorException(Code.CASSANDRA_NOT_CONNECTED, message);
     }
 
     /** Whether connections are encrypted. With TLS, the server's certificate must be trusted. */

@@ -30,6 +30,7 @@ import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Sort;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.cql.Retries;
@@ -493,7 +494,7 @@ public final class CassandraStore implements JournalStore {
     /** Returns the KON-3006 that explains why a cluster's store cannot be copied into a file. */
     public static KontorException notCopied() {
         return new KontorException(
-                "KON-3006",
+                Code.BACKUP_FAILED,
                 "a cluster's store is not copied into a file; back up the keyspace on Cassandra's nodes with"
                         + " `nodetool snapshot`, see docs/backup.md#cassandra");
     }

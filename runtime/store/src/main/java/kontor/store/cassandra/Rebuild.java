@@ -19,6 +19,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.port.Store.Claim;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Condition.Operator;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.cql.Parallel;
@@ -169,7 +170,7 @@ final class Rebuild {
         return reads.history(table.noun().name(), id, version, limit).thenCompose(events -> {
             if (events.isEmpty()) {
                 return CompletableFuture.failedStage(new KontorException(
-                        "KON-3501",
+                        Code.STORE_FAILED,
                         table.noun().name() + " '" + id + "' is at version " + until + ", but its history ends at "
                                 + version + "; its row was left as it is. Restore the store from a backup"));
             }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.cql.Sessions;
 import kontor.store.cassandra.entity.EntityTables;
@@ -86,7 +87,7 @@ final class Schema {
     /** Returns the refusal of a store that may not create what it needs. */
     static KontorException missing(String what) {
         return new KontorException(
-                "KON-3016",
+                Code.SCHEMA_OUTDATED,
                 what + ", and this node may not create it. Run `./kontor schema` once, with a role that may change the"
                         + " schema; only in development (KONTOR_ENV=development) does a node create it when it starts");
     }
@@ -107,14 +108,14 @@ final class Schema {
         int format = Integer.parseInt(meta.getOrDefault("format", "0"));
         if (format > FORMAT) {
             throw new KontorException(
-                    "KON-3003",
+                    Code.NEWER_FORMAT,
                     where + " is in format " + format + "; this version reads formats up to " + FORMAT
                             + ". Run the version that wrote it, or a newer one");
         }
         int stored = Integer.parseInt(meta.getOrDefault("shards", "0"));
         if (stored != shards) {
             throw new KontorException(
-                    "KON-3002",
+                    Code.OTHER_SHARD_COUNT,
                     where + " was made with " + stored + " shards and cannot be opened with " + shards
                             + "; the number is fixed for a store's life. Set kontor.shards = " + stored);
         }
@@ -168,13 +169,14 @@ final class Schema {
                 token)) {
             if (System.nanoTime() > until) {
                 throw new KontorException(
-                        "KON-3502", "another node has been changing the schema for minutes; try again");
+                        Code.CASSANDRA_UNREACHABLE, "another node has been changing the schema for minutes; try again");
             }
             try {
                 Thread.sleep(PAUSE_MILLIS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new KontorException("KON-3502", "interrupted while another node changes the schema", e);
+                throw new KontorException(
+                        Code.CASSANDRA_UNREACHABLE, "interrupted while another node changes the schema", e);
             }
         }
     }

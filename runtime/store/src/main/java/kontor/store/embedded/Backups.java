@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.embedded.log.LogReplay;
 import kontor.store.embedded.maintenance.StoreStartup;
 import kontor.store.embedded.sqlite.SqlConnection;
@@ -50,7 +51,7 @@ public final class Backups {
         try {
             if (StoreStartup.hasForeignWal(source)) {
                 throw new KontorException(
-                        "KON-3071",
+                        Code.FOREIGN_WRITE_AHEAD_LOG,
                         source
                                 + " was replaced, but the write-ahead log of the previous file is still there: a copy would"
                                 + " mix the two. Start the node once, which sets that log aside, or delete " + source
@@ -59,12 +60,13 @@ public final class Backups {
             return writeCopy(source, target.toAbsolutePath());
         } catch (IOException e) {
             throw new KontorException(
-                    "KON-3006",
+                    Code.BACKUP_FAILED,
                     "the backup " + target.toAbsolutePath() + " cannot be written: " + e + "; is the folder"
                             + " there, and does it have space?",
                     e);
         } catch (SQLException e) {
-            throw new KontorException("KON-3006", "the store " + source + " could not be copied: " + e.getMessage(), e);
+            throw new KontorException(
+                    Code.BACKUP_FAILED, "the store " + source + " could not be copied: " + e.getMessage(), e);
         }
     }
 
@@ -152,7 +154,7 @@ public final class Backups {
             var found = result.next() ? result.getString(1) : "no answer";
             if (!found.equals("ok")) {
                 throw new KontorException(
-                        "KON-3004",
+                        Code.STORE_DAMAGED,
                         "the copy of " + source + " is damaged (" + found + "), so the store may be too; keep the"
                                 + " existing backups, and check the store with ./kontor doctor");
             }
@@ -178,6 +180,6 @@ public final class Backups {
     }
 
     private static KontorException refused(String message) {
-        return new KontorException("KON-3006", message);
+        return new KontorException(Code.BACKUP_FAILED, message);
     }
 }

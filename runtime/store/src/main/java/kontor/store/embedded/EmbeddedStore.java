@@ -36,6 +36,7 @@ import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Sort;
 import kontor.store.embedded.log.LogFile;
 import kontor.store.embedded.log.LogWriter;
@@ -170,13 +171,15 @@ public final class EmbeddedStore implements JournalStore {
         } catch (IOException e) {
             release(lock);
             throw new KontorException(
-                    "KON-3005",
+                    Code.FOLDER_UNUSABLE,
                     LogFile.of(file) + " cannot be used: " + e + "; the node needs to read and write there",
                     e);
         } catch (SQLException e) {
             release(lock);
             throw new KontorException(
-                    "KON-3004", file + " cannot be opened: " + e.getMessage() + ". Restore it from a backup", e);
+                    Code.STORE_DAMAGED,
+                    file + " cannot be opened: " + e.getMessage() + ". Restore it from a backup",
+                    e);
         } catch (RuntimeException e) {
             release(lock);
             throw e;
@@ -217,7 +220,8 @@ public final class EmbeddedStore implements JournalStore {
         try {
             lock.close();
         } catch (IOException e) {
-            throw new KontorException("KON-3005", "the folder's lock cannot be released: " + e.getMessage(), e);
+            throw new KontorException(
+                    Code.FOLDER_UNUSABLE, "the folder's lock cannot be released: " + e.getMessage(), e);
         }
     }
 
@@ -552,7 +556,8 @@ public final class EmbeddedStore implements JournalStore {
             readers.close();
             writer.close();
         } catch (SQLException | IOException e) {
-            throw new KontorException("KON-3500", "the store could not be closed cleanly: " + e.getMessage(), e);
+            throw new KontorException(
+                    Code.STORE_NOT_CLOSED, "the store could not be closed cleanly: " + e.getMessage(), e);
         } finally {
             release(lock);
         }

@@ -15,6 +15,7 @@ import kontor.kernel.personal.Layout;
 import kontor.kernel.personal.Persons;
 import kontor.kernel.port.Store;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** Forgets one person, and checks whether their history still has unencrypted personal values. Blocks. */
 final class Forgetting {
@@ -53,7 +54,7 @@ final class Forgetting {
         return plain == 0
                 ? Outcome.done()
                 : new Outcome.Refused(
-                        "KON-3605",
+                        Code.PLAIN_VALUES_REMAIN,
                         "the key of " + noun.name() + " '" + id + "' is destroyed, but its history up to version "
                                 + plain
                                 + " has values from before they were @Personal, which are not encrypted and remain. To be rid of"
@@ -70,7 +71,7 @@ final class Forgetting {
                     .toList();
         } catch (KontorException e) {
             // A person whose key is lost can be forgotten, which makes their rows readable again.
-            if (e.code().equals("KON-3604")) {
+            if (Code.PERSON_KEY_MISSING.is(e.code())) {
                 return List.of();
             }
             throw e;

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import kontor.kernel.port.Futures;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.journal.PlainJournal;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -147,7 +148,7 @@ final class KeyCache implements AutoCloseable {
         key = load.apply(name);
         if (key == null && !folder().isDestroyed(name)) {
             throw new KontorException(
-                    "KON-3604",
+                    Code.PERSON_KEY_MISSING,
                     "the key " + folder().file(name)
                             + " is missing, and its person was not forgotten; restore the file from a copy of the key folder");
         }

@@ -14,6 +14,7 @@ import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.List;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +52,7 @@ final class KeyFolder {
     static KeyFolder open(PersonalSettings settings, @Nullable String expected, boolean updates) {
         if (settings.keys() == null) {
             throw new KontorException(
-                    "KON-3603",
+                    Code.KEY_FOLDER_UNUSABLE,
                     "@Personal data in a cluster needs a folder for its keys that all nodes share; name it in"
                             + " KONTOR_PERSONAL_KEYS or personal.keys");
         }
@@ -73,7 +74,7 @@ final class KeyFolder {
 
     private static KontorException wrongFolder(Path folder, String problem) {
         return new KontorException(
-                "KON-3603",
+                Code.KEY_FOLDER_UNUSABLE,
                 "the store has encrypted personal data, but " + folder + " " + problem
                         + ". This does not count as forgetting anyone: restore or mount the key folder, or name it in KONTOR_PERSONAL_KEYS or"
                         + " personal.keys. A backup of the store does not contain it");
@@ -84,7 +85,7 @@ final class KeyFolder {
             return access.run();
         } catch (IOException | GeneralSecurityException e) {
             throw new KontorException(
-                    "KON-3603",
+                    Code.KEY_FOLDER_UNUSABLE,
                     "the key folder " + folder + " cannot be used: " + e
                             + "; the node needs to read, write and make hard links there. Restore a file that is damaged",
                     e);

@@ -15,6 +15,7 @@ import kontor.kernel.personal.PersonalData;
 import kontor.kernel.port.Store;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +54,7 @@ final class PersonalFields {
                         && !isPersonal(noun, field)
                         && hasValue(noun, field, value -> !seals.namesIn(value).isEmpty())) {
                     throw new KontorException(
-                            "KON-1722",
+                            Code.PERSONAL_REMOVED,
                             noun.name() + "." + field.name()
                                     + " has encrypted values, but is not personal in this release; "
                                     + (PersonalData.holdsCopies(noun)

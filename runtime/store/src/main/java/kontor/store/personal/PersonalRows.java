@@ -23,6 +23,7 @@ import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
 import kontor.kernel.where.Tally;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Condition.Operator;
 import kontor.sdk.words.Sort;
 import org.jspecify.annotations.Nullable;
@@ -159,7 +160,7 @@ final class PersonalRows {
                 : await(store.entity(noun.name(), parts[1])).orElse(null);
         if (stored == null || !parts[0].equals(Long.toString(stored.version()))) {
             throw new KontorException(
-                    "KON-3422",
+                    Code.FOREIGN_CURSOR,
                     "the cursor does not belong to this list, or the row at which the last page ended has changed; begin without one");
         }
         return new Unsealer(seals).row(noun, new EntityRow(parts[1], stored));

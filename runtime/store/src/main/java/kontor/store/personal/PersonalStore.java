@@ -35,6 +35,7 @@ import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
 import kontor.sdk.builtin.WebhookDelivery;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Condition.Operator;
 import kontor.sdk.words.Sort;
 import kontor.store.journal.JournalStore;
@@ -428,7 +429,7 @@ public final class PersonalStore extends ForwardingStore {
         var noun = model().noun(name);
         if (noun == null) {
             return CompletableFuture.failedStage(
-                    new KontorException("KON-3404", "the store has no noun '" + name + "'"));
+                    new KontorException(Code.NOUN_NOT_IN_STORE, "the store has no noun '" + name + "'"));
         }
         return encryption.seals() == null
                 ? CompletableFuture.completedStage(Erasure.noPerson(model().personal(), noun))

@@ -22,6 +22,7 @@ import kontor.kernel.port.Store.Scored;
 import kontor.kernel.port.Vectors;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Condition.Operator;
 import kontor.store.SearchSize;
 import kontor.store.journal.JournalStore;
@@ -95,7 +96,7 @@ final class PersonalVectors {
         });
         if (nearest.isEmpty() && ofOtherModels[0]) {
             throw new KontorException(
-                    "KON-3012",
+                    Code.OTHER_EMBEDDING_MODEL,
                     "the vectors of " + noun.name() + " were made by another model than one with " + wanted.length
                             + " numbers; ./kontor rebuild " + noun.name() + " embeds them again");
         }

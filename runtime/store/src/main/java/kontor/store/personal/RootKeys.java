@@ -26,6 +26,7 @@ import java.util.HexFormat;
 import java.util.List;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,7 +92,7 @@ record RootKeys(String id, KeysetHandle wrapping, KeysetHandle index) {
             }
         }
         throw new KontorException(
-                "KON-3608",
+                Code.MASTER_KEY_UNUSABLE,
                 file + " is encrypted with a master key, and "
                         + (masterKeys.isEmpty() ? "none is configured" : "it is not the configured one")
                         + "; give it in KONTOR_PERSONAL_MASTER_KEY or personal.master-key-file");

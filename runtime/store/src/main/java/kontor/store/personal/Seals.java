@@ -21,6 +21,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.personal.Erasure;
 import kontor.kernel.personal.Quotations;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -181,7 +182,7 @@ final class Seals {
 
     private static KontorException damaged() {
         return new KontorException(
-                "KON-3604",
+                Code.PERSON_KEY_MISSING,
                 "a personal value cannot be decrypted: it was altered, or its key was replaced. ./kontor verify names an altered"
                         + " history; restore the store or the key folder");
     }

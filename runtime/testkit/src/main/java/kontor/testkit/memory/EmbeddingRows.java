@@ -10,6 +10,7 @@ import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.port.Store.Scored;
 import kontor.kernel.port.Vectors;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** The embeddings of entities. */
 final class EmbeddingRows {
@@ -41,7 +42,7 @@ final class EmbeddingRows {
         }
         if (!lengths.contains(vector.length)) {
             throw new KontorException(
-                    "KON-3012",
+                    Code.OTHER_EMBEDDING_MODEL,
                     "no " + noun + " has a vector of " + vector.length
                             + " numbers; another model made those that there are");
         }

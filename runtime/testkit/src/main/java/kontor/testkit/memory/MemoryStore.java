@@ -35,6 +35,7 @@ import kontor.kernel.where.Matching;
 import kontor.kernel.where.RowOrder;
 import kontor.kernel.where.Tally;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Sort;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +77,7 @@ public final class MemoryStore implements Store {
     private NounModel noun(String name) {
         var noun = nouns.get(name);
         if (noun == null) {
-            throw new KontorException("KON-3004", name + " is not a noun of a loaded vocabulary");
+            throw new KontorException(Code.STORE_DAMAGED, name + " is not a noun of a loaded vocabulary");
         }
         return noun;
     }
@@ -365,8 +366,8 @@ public final class MemoryStore implements Store {
 
     @Override
     public CompletionStage<Void> backup(String file) {
-        return CompletableFuture.failedFuture(
-                new KontorException("KON-3010", "what is kept in memory has no backup; " + file + " was not written"));
+        return CompletableFuture.failedFuture(new KontorException(
+                Code.STORE_CLOSED, "what is kept in memory has no backup; " + file + " was not written"));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package kontor.testkit.memory;
 
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** The refusals of a fenced write and of an invalid cursor. */
 final class StoreErrors {
@@ -8,12 +9,13 @@ final class StoreErrors {
 
     static KontorException fenced(int shard, long epoch, long given) {
         return new KontorException(
-                "KON-3020",
+                Code.FENCED,
                 "shard " + shard + " is owned in epoch " + epoch + " by another node; a write came from epoch "
                         + given);
     }
 
     static KontorException cursor(String cursor) {
-        return new KontorException("KON-3422", "'" + cursor + "' is not a cursor of this list; begin without one");
+        return new KontorException(
+                Code.FOREIGN_CURSOR, "'" + cursor + "' is not a cursor of this list; begin without one");
     }
 }

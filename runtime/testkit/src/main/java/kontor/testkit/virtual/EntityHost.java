@@ -16,6 +16,7 @@ import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.shard.Incarnation;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** Carries out the decisions of an {@link EntityMachine}, as the entity's actor does in a real node. */
 final class EntityHost implements EntityMachine.Host {
@@ -23,7 +24,8 @@ final class EntityHost implements EntityMachine.Host {
     private static final Store BROKEN = (Store) Proxy.newProxyInstance(
             Store.class.getClassLoader(),
             new Class<?>[] {Store.class},
-            (_, _, _) -> CompletableFuture.failedStage(new KontorException("KON-3501", "the store could not be read")));
+            (_, _, _) -> CompletableFuture.failedStage(
+                    new KontorException(Code.STORE_FAILED, "the store could not be read")));
 
     private final VirtualNode node;
     private final VirtualContext context;

@@ -15,6 +15,7 @@ import kontor.kernel.shard.Effect.Result;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardMachine.Settings;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.testkit.virtual.Chance.Passage;
 
 /**
@@ -167,7 +168,7 @@ public final class VirtualNode {
     public Operated operate(String run, Operation operation) {
         var operated = new Operated();
         var active = context.join(context.store.parked(run))
-                .orElseThrow(() -> new KontorException("KON-1404", "there is no run " + run));
+                .orElseThrow(() -> new KontorException(Code.NOT_FOUND, "there is no run " + run));
         // The run that was read may be stale by the time it reaches its shard.
         context.task(() -> shard(active.run().shard()).tell(new ShardCommand.Operate(active, operation, operated)));
         return operated;

@@ -23,6 +23,7 @@ import kontor.kernel.run.Ticket;
 import kontor.kernel.shard.Incarnation;
 import kontor.kernel.shard.ShardCommand;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.testkit.virtual.RunThread.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +62,7 @@ final class VirtualRuns {
 
     private void timedOut(String run, long token, Duration limit) {
         if (abandon(run, token)) {
-            var end = new End.Threw("KON-5201", "at work for longer than its timeout of " + limit);
+            var end = new End.Threw(Code.TIMED_OUT, "at work for longer than its timeout of " + limit);
             shard.tell(new ShardCommand.Finish(run, token, new Progress(List.of(), List.of()), end));
         }
     }

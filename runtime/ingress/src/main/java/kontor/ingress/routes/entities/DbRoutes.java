@@ -25,6 +25,7 @@ import kontor.kernel.port.Futures;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** Reads under {@code /db}: nouns, rows, and one entity in its current or an earlier version. */
 public final class DbRoutes {
@@ -140,7 +141,7 @@ public final class DbRoutes {
         var version = call.query().number("version", 1);
         var at = call.query().instant("at");
         if (version != null && at != null) {
-            throw new KontorException("KON-1442", "version and at are both given; give one of the two");
+            throw new KontorException(Code.INVALID_PARAMETER, "version and at are both given; give one of the two");
         }
         if (version != null) {
             return row(
@@ -161,7 +162,10 @@ public final class DbRoutes {
             throw absent(noun, id, "");
         }
         var problem = Problems.body(
-                410, "KON-2410", noun.name() + " '" + id + "' was deleted; its history and ?version remain", List.of());
+                410,
+                Code.ENTITY_DELETED.id(),
+                noun.name() + " '" + id + "' was deleted; its history and ?version remain",
+                List.of());
         return Problems.of(410, problem.put("version", entity.version()));
     }
 
@@ -175,6 +179,6 @@ public final class DbRoutes {
     }
 
     private static KontorException absent(NounModel noun, String id, String when) {
-        return new KontorException("KON-1404", "there is no " + noun.name() + " '" + id + "'" + when);
+        return new KontorException(Code.NOT_FOUND, "there is no " + noun.name() + " '" + id + "'" + when);
     }
 }

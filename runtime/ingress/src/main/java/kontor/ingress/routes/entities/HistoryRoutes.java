@@ -25,6 +25,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Futures;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** An entity's history, and its replay, which checks that the events still fold to the stored and the live state. */
@@ -85,7 +86,7 @@ public final class HistoryRoutes {
     }
 
     private static KontorException unknown(NounModel noun, String id) {
-        return new KontorException("KON-1404", "there has never been any " + noun.name() + " '" + id + "'");
+        return new KontorException(Code.NOT_FOUND, "there has never been any " + noun.name() + " '" + id + "'");
     }
 
     private static boolean acceptsNdjson(Call call) {

@@ -21,6 +21,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Futures;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /**
  * {@code /import}: many rows in one request. Each row is written separately, in a run like any other write, so a
@@ -65,13 +66,14 @@ public final class ImportRoutes {
 
     private List<JsonNode> rows(JsonNode body) {
         if (!body.path("rows").isArray()) {
-            throw Refusal.at("KON-1422", "/rows", "expected a list of rows, as {\"rows\":[{\"id\":\"p-1\"}]}");
+            throw Refusal.at(Code.BODY_MISFIT, "/rows", "expected a list of rows, as {\"rows\":[{\"id\":\"p-1\"}]}");
         }
         var rows = new ArrayList<JsonNode>();
         body.get("rows").forEach(rows::add);
         int max = context.settings().limits().batchEvents();
         if (rows.size() > max) {
-            throw Refusal.at("KON-1413", "/rows", rows.size() + " rows; at most " + max + " are accepted at a time");
+            throw Refusal.at(
+                    Code.BODY_TOO_LARGE, "/rows", rows.size() + " rows; at most " + max + " are accepted at a time");
         }
         return rows;
     }
@@ -83,7 +85,7 @@ public final class ImportRoutes {
         }
         Admission.checkId(name, "/from");
         if (name.length() > MAX_NAME_LENGTH) {
-            throw Refusal.at("KON-1422", "/from", "the name has more than " + MAX_NAME_LENGTH + " characters");
+            throw Refusal.at(Code.BODY_MISFIT, "/from", "the name has more than " + MAX_NAME_LENGTH + " characters");
         }
         return name;
     }
@@ -91,7 +93,7 @@ public final class ImportRoutes {
     private static boolean dryRun(JsonNode body) {
         var flag = body.path("dryRun");
         if (!flag.isMissingNode() && !flag.isBoolean()) {
-            throw Refusal.at("KON-1422", "/dryRun", "expected true or false");
+            throw Refusal.at(Code.BODY_MISFIT, "/dryRun", "expected true or false");
         }
         return flag.asBoolean();
     }

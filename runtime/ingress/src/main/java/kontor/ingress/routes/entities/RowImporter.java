@@ -17,6 +17,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Problem;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Imports one row: compares it with the entity, and writes the differences. */
@@ -24,7 +25,8 @@ final class RowImporter {
     /** A row is compared again if the entity was written concurrently, up to this many times in all. */
     private static final int MAX_ATTEMPTS = 8;
     /** The refusals that mean that the entity has changed since it was read. */
-    private static final Set<String> CONFLICTS = Set.of("KON-2404", "KON-2409", "KON-2410", "KON-2412");
+    private static final Set<String> CONFLICTS =
+            Code.ids(Code.NO_ENTITY, Code.ENTITY_EXISTS, Code.ENTITY_DELETED, Code.OTHER_VERSION);
 
     private final ApiContext context;
 
@@ -71,11 +73,11 @@ final class RowImporter {
 
     private static String id(NounModel noun, JsonNode row) {
         if (!row.isObject()) {
-            throw Refusal.at("KON-1422", "", "expected an object with fields of " + noun.name());
+            throw Refusal.at(Code.BODY_MISFIT, "", "expected an object with fields of " + noun.name());
         }
         var id = row.get("id");
         if (id == null || !id.isTextual()) {
-            throw Refusal.at("KON-1422", "/id", "missing; expected the id as text, which identifies the row");
+            throw Refusal.at(Code.BODY_MISFIT, "/id", "missing; expected the id as text, which identifies the row");
         }
         Admission.checkId(id.textValue(), "/id");
         return id.textValue();
@@ -111,7 +113,7 @@ final class RowImporter {
             case Outcome.Refused(var code, var detail) -> throw new KontorException(code, detail);
             case null ->
                 throw new KontorException(
-                        "KON-1503",
+                        Code.NODE_UNAVAILABLE,
                         "the write was accepted, but has not finished yet; send the row again to see its outcome");
         };
     }

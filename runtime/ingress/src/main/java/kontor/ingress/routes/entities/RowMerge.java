@@ -13,6 +13,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the change that an imported row makes. Fields that the row omits are unchanged, also in nested records. */
@@ -39,7 +40,7 @@ final class RowMerge {
         change.properties().removeIf(field -> isUnchanged(noun, before, field.getKey(), field.getValue()));
         if (!change.isEmpty() && noun.fact()) {
             throw new KontorException(
-                    "KON-2409", "it already exists with other values, and a " + noun.name() + " never changes");
+                    Code.ENTITY_EXISTS, "it already exists with other values, and a " + noun.name() + " never changes");
         }
         return change;
     }
@@ -47,7 +48,7 @@ final class RowMerge {
     private static ObjectNode fitting(NounModel noun, Shape.Struct shape, ObjectNode merged) {
         var fit = Fit.whole(merged, shape, "");
         if (!fit.fits()) {
-            throw Refusal.misfit("KON-1422", noun.name(), fit.problems());
+            throw Refusal.misfit(Code.BODY_MISFIT, noun.name(), fit.problems());
         }
         return (ObjectNode) fit.value();
     }

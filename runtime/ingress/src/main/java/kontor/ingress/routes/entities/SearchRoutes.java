@@ -24,6 +24,7 @@ import kontor.kernel.port.Queries;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** {@code POST /db/{noun}/search}: semantic search, by a text or an embedding. */
@@ -62,7 +63,7 @@ public final class SearchRoutes {
         var noun = nouns.apply(call.variable("noun"));
         if (!Meaning.any(noun)) {
             throw new KontorException(
-                    "KON-1426",
+                    Code.NOT_SEARCHABLE,
                     noun.name() + " has no @Searchable field, so it has no embeddings; mark a text field, or use"
                             + " GET /db/" + noun.name() + "?where=");
         }
@@ -82,7 +83,7 @@ public final class SearchRoutes {
     private SearchRequest read(JsonNode body, NounModel noun) {
         if (!body.isObject()) {
             throw Refusal.at(
-                    "KON-1422", "", "expected an object with text or embedding, and optionally limit and where");
+                    Code.BODY_MISFIT, "", "expected an object with text or embedding, and optionally limit and where");
         }
         var problems = new ArrayList<Problem>();
         for (var member : body.properties()) {
@@ -98,7 +99,7 @@ public final class SearchRoutes {
         var vector = vector(body, problems);
         int limit = limit(body, problems);
         if (!problems.isEmpty()) {
-            throw Refusal.misfit("KON-1422", "the search", problems);
+            throw Refusal.misfit(Code.BODY_MISFIT, "the search", problems);
         }
         return new SearchRequest(text, vector, limit, where(body, noun));
     }

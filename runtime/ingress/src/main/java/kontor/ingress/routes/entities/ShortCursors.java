@@ -12,6 +12,7 @@ import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.where.Matching;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Sort;
 import org.jspecify.annotations.Nullable;
 
@@ -90,7 +91,7 @@ final class ShortCursors {
 
     private static KontorException refused() {
         return new KontorException(
-                "KON-3422",
+                Code.FOREIGN_CURSOR,
                 "the cursor does not belong to this list; pass the 'cursor' of the previous page, with the same sort");
     }
 }

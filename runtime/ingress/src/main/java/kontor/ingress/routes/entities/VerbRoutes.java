@@ -18,6 +18,7 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.port.Gateway.Admitted;
+import kontor.sdk.spi.Code;
 
 /** {@code POST /db/Task/{id}/complete} and the like: a verb of a noun, about one entity. */
 public final class VerbRoutes {
@@ -69,7 +70,7 @@ public final class VerbRoutes {
     private Reply send(Call call, VerbModel verb, String subject) {
         var body = call.json(context.maxBodyBytes());
         if (!(body instanceof ObjectNode object)) {
-            throw Refusal.at("KON-1422", "", "expected an object with the fields of " + verb.name());
+            throw Refusal.at(Code.BODY_MISFIT, "", "expected an object with the fields of " + verb.name());
         }
         var inbound = context.inbound(
                 call, "/http/" + verb.name(), verb.name(), object.deepCopy().put(subject, call.variable("id")));

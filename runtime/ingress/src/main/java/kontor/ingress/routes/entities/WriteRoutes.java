@@ -28,6 +28,7 @@ import kontor.kernel.message.Refusal;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.personal.Erasure;
 import kontor.kernel.port.Gateway.Admitted;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Writes under {@code /db}. Each is a message whose run performs the write, as a rule's run would. */
@@ -132,12 +133,12 @@ public final class WriteRoutes {
     private String id(Call call, JsonNode body) {
         var given = body.get("id");
         if (given != null && !given.isNull() && !given.isTextual()) {
-            throw Refusal.at("KON-1422", "/id", "expected text: ids are strings");
+            throw Refusal.at(Code.BODY_MISFIT, "/id", "expected text: ids are strings");
         }
         var inBody = given == null || given.isNull() ? null : given.textValue();
         var inPath = call.path().size() > 2 ? call.variable("id") : null;
         if (inPath != null && inBody != null && !inPath.equals(inBody)) {
-            throw Refusal.at("KON-1422", "/id", "the path names '" + inPath + "', the body '" + inBody + "'");
+            throw Refusal.at(Code.BODY_MISFIT, "/id", "the path names '" + inPath + "', the body '" + inBody + "'");
         }
         if (inPath != null) {
             return inPath;
@@ -224,7 +225,7 @@ public final class WriteRoutes {
 
         private Reply problem(int status, JsonNode value) {
             var exists = status == 409 && Preconditions.ifNoneMatch(call);
-            var code = exists ? "KON-2412" : value.path("code").asText();
+            var code = exists ? Code.OTHER_VERSION.id() : value.path("code").asText();
             var body = Problems.body(
                     exists ? 412 : status, code, value.path("detail").asText(), List.of());
             if (!value.path("errors").isEmpty()) {

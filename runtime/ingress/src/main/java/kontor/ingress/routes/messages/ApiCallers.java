@@ -6,6 +6,7 @@ import kontor.ingress.http.Call;
 import kontor.ingress.http.RateLimiter;
 import kontor.kernel.model.RuleModel;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Authenticates and rate-limits the callers of a business's own API. */
@@ -49,12 +50,12 @@ public final class ApiCallers {
         }
         if (rule == null) {
             throw new KontorException(
-                    "KON-1423",
+                    Code.UNHANDLED_REQUEST,
                     "no rule of a loaded business answers " + ApiTokens.CALLED + ", so nothing is behind /api");
         }
         if (account == null && needsAccount.test(rule)) {
             throw new KontorException(
-                    "KON-1401",
+                    Code.NOT_AUTHENTICATED,
                     "the token belongs to no account: it is wrong, has expired or was deleted; send a valid one as"
                             + " Authorization: Bearer <key or JWT>");
         }

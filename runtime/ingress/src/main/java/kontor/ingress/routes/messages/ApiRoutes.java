@@ -24,6 +24,7 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Gateway.Admitted;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,7 +86,7 @@ public final class ApiRoutes {
         data.set("body", body(call, bytes));
         if (bytes.length > 0 && !RawBodies.add(data, bytes) && data.get("body").isNull()) {
             throw new KontorException(
-                    "KON-1413",
+                    Code.BODY_TOO_LARGE,
                     "the body has " + bytes.length + " bytes of binary data; in Base64 at most " + Admission.MAX_DATA
                             + " are accepted");
         }
@@ -132,7 +133,8 @@ public final class ApiRoutes {
         int status = value.path("status").asInt();
         if (status < 200 || status > 599) {
             throw new KontorException(
-                    "KON-1502", "the rule answered the status " + value.path("status") + "; expected 200 to 599");
+                    Code.NO_HTTP_ANSWER,
+                    "the rule answered the status " + value.path("status") + "; expected 200 to 599");
         }
         var reply = content(status, value.path("headers"), value.path("body"));
         for (var header : value.path("headers").properties()) {
@@ -175,14 +177,12 @@ public final class ApiRoutes {
         for (var run : admitted.runs()) {
             if (run.state().ended() && run.error() != null) {
                 return Problems.of(
-                        500,
-                        "KON-1500",
-                        "the rule " + run.rule() + " failed; GET /runs/" + run.id() + " shows why",
-                        List.of());
+                        Code.INTERNAL_ERROR,
+                        "the rule " + run.rule() + " failed; GET /runs/" + run.id() + " shows why");
             }
         }
         return Problems.of(
-                "KON-1505",
+                Code.ANSWER_TOO_LATE,
                 "the rule did not answer within " + Prefer.MAX_WAIT.toSeconds()
                         + " seconds; its run continues, see /events/" + UrlPaths.encode(admitted.id()) + "?source="
                         + SOURCE);

@@ -9,6 +9,7 @@ import kontor.ingress.access.Keys;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Queries;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** The bearer tokens of a business's own API. A token is never stored; only its account and its hash are. */
@@ -72,7 +73,8 @@ public final class ApiTokens {
 
     static KontorException unauthenticated() {
         return new KontorException(
-                "KON-1401", "the call names neither an account nor a token; send Authorization: Bearer <key or JWT>");
+                Code.NOT_AUTHENTICATED,
+                "the call names neither an account nor a token; send Authorization: Bearer <key or JWT>");
     }
 
     private static @Nullable String textOf(@Nullable JsonNode node) {

@@ -9,6 +9,7 @@ import kontor.kernel.message.HttpWrite;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.text.TimeText;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Validates an event's source, subject and time. A refusal has a pointer that begins with {@code at}. */
@@ -23,7 +24,9 @@ final class EventAttributes {
         Admission.checkId(source, at + "/source");
         if (RESERVED_SOURCES.contains(source)) {
             throw Refusal.at(
-                    "KON-1422", at + "/source", source + " is the source of the node's own messages; name another one");
+                    Code.BODY_MISFIT,
+                    at + "/source",
+                    source + " is the source of the node's own messages; name another one");
         }
         return source;
     }
@@ -42,7 +45,7 @@ final class EventAttributes {
         try {
             return TimeText.instant(time);
         } catch (DateTimeException e) {
-            throw Refusal.at("KON-1422", at + "/time", e.getMessage() + ", got " + time);
+            throw Refusal.at(Code.BODY_MISFIT, at + "/time", e.getMessage() + ", got " + time);
         }
     }
 }

@@ -32,6 +32,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.port.Tracing;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,7 +100,7 @@ final class EventReader {
         var node = Json.parseWhole(body);
         if (!(node instanceof ObjectNode object)) {
             throw Refusal.at(
-                    "KON-1422",
+                    Code.BODY_MISFIT,
                     "",
                     node.isArray()
                             ? "expected one event; send several as " + MediaType.BATCH
@@ -116,7 +117,7 @@ final class EventReader {
         for (var member : event.properties()) {
             if (!PLAIN.contains(member.getKey())) {
                 throw Refusal.at(
-                        "KON-1422",
+                        Code.BODY_MISFIT,
                         "/" + Fit.escape(member.getKey()),
                         "unknown member; "
                                 + Nearest.hint(member.getKey(), PLAIN, "an event has " + String.join(", ", PLAIN)));
@@ -148,7 +149,7 @@ final class EventReader {
     private Inbound structured(Call call, ObjectNode event, String at) {
         var version = required(event, "specversion", at);
         if (!version.equals("1.0")) {
-            throw Refusal.at("KON-1422", at + "/specversion", "expected 1.0, got " + version);
+            throw Refusal.at(Code.BODY_MISFIT, at + "/specversion", "expected 1.0, got " + version);
         }
         var id = text(event, "id", at);
         return new Inbound(
@@ -177,26 +178,27 @@ final class EventReader {
     private static JsonNode data(ObjectNode event, String at) {
         var type = text(event, "datacontenttype", at);
         if (type != null && !MediaType.parse(type).isJson()) {
-            throw Refusal.at("KON-1422", at + "/datacontenttype", "expected application/json, got " + type);
+            throw Refusal.at(Code.BODY_MISFIT, at + "/datacontenttype", "expected application/json, got " + type);
         }
         var base64 = text(event, "data_base64", at);
         if (base64 == null) {
             return dataOf(event.get("data"));
         }
         if (event.hasNonNull("data")) {
-            throw Refusal.at("KON-1422", at + "/data_base64", "given together with data; give one of the two");
+            throw Refusal.at(Code.BODY_MISFIT, at + "/data_base64", "given together with data; give one of the two");
         }
         try {
             return dataOf(Json.parseWhole(Base64.getDecoder().decode(base64)));
         } catch (IllegalArgumentException | KontorException e) {
-            throw Refusal.at("KON-1422", at + "/data_base64", "expected JSON in Base64");
+            throw Refusal.at(Code.BODY_MISFIT, at + "/data_base64", "expected JSON in Base64");
         }
     }
 
     private Inbound binary(Call call, byte[] body) {
         var version = attribute(call, CE_VERSION);
         if (version == null || !version.equals("1.0")) {
-            throw Refusal.at("KON-1422", "/specversion", "expected the header ce-specversion: 1.0, got " + version);
+            throw Refusal.at(
+                    Code.BODY_MISFIT, "/specversion", "expected the header ce-specversion: 1.0, got " + version);
         }
         var id = attribute(call, CE_ID);
         return new Inbound(
@@ -221,7 +223,7 @@ final class EventReader {
     private static String header(Call call, HeaderName name, String pointer) {
         var value = attribute(call, name);
         if (value == null) {
-            throw Refusal.at("KON-1422", pointer, "the header " + name.lowerCase() + " is missing");
+            throw Refusal.at(Code.BODY_MISFIT, pointer, "the header " + name.lowerCase() + " is missing");
         }
         return value;
     }
@@ -245,11 +247,11 @@ final class EventReader {
     private List<Inbound> batch(Call call, Consumer<Inbound> consumer) {
         var list = Json.parseWhole(call.jsonBytes(limits.batchBytes()));
         if (!list.isArray()) {
-            throw Refusal.at("KON-1422", "", "expected a list of CloudEvents");
+            throw Refusal.at(Code.BODY_MISFIT, "", "expected a list of CloudEvents");
         }
         if (list.size() > limits.batchEvents()) {
             throw Refusal.at(
-                    "KON-1413",
+                    Code.BODY_TOO_LARGE,
                     "",
                     "the batch holds " + list.size() + " events; at most " + limits.batchEvents() + " are accepted");
         }
@@ -260,7 +262,7 @@ final class EventReader {
             var node = list.get(i);
             refusals.collect(i, () -> {
                 if (!(node instanceof ObjectNode event)) {
-                    throw Refusal.at("KON-1422", at, "expected a CloudEvent, an object");
+                    throw Refusal.at(Code.BODY_MISFIT, at, "expected a CloudEvent, an object");
                 }
                 var inbound = structured(call, event, at);
                 consumer.accept(inbound);

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** The open event streams. Their number is limited, and a shutdown ends them all. */
 public final class EventStreams {
@@ -29,7 +30,7 @@ public final class EventStreams {
     void requireRoom() {
         if (free.availablePermits() == 0) {
             throw new KontorException(
-                    "KON-1504", max + " event streams are open already (http.limits.streams); close one");
+                    Code.TOO_MANY_WAITING, max + " event streams are open already (http.limits.streams); close one");
         }
     }
 

@@ -26,6 +26,7 @@ import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway.Admitted;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** {@code /events}: accepts messages, and reads the message log. */
 public final class EventsRoutes {
@@ -125,7 +126,7 @@ public final class EventsRoutes {
         try {
             return context.submitter().submit(distinct, wait, false);
         } catch (KontorException refusal) {
-            if (refusal.code().equals("KON-1409")) {
+            if (Code.ID_REUSED.is(refusal.code())) {
                 refuseReusedIds(all);
             }
             throw refusal;
@@ -141,7 +142,7 @@ public final class EventsRoutes {
                 var before = Futures.await(context.store().message(message.source(), message.id()));
                 if (before.isPresent() && !SameContent.test(before.get().message(), message)) {
                     throw Refusal.at(
-                            "KON-1409",
+                            Code.ID_REUSED,
                             "/id",
                             "the id '" + message.id() + "' was used before with other content; a retry sends the"
                                     + " same body, a new message needs a new id");
@@ -172,7 +173,7 @@ public final class EventsRoutes {
                     distinct.indexes.add(index);
                 } else {
                     throw Refusal.at(
-                            "KON-1409",
+                            Code.ID_REUSED,
                             "/" + i + "/id",
                             "the id '" + message.id() + "' is in the batch twice with different bodies");
                 }
@@ -213,7 +214,7 @@ public final class EventsRoutes {
         var source = call.query().text("source");
         var found = source == null ? Futures.await(context.store().message(id)) : from(source, id);
         var logged = found.orElseThrow(() -> new KontorException(
-                "KON-1404",
+                Code.NOT_FOUND,
                 "there is no message '" + id + "'" + (source == null ? "" : " from " + source)
                         + "; it was never accepted, or is no longer retained"));
         new RoleFilter(context, call).require(logged);

@@ -16,6 +16,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /events/stream}: the message log as server-sent events, resumable without gaps or duplicates. */
@@ -52,7 +53,7 @@ public final class StreamRoutes {
         var newest = call.query().number("newest", 1);
         if (newest != null && newest > EventStream.PAGE) {
             throw new KontorException(
-                    "KON-1442",
+                    Code.INVALID_PARAMETER,
                     "the parameter 'newest' is " + newest + "; at most " + EventStream.PAGE + " are sent at a time");
         }
         var last = call.header(LAST_EVENT_ID);
@@ -82,7 +83,7 @@ public final class StreamRoutes {
                 .or(() -> Futures.await(context.store().message(last)))
                 .map(LoggedMessage::position)
                 .orElseThrow(() -> new KontorException(
-                        "KON-1404",
+                        Code.NOT_FOUND,
                         "there is no message '" + last + "' to resume after; it was never accepted, or is no"
                                 + " longer retained. Without Last-Event-ID the stream starts now"));
     }

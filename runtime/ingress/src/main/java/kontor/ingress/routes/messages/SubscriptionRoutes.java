@@ -37,6 +37,7 @@ import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.WebhookDelivery;
 import kontor.sdk.builtin.WebhookSubscription;
 import kontor.sdk.builtin.WebhookSubscription.Operation;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Condition;
 import kontor.sdk.words.Noun;
 import org.jspecify.annotations.Nullable;
@@ -123,7 +124,7 @@ public final class SubscriptionRoutes {
         var id = call.variable("id");
         var found = Futures.await(context.store().entity(NOUN, id))
                 .filter(entity -> entity.exists())
-                .orElseThrow(() -> new KontorException("KON-1404", noSubscription(id)));
+                .orElseThrow(() -> new KontorException(Code.NOT_FOUND, noSubscription(id)));
         return Reply.json(200, view(Json.of(found.state()), backlog(), null));
     }
 
@@ -186,7 +187,7 @@ public final class SubscriptionRoutes {
             case Outcome.Refused(var code, var detail) -> Problems.ofRefusedVerb(code, detail);
             case null ->
                 Problems.of(
-                        "KON-1505",
+                        Code.ANSWER_TOO_LATE,
                         "the change is stored, but was not carried out within " + Prefer.MAX_WAIT.toSeconds()
                                 + " seconds; see GET " + PATH + "/" + UrlPaths.encode(id));
         };
@@ -198,7 +199,8 @@ public final class SubscriptionRoutes {
         if (Futures.await(context.store().count(NOUN, Filter.EVERY)) >= MAX_SUBSCRIPTIONS
                 && Futures.await(context.store().entity(NOUN, id)).isEmpty()) {
             throw new KontorException(
-                    "KON-1611", "there are " + MAX_SUBSCRIPTIONS + " subscriptions already; delete one first");
+                    Code.TOO_MANY_SUBSCRIPTIONS,
+                    "there are " + MAX_SUBSCRIPTIONS + " subscriptions already; delete one first");
         }
         return id;
     }
@@ -224,14 +226,15 @@ public final class SubscriptionRoutes {
         var given = bytes.length == 0 ? Json.object() : Json.parseWhole(media.utf8(bytes));
         var fit = Fit.whole(given, Shapes.struct(record), "");
         if (!fit.fits()) {
-            throw Refusal.misfit("KON-1422", "the body", fit.problems());
+            throw Refusal.misfit(Code.BODY_MISFIT, "the body", fit.problems());
         }
         var data = (ObjectNode) fit.value();
         if (data.hasNonNull("events")) {
             data.set("events", events(data.get("events")));
         }
         if (data.path("queues").asInt() > MAX_QUEUES) {
-            throw Refusal.at("KON-1422", "/queues", "expected 1 to " + MAX_QUEUES + ", got " + data.get("queues"));
+            throw Refusal.at(
+                    Code.BODY_MISFIT, "/queues", "expected 1 to " + MAX_QUEUES + ", got " + data.get("queues"));
         }
         if (data.hasNonNull("overlap")) {
             checkOverlap(Duration.parse(data.get("overlap").asText()));
@@ -253,7 +256,10 @@ public final class SubscriptionRoutes {
 
     private JsonNode events(JsonNode given) {
         if (given.isEmpty()) {
-            throw Refusal.at("KON-1610", "/events", "expected at least one, as [\"Order.created\"] or [\"*\"]");
+            throw Refusal.at(
+                    Code.UNKNOWN_SUBSCRIBED_EVENT,
+                    "/events",
+                    "expected at least one, as [\"Order.created\"] or [\"*\"]");
         }
         var events = Json.list();
         for (var one : given) {
@@ -262,7 +268,10 @@ public final class SubscriptionRoutes {
                     && EventPatterns.types(context.model(), List.of(pattern)).isEmpty()) {
                 var hint = Nearest.hint(
                         pattern, EventPatterns.offered(context.model()), "expected one as Order.created, Order.* or *");
-                throw Refusal.at("KON-1610", "/events/" + events.size(), "'" + pattern + "' names no event; " + hint);
+                throw Refusal.at(
+                        Code.UNKNOWN_SUBSCRIBED_EVENT,
+                        "/events/" + events.size(),
+                        "'" + pattern + "' names no event; " + hint);
             }
             events.add(pattern);
         }
@@ -271,7 +280,7 @@ public final class SubscriptionRoutes {
 
     private static void checkOverlap(Duration overlap) {
         if (overlap.isNegative() || overlap.compareTo(MAX_OVERLAP) > 0) {
-            throw Refusal.at("KON-1422", "/overlap", "expected PT0S to P30D, got " + overlap);
+            throw Refusal.at(Code.BODY_MISFIT, "/overlap", "expected PT0S to P30D, got " + overlap);
         }
     }
 }

@@ -22,6 +22,7 @@ import kontor.kernel.port.Futures;
 import kontor.kernel.webhook.IncomingWebhook;
 import kontor.kernel.webhook.IncomingWebhook.Verified;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** {@code POST /webhooks/{name}}: incoming webhooks, authenticated by the provider's signature instead of a key. */
 public final class WebhookRoutes {
@@ -53,7 +54,7 @@ public final class WebhookRoutes {
         if (webhook == null) {
             // The other names are not suggested, because the caller is not authenticated.
             throw new KontorException(
-                    "KON-1404", "there is no webhook '" + name + "'; configure it under kontor.webhooks");
+                    Code.NOT_FOUND, "there is no webhook '" + name + "'; configure it under kontor.webhooks");
         }
         var bytes = call.body(MAX_BODY_BYTES);
         var now = context.clock().instant();
@@ -66,7 +67,7 @@ public final class WebhookRoutes {
         data.set("body", verified.body());
         if (!RawBodies.add(data, bytes)) {
             throw new KontorException(
-                    "KON-1413",
+                    Code.BODY_TOO_LARGE,
                     "the webhook has " + bytes.length + " bytes; its parsed body and its compressed bytes together"
                             + " may have " + Limits.MESSAGE + ". Have the provider send fewer fields");
         }

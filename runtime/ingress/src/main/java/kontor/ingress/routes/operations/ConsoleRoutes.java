@@ -16,6 +16,7 @@ import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.kernel.message.Ids;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,6 +112,6 @@ public final class ConsoleRoutes {
     }
 
     private static KontorException unknown(String name) {
-        return new KontorException("KON-1404", "the console has no file '" + name + "'");
+        return new KontorException(Code.NOT_FOUND, "the console has no file '" + name + "'");
     }
 }

@@ -9,6 +9,7 @@ import kontor.ingress.http.Problems;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.Route;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /**
  * Caches the replies to operations (retry, cancel, pause, …) by {@code Idempotency-Key}, so that the same key gets the
@@ -46,7 +47,7 @@ public final class IdempotentReplies {
         }
         if (!first.operation.equals(operation)) {
             throw new KontorException(
-                    "KON-1409", "the Idempotency-Key '" + key + "' was used for another operation; use a new one");
+                    Code.ID_REUSED, "the Idempotency-Key '" + key + "' was used for another operation; use a new one");
         }
         return waitFor(first);
     }

@@ -23,6 +23,7 @@ import kontor.kernel.model.Fit;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.text.TimeText;
+import kontor.sdk.spi.Code;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,7 +66,7 @@ public final class KeysRoutes {
         var body = body(call, List.of("name", "roles", "expiresAt"));
         var given = body.path("roles");
         if (!given.isArray() || !given.valueStream().allMatch(JsonNode::isTextual)) {
-            throw Refusal.at("KON-1422", "/roles", "expected a list of roles, as [\"reader\"]");
+            throw Refusal.at(Code.BODY_MISFIT, "/roles", "expected a list of roles, as [\"reader\"]");
         }
         var wanted = given.valueStream().map(JsonNode::textValue).toList();
         wanted.forEach(this::requireTarget);
@@ -78,7 +79,7 @@ public final class KeysRoutes {
         try {
             return TimeText.instant(JsonMembers.required(body, "expiresAt", ""));
         } catch (DateTimeException e) {
-            throw Refusal.at("KON-1422", "/expiresAt", String.valueOf(e.getMessage()));
+            throw Refusal.at(Code.BODY_MISFIT, "/expiresAt", String.valueOf(e.getMessage()));
         }
     }
 
@@ -87,14 +88,14 @@ public final class KeysRoutes {
         var role = roles.require(given);
         var unknown = role.contains(":") ? policy.unknownTarget(Permission.parse(role)) : null;
         if (unknown != null) {
-            throw Refusal.at("KON-1651", "/roles", role + " would allow nothing: " + unknown);
+            throw Refusal.at(Code.INVALID_ROLE, "/roles", role + " would allow nothing: " + unknown);
         }
     }
 
     private Reply rotate(Call call) {
         var grace = body(call, List.of("graceSeconds")).path("graceSeconds");
         if (!grace.isMissingNode() && !grace.isNull() && !grace.isInt()) {
-            throw Refusal.at("KON-1422", "/graceSeconds", "expected a whole number of seconds, up to 30 days");
+            throw Refusal.at(Code.BODY_MISFIT, "/graceSeconds", "expected a whole number of seconds, up to 30 days");
         }
         var rotated = admin.rotate(call.variable("id"), Duration.ofSeconds(grace.asInt()), call.by());
         return logged(call, "rotated", 200, rotated);
@@ -103,12 +104,12 @@ public final class KeysRoutes {
     private static ObjectNode body(Call call, List<String> members) {
         var bytes = call.jsonBytes(MAX_BODY_BYTES);
         if (!((bytes.length == 0 ? Json.object() : Json.parseWhole(bytes)) instanceof ObjectNode body)) {
-            throw Refusal.at("KON-1422", "", "expected an object with " + String.join(", ", members));
+            throw Refusal.at(Code.BODY_MISFIT, "", "expected an object with " + String.join(", ", members));
         }
         body.fieldNames().forEachRemaining(name -> {
             if (!members.contains(name)) {
                 var hint = Nearest.hint(name, members, "expected " + String.join(", ", members));
-                throw Refusal.at("KON-1422", "/" + Fit.escape(name), "unknown member; " + hint);
+                throw Refusal.at(Code.BODY_MISFIT, "/" + Fit.escape(name), "unknown member; " + hint);
             }
         });
         return body;

@@ -20,6 +20,7 @@ import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.port.Store.RunWithSteps;
 import kontor.kernel.run.RunState;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /runs}: lists and shows runs, and retries, cancels or wakes them. */
@@ -136,8 +137,8 @@ public final class RunsRoutes {
 
     private RunWithSteps requireRun(String id) {
         return Futures.await(context.store().run(id))
-                .orElseThrow(
-                        () -> new KontorException("KON-1404", "there is no run '" + id + "'; GET /runs lists them"));
+                .orElseThrow(() ->
+                        new KontorException(Code.NOT_FOUND, "there is no run '" + id + "'; GET /runs lists them"));
     }
 
     private Reply one(Call call) {

@@ -17,6 +17,7 @@ import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway.ScheduleView;
 import kontor.kernel.port.Store.ScheduleRow;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** {@code /schedules}: lists the scheduled rules, and runs, pauses or resumes them. */
 public final class SchedulesRoutes {
@@ -109,7 +110,7 @@ public final class SchedulesRoutes {
                 .filter(one -> context.model().lineage().part(rule).names().contains(one.rule()))
                 .findFirst()
                 .orElseThrow(() -> new KontorException(
-                        "KON-1404",
+                        Code.NOT_FOUND,
                         "there is no schedule '" + rule + "'; "
                                 + Nearest.hint(
                                         rule,

@@ -22,6 +22,7 @@ import kontor.kernel.access.Permission;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,7 +116,7 @@ public final class SignInRoutes {
                 .ofPerson(person.verified() ? person.name() : null, person.roles(), person.groups());
         if (roles.isEmpty()) {
             throw new KontorException(
-                    "KON-1662",
+                    Code.NO_ROLE,
                     person.name() + " has signed in, but has no role here; ask an administrator for one (a role at the"
                             + " identity provider, or groups or people in http.roles)");
         }
@@ -136,7 +137,7 @@ public final class SignInRoutes {
 
     private OidcClient provider() {
         if (provider == null) {
-            throw new KontorException("KON-1404", "this node has no identity provider (http.oidc); use a key");
+            throw new KontorException(Code.NOT_FOUND, "this node has no identity provider (http.oidc); use a key");
         }
         return provider;
     }
@@ -145,7 +146,7 @@ public final class SignInRoutes {
         if (call.json(MAX_BODY_BYTES) instanceof ObjectNode body) {
             return body;
         }
-        throw Refusal.at("KON-1422", "", "expected an object");
+        throw Refusal.at(Code.BODY_MISFIT, "", "expected an object");
     }
 
     private static Reply reply(ObjectNode body) {

@@ -2,6 +2,7 @@ package kontor.node.cli.client;
 
 import kontor.node.transfer.NounFields;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** Reads a noun's fields from a node's OpenAPI description. */
 public final class NounSchemas {
@@ -12,7 +13,7 @@ public final class NounSchemas {
         var fields = NounFields.of(noun, client.get(ApiPath.of("openapi.json")));
         if (fields == null) {
             client.get(ApiPath.of("db", noun, "count"));
-            throw new KontorException("KON-1404", "the node does not describe the noun " + noun);
+            throw new KontorException(Code.NOT_FOUND, "the node does not describe the noun " + noun);
         }
         return fields;
     }

@@ -9,6 +9,7 @@ import kontor.node.OpenStore;
 import kontor.node.cli.terminal.Text;
 import kontor.node.config.NodeConfig;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.cassandra.CassandraStore;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ final class KeyChecks {
             return ring.closed() ? Diagnosis.ok("access", Text.count(active, "stored key")) : null;
         } catch (KontorException e) {
             // Other failures are reported by the check of the store.
-            return e.code().equals("KON-3001")
+            return Code.FOLDER_IN_USE.is(e.code())
                     ? Diagnosis.skipped(
                             "access",
                             "no key is configured, and a node has the store",

@@ -17,6 +17,7 @@ import kontor.node.dev.Folders;
 import kontor.node.release.Candidate;
 import kontor.node.release.StoreInventory;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.cassandra.CassandraSettings;
 import kontor.store.cassandra.CassandraStore;
 import kontor.store.cassandra.ServerSettings;
@@ -28,12 +29,11 @@ import kontor.store.personal.StoredNouns;
 
 /** Checks that the store can be opened, is intact, and fits the businesses. */
 final class StoreChecks {
-    private static final String IN_USE = "KON-3001";
     private static final int SHOWN = 5;
     private static final Map<String, String> ADVICE = Map.of(
-            "KON-3007",
+            Code.CASSANDRA_NOT_CONNECTED.id(),
                     "look at KONTOR_CASSANDRA_CONTACT_POINTS, _DATACENTER, _USER and _PASSWORD_FILE, and at Cassandra itself",
-            "KON-3016", "run ./kontor schema with the same businesses");
+            Code.SCHEMA_OUTDATED.id(), "run ./kontor schema with the same businesses");
 
     private final NodeConfig config;
     private final Candidate candidate;
@@ -64,7 +64,7 @@ final class StoreChecks {
             checks.addAll(keysAndRules(store));
             return checks;
         } catch (KontorException e) {
-            return e.code().equals(IN_USE)
+            return Code.FOLDER_IN_USE.is(e.code())
                     ? List.of(
                             Diagnosis.note("lock", String.valueOf(e.getMessage()), ""),
                             Diagnosis.skipped(
@@ -72,7 +72,7 @@ final class StoreChecks {
                     : List.of(Diagnosis.failed(
                             "store",
                             e.toString(),
-                            e.code().startsWith("KON-11")
+                            Code.Area.BUSINESS.has(e.code())
                                     ? "./kontor check gives details"
                                     : "restore a backup if it cannot be fixed"));
         }
@@ -130,7 +130,7 @@ final class StoreChecks {
                     ? List.of(rules(store))
                     : List.of(Diagnosis.ok("personal keys", folder.toString()), rules(store));
         } catch (KontorException e) {
-            if (!e.code().startsWith("KON-36")) {
+            if (!Code.Area.PERSONAL_DATA.has(e.code())) {
                 throw e;
             }
             return List.of(Diagnosis.failed("personal keys", e.toString(), "see docs/personal-data.md"));

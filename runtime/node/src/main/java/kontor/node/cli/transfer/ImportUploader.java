@@ -18,6 +18,7 @@ import kontor.node.cli.client.ApiPath;
 import kontor.node.cli.client.NodeClient;
 import kontor.node.cli.client.ProblemException;
 import kontor.node.transfer.ImportFile.Item;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,7 @@ public final class ImportUploader {
     private static final int ATTEMPTS = 8;
 
     private static final Duration EXTRA_TIMEOUT = Duration.ofSeconds(120);
-    private static final Set<String> BUSY = Set.of("KON-1503", "KON-1504");
+    private static final Set<String> BUSY = Code.ids(Code.NODE_UNAVAILABLE, Code.TOO_MANY_WAITING);
     private static final Executor THREADS = Thread::startVirtualThread;
 
     private final NodeClient client;

@@ -32,6 +32,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kontor.kernel.port.Futures;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,12 +43,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Callbacks run on virtual threads, so that they never block a connection.
  */
 public final class Cql {
-    /** The code of a transient failure. */
-    public static final String UNREACHABLE = "KON-3502";
-
-    /** The code of a read that Cassandra aborted because of tombstones. A retry would fail too: see {@link Slice}. */
-    static final String TOMBSTONES = "KON-3080";
-
     // A replica's failure reason, as numbered by the native protocol.
     private static final int READ_TOO_MANY_TOMBSTONES = 1;
 
@@ -218,14 +213,15 @@ public final class Cql {
         }
         if (cause instanceof ReadFailureException read && read.getReasonMap().containsValue(READ_TOO_MANY_TOMBSTONES)) {
             return new KontorException(
-                    TOMBSTONES,
+                    Code.TOO_MANY_TOMBSTONES,
                     "Cassandra gave up a read that passed more tombstones than its tombstone_failure_threshold allows;"
                             + " its log names the table. Raise the threshold (Kontor expects 100,000 or more)",
                     cause);
         }
         return isTransient(cause)
-                ? new KontorException(UNREACHABLE, "Cassandra does not answer now: " + cause.getMessage(), cause)
-                : new KontorException("KON-3501", "Cassandra refused: " + cause.getMessage(), cause);
+                ? new KontorException(
+                        Code.CASSANDRA_UNREACHABLE, "Cassandra does not answer now: " + cause.getMessage(), cause)
+                : new KontorException(Code.STORE_FAILED, "Cassandra refused: " + cause.getMessage(), cause);
     }
 
     /**
@@ -234,7 +230,7 @@ public final class Cql {
      */
     public static boolean lacksIndex(Throwable failure) {
         var known = failure(failure);
-        return known.code().equals(UNREACHABLE) && known.getCause() instanceof ReadFailureException;
+        return Code.CASSANDRA_UNREACHABLE.is(known.code()) && known.getCause() instanceof ReadFailureException;
     }
 
     private static boolean isTransient(Throwable cause) {

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,7 +84,7 @@ final class RenewingSession implements CqlSession {
         if (!cluster.equals(getMetadata().getClusterName())) {
             fresh.close();
             throw new KontorException(
-                    "KON-3007",
+                    Code.CASSANDRA_NOT_CONNECTED,
                     found + " belong to the cluster '" + cluster.orElse("") + "', expected '"
                             + getMetadata().getClusterName().orElse("")
                             + "'. Check the contact points, or restart this node");

@@ -7,6 +7,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** Retries unanswered requests for as long as the store is open. Only for requests that are safe to repeat. */
 public final class Retries {
@@ -22,11 +23,11 @@ public final class Retries {
 
     private <T> CompletionStage<T> retry(Supplier<CompletionStage<T>> request, int failures) {
         if (closed) {
-            return CompletableFuture.failedStage(new KontorException("KON-3010", "the store is closed"));
+            return CompletableFuture.failedStage(new KontorException(Code.STORE_CLOSED, "the store is closed"));
         }
         return request.get().exceptionallyCompose(failure -> {
             var cause = Cql.failure(failure);
-            return cause.code().equals(Cql.UNREACHABLE)
+            return Code.CASSANDRA_UNREACHABLE.is(cause.code())
                     ? CompletableFuture.supplyAsync(() -> retry(request, failures + 1), delayed(failures))
                             .thenCompose(stage -> stage)
                     : CompletableFuture.failedStage(cause);

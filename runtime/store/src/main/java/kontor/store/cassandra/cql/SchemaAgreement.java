@@ -15,6 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.StreamSupport;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +53,7 @@ final class SchemaAgreement {
                     }
                     return System.nanoTime() > until
                             ? CompletableFuture.failedStage(new KontorException(
-                                    Cql.UNREACHABLE,
+                                    Code.CASSANDRA_UNREACHABLE,
                                     "Cassandra's nodes " + disagreeing + " have a different schema from "
                                             + node.getEndPoint()
                                             + " after " + TIMEOUT.toSeconds()

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.cassandra.CassandraSettings;
 import kontor.store.cassandra.CassandraSettings.Tls;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +71,7 @@ public final class Sessions {
             CassandraSettings settings, @Nullable String keyspace, List<InetSocketAddress> addresses) {
         if (addresses.isEmpty()) {
             throw new KontorException(
-                    "KON-3007",
+                    Code.CASSANDRA_NOT_CONNECTED,
                     "Cassandra is not reached: no address is known for "
                             + settings.contactPoints().stream()
                                     .map(InetSocketAddress::getHostString)
@@ -95,7 +96,7 @@ public final class Sessions {
             return builder.build();
         } catch (AllNodesFailedException e) {
             throw new KontorException(
-                    "KON-3007",
+                    Code.CASSANDRA_NOT_CONNECTED,
                     "Cassandra is not reached at " + addresses + ", datacenter '" + settings.datacenter()
                             + "': " + reasons(e) + ". Check that it runs, the addresses, the datacenter's name and the"
                             + " credentials",
@@ -116,7 +117,8 @@ public final class Sessions {
         try {
             return authority == null ? SSLContext.getDefault() : TrustedAuthority.context(authority);
         } catch (NoSuchAlgorithmException e) {
-            throw new KontorException("KON-3007", "this Java has no TLS to speak to Cassandra with: " + e, e);
+            throw new KontorException(
+                    Code.CASSANDRA_NOT_CONNECTED, "this Java has no TLS to speak to Cassandra with: " + e, e);
         }
     }
 

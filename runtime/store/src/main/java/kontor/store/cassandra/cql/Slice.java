@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import kontor.sdk.spi.Code;
 
 /**
  * A range of a partition's rows that can be read however many of them were deleted.
@@ -67,7 +68,7 @@ public final class Slice {
         var bound = valuesWith(range);
         bound.add(limit);
         return cql.all(select + range.condition() + ending, bound.toArray()).exceptionallyCompose(failure -> {
-            List<Slice> parts = Cql.failure(failure).code().equals(Cql.TOMBSTONES) ? parts() : List.of();
+            List<Slice> parts = Code.TOO_MANY_TOMBSTONES.is(Cql.failure(failure).code()) ? parts() : List.of();
             if (parts.isEmpty()) {
                 return CompletableFuture.failedStage(failure);
             }

@@ -9,6 +9,7 @@ import java.security.cert.CertificateFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** TLS that trusts the certificates of one file and no others. */
 final class TrustedAuthority {
@@ -24,7 +25,8 @@ final class TrustedAuthority {
                 store.setCertificateEntry("authority-" + number++, certificate);
             }
             if (number == 0) {
-                throw new KontorException("KON-3007", "the file " + file.toAbsolutePath() + " has no certificate");
+                throw new KontorException(
+                        Code.CASSANDRA_NOT_CONNECTED, "the file " + file.toAbsolutePath() + " has no certificate");
             }
             var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(store);
@@ -33,7 +35,7 @@ final class TrustedAuthority {
             return context;
         } catch (IOException | GeneralSecurityException e) {
             throw new KontorException(
-                    "KON-3007",
+                    Code.CASSANDRA_NOT_CONNECTED,
                     "the certificates of Cassandra's authority cannot be read from " + file.toAbsolutePath() + ": " + e
                             + "; expected a PEM file");
         }

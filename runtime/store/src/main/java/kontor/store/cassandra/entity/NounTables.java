@@ -19,6 +19,7 @@ import kontor.kernel.message.Ids;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.StoredNames;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.cql.Parallel;
@@ -84,7 +85,7 @@ public final class NounTables {
             }
             if (!mayCreate) {
                 return CompletableFuture.failedStage(new KontorException(
-                        "KON-3016",
+                        Code.SCHEMA_OUTDATED,
                         "the tables of the nouns are not as this version needs them (" + tables.statements.size()
                                 + " statements, the first: "
                                 + (tables.statements.isEmpty() ? "a note" : tables.statements.getFirst())
@@ -181,7 +182,8 @@ public final class NounTables {
         var table = byName.get(noun);
         if (table == null) {
             throw new KontorException(
-                    "KON-3404", "the store has no noun '" + noun + "'; it was opened with " + byName.keySet());
+                    Code.NOUN_NOT_IN_STORE,
+                    "the store has no noun '" + noun + "'; it was opened with " + byName.keySet());
         }
         return table;
     }

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.cassandra.cql.Cql;
 
 /**
@@ -72,7 +73,7 @@ public final class VectorColumns {
         }
         if (known.size() >= MAX_LENGTHS && !known.contains(length)) {
             return CompletableFuture.failedStage(new KontorException(
-                    "KON-3017",
+                    Code.TOO_MANY_EMBEDDING_LENGTHS,
                     table.noun().name() + " has vectors of " + MAX_LENGTHS + " lengths already (" + known + "); one of "
                             + length
                             + " numbers would be another. Drop the columns _v… of models that are not used any more from "

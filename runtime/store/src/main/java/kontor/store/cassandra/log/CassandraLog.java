@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.log.LogStorage.Checkpoint;
 import kontor.store.cassandra.log.LogStorage.Owner;
@@ -77,7 +78,8 @@ public final class CassandraLog implements LogStorage {
     private <T> CompletionStage<T> tracked(int shard, CompletionStage<T> response) {
         metrics.requestSent(shard);
         return response.whenComplete((_, failure) -> {
-            if (failure == null || !Cql.failure(failure).code().equals(Cql.UNREACHABLE)) {
+            if (failure == null
+                    || !Code.CASSANDRA_UNREACHABLE.is(Cql.failure(failure).code())) {
                 metrics.responseReceived(shard);
             }
         });
@@ -168,7 +170,8 @@ public final class CassandraLog implements LogStorage {
                 return stored.epoch();
             }
             LOG.error(
-                    "KON-3082 Cassandra has granted epoch {} of shard {} to two nodes; this one gives it up. Set"
+                    Code.EPOCH_GRANTED_TWICE
+                            + " Cassandra has granted epoch {} of shard {} to two nodes; this one gives it up. Set"
                             + " paxos_variant: v2 on all of Cassandra's nodes, and run ./kontor doctor",
                     stored.epoch(),
                     shard);
@@ -200,7 +203,7 @@ public final class CassandraLog implements LogStorage {
     /** Returns the refusal of a write that is too large. */
     public static KontorException tooLarge(long bytes) {
         return new KontorException(
-                "KON-3015",
+                Code.WRITE_TOO_LARGE,
                 "a write has " + bytes + " bytes, with all rows that it changes; Cassandra takes " + MAX_BYTES
                         + " at most. Keep large texts and files elsewhere and their address here");
     }

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import kontor.kernel.port.Meters;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the store's metrics, limits the size of waiting writes, and tracks how long requests go unanswered. */
@@ -44,7 +45,7 @@ public final class CassandraMetrics {
         if (now > maxQueueBytes && now > bytes) {
             waitingBytes.addAndGet(-bytes);
             throw new KontorException(
-                    "KON-3503",
+                    Code.STORE_OVERLOADED,
                     "the store has " + (now - bytes) + " bytes of writes waiting; at most " + maxQueueBytes
                             + " may. Try again later");
         }

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.log.CqlChange.Cell;
 import kontor.store.cassandra.log.CqlChange.Kind;
@@ -274,7 +275,7 @@ public final class EntryApplier {
                         CqlVector.newInstance(
                                 vector.stream().map(Float.class::cast).toList()),
                         Float.class);
-            default -> throw new KontorException("KON-3501", "no column takes a value of " + value.getClass());
+            default -> throw new KontorException(Code.STORE_FAILED, "no column takes a value of " + value.getClass());
         };
     }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32C;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.cassandra.log.CqlChange.Cell;
 import kontor.store.cassandra.log.CqlChange.Kind;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +77,7 @@ final class EntryCodec {
         int format = body.get();
         if (format != FORMAT) {
             throw new KontorException(
-                    "KON-3003",
+                    Code.NEWER_FORMAT,
                     "an entry of a shard's log is in format " + format + "; this version reads format " + FORMAT
                             + ". Run the version that wrote it, or a newer one");
         }
@@ -96,8 +97,8 @@ final class EntryCodec {
         var message = "an entry of a shard's log is damaged: " + what
                 + ". Check Cassandra's disks, and repair the keyspace with `nodetool repair` on its nodes";
         return cause == null
-                ? new KontorException("KON-3014", message)
-                : new KontorException("KON-3014", message, cause);
+                ? new KontorException(Code.LOG_ENTRY_DAMAGED, message)
+                : new KontorException(Code.LOG_ENTRY_DAMAGED, message, cause);
     }
 
     private static final class Writer {

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Write;
 import kontor.sdk.KontorException;
-import kontor.store.cassandra.cql.Cql;
+import kontor.sdk.spi.Code;
 import kontor.store.cassandra.cql.Retries;
 import kontor.store.cassandra.log.LogStorage.Checkpoint;
 import kontor.store.cassandra.log.LogStorage.Owner;
@@ -39,9 +39,6 @@ import org.jspecify.annotations.Nullable;
  * <p>See docs/internals/cassandra.md.
  */
 public final class ShardLog {
-    /** The code of a write that is refused because its epoch is over. */
-    public static final String FENCED = "KON-3020";
-
     private final int shard;
     private final LogStorage storage;
     private final Supplier<WritePlanner> planners;
@@ -392,7 +389,7 @@ public final class ShardLog {
                 })
                 .exceptionallyCompose(failure -> {
                     var cause = cause(failure);
-                    if (!cause.code().equals(Cql.UNREACHABLE)) {
+                    if (!Code.CASSANDRA_UNREACHABLE.is(cause.code())) {
                         return CompletableFuture.failedStage(cause);
                     }
                     synchronized (this) {
@@ -417,7 +414,7 @@ public final class ShardLog {
 
     private KontorException fenced(String reason) {
         return new KontorException(
-                FENCED,
+                Code.FENCED,
                 "shard " + shard + " belongs to another owner now (" + reason
                         + "); nothing was acknowledged. The shard restarts on the node that owns it");
     }
@@ -427,13 +424,13 @@ public final class ShardLog {
     }
 
     private KontorException closed() {
-        return new KontorException("KON-3010", "the store is closed");
+        return new KontorException(Code.STORE_CLOSED, "the store is closed");
     }
 
     private static KontorException cause(Throwable failure) {
         var cause = Futures.cause(failure);
         return cause instanceof KontorException known
                 ? known
-                : new KontorException("KON-3501", "the store failed: " + cause, cause);
+                : new KontorException(Code.STORE_FAILED, "the store failed: " + cause, cause);
     }
 }

@@ -27,6 +27,7 @@ import kontor.kernel.where.RowOrder;
 import kontor.kernel.where.RowOrder.Place;
 import kontor.kernel.where.Tally;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Sort;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.cql.Parallel;
@@ -151,7 +152,7 @@ public final class EntityReads {
     private static RowOrder order(NounModel noun, List<Sort<?>> sorts) {
         for (var sort : sorts) {
             if (Filters.shape(noun, sort.field()) == null) {
-                throw new KontorException("KON-3430", noun.name() + " has no field '" + sort.field() + "'");
+                throw new KontorException(Code.UNKNOWN_FIELD, noun.name() + " has no field '" + sort.field() + "'");
             }
         }
         return new RowOrder(noun, sorts);

@@ -14,6 +14,7 @@ import kontor.kernel.model.Shape;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Condition.Operator;
 import kontor.store.cassandra.entity.FieldKey;
 import kontor.store.cassandra.entity.NounTable;
@@ -170,7 +171,8 @@ record IndexFilter(@Nullable Set<String> ids, List<List<Restriction>> branches, 
     private static IndexFilter compare(NounTable table, Filter.Compare compare) {
         var shape = Filters.shape(table.noun(), compare.field());
         if (shape == null) {
-            throw new KontorException("KON-3430", table.noun().name() + " has no field '" + compare.field() + "'");
+            throw new KontorException(
+                    Code.UNKNOWN_FIELD, table.noun().name() + " has no field '" + compare.field() + "'");
         }
         if (compare.field().equals(NounTable.ID)) {
             return id(compare);

@@ -18,6 +18,7 @@ import kontor.kernel.where.Filter;
 import kontor.kernel.where.Matching;
 import kontor.kernel.where.RowOrder;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.SearchSize;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.cql.Parallel;
@@ -230,7 +231,7 @@ final class NearestRows {
             return Parallel.all(others.stream().map(this::hasVectors).toList()).thenCompose(there -> {
                 if (there.contains(true)) {
                     return CompletableFuture.failedStage(new KontorException(
-                            "KON-3012",
+                            Code.OTHER_EMBEDDING_MODEL,
                             "all vectors of " + table.noun().name() + " have another length than the " + wanted.length
                                     + " numbers asked for: another model made them. Run ./kontor rebuild "
                                     + table.noun().name() + ", which embeds the entities again"));

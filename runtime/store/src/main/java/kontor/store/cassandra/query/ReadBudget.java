@@ -3,6 +3,7 @@ package kontor.store.cassandra.query;
 import java.util.concurrent.atomic.AtomicLong;
 import kontor.kernel.model.NounModel;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** Counts the rows that a query reads, and aborts the query beyond a limit. */
 final class ReadBudget {
@@ -28,7 +29,7 @@ final class ReadBudget {
         if (rows.addAndGet(more) > maxRows) {
             if (indexMissing) {
                 throw new KontorException(
-                        "KON-3081",
+                        Code.INDEX_NOT_READY,
                         "an index of " + noun.name()
                                 + " does not answer yet, and without it the query would read more than " + maxRows
                                 + " rows. Try again when Cassandra has built it; `nodetool compactionstats` shows how far it is");
@@ -38,7 +39,7 @@ final class ReadBudget {
                     .map(field -> field.name())
                     .toList();
             throw new KontorException(
-                    "KON-3415",
+                    Code.SCAN_TOO_LARGE,
                     "the query would read more than " + maxRows + " rows of " + noun.name()
                             + ": too few of its conditions can use an index. Compare an indexed field (createdAt"
                             + (indexed.isEmpty() ? "" : ", " + String.join(", ", indexed))

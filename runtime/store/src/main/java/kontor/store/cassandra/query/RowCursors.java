@@ -5,6 +5,7 @@ import java.util.Base64;
 import kontor.kernel.where.RowOrder;
 import kontor.kernel.where.RowOrder.Place;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** Cursors for pages of a noun's rows. A cursor holds the place of a page's last row, and is opaque to the caller. */
 final class RowCursors {
@@ -28,7 +29,7 @@ final class RowCursors {
 
     private static KontorException invalid() {
         return new KontorException(
-                "KON-3422",
+                Code.FOREIGN_CURSOR,
                 "the cursor does not belong to this list; pass the 'cursor' of the previous page, with the same sort");
     }
 }

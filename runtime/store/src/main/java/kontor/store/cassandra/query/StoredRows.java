@@ -10,6 +10,7 @@ import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Noun;
 import kontor.store.StoredNames;
 import kontor.store.cassandra.cql.Cql;
@@ -53,7 +54,7 @@ public final class StoredRows {
 
     private static NounTable table(String noun, List<NounTables.Column> columns) {
         if (columns.isEmpty()) {
-            throw new KontorException("KON-3404", "the store has no noun '" + noun + "'");
+            throw new KontorException(Code.NOUN_NOT_IN_STORE, "the store has no noun '" + noun + "'");
         }
         var fields = columns.stream()
                 .filter(column -> !column.field().isEmpty())

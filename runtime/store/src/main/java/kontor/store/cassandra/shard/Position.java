@@ -2,6 +2,7 @@ package kontor.store.cassandra.shard;
 
 import java.time.Instant;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /**
  * Positions in the message log: 41 bits of milliseconds since 2020, 10 bits for the shard, and a 12-bit counter. A
@@ -79,7 +80,7 @@ public final class Position {
     public static int checkShards(int shards) {
         if (shards > SHARDS) {
             throw new KontorException(
-                    "KON-3002",
+                    Code.OTHER_SHARD_COUNT,
                     "a store in Cassandra has at most " + SHARDS + " shards; kontor.shards = " + shards
                             + " was given. Set a smaller number");
         }

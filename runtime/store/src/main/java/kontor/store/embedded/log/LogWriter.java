@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.embedded.Settings;
 import kontor.store.embedded.schema.SqliteSchema;
 import kontor.store.embedded.sqlite.EmbeddedMetrics;
@@ -118,7 +119,7 @@ public final class LogWriter {
 
     private static KontorException refused(String trouble) {
         return new KontorException(
-                "KON-3500",
+                Code.STORE_NOT_CLOSED,
                 "the store takes no writes since " + trouble
                         + ". Fix the cause and restart the node; nothing that was acknowledged is lost");
     }
@@ -198,7 +199,8 @@ public final class LogWriter {
                             write,
                             e instanceof KontorException
                                     ? e
-                                    : new KontorException("KON-3501", "the store could not take a write: " + e, e));
+                                    : new KontorException(
+                                            Code.STORE_FAILED, "the store could not take a write: " + e, e));
                     if (statements.size() > before || !write.logged()) {
                         return null;
                     }

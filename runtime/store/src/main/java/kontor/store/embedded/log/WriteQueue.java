@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** The pending writes, bounded by their total size. */
 public final class WriteQueue {
@@ -26,11 +27,11 @@ public final class WriteQueue {
         lock.lock();
         try {
             if (closed) {
-                throw new KontorException("KON-3010", "the store is closed");
+                throw new KontorException(Code.STORE_CLOSED, "the store is closed");
             }
             if (!writes.isEmpty() && bytes + write.bytes() > maxBytes) {
                 throw new KontorException(
-                        "KON-3503",
+                        Code.STORE_OVERLOADED,
                         "the store has " + bytes + " bytes of writes waiting; at most " + maxBytes
                                 + " are allowed. Try again later");
             }

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.embedded.DataFolder;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +36,7 @@ public final class FolderLock implements AutoCloseable {
                 var owner = owner(channel);
                 channel.close();
                 throw new KontorException(
-                        "KON-3001",
+                        Code.FOLDER_IN_USE,
                         "the folder " + folder.toAbsolutePath() + " is in use by another node (process " + owner
                                 + "); stop that node, or give this one another folder (KONTOR_DATA)");
             }
@@ -46,7 +47,7 @@ public final class FolderLock implements AutoCloseable {
             return new FolderLock(channel);
         } catch (IOException e) {
             throw new KontorException(
-                    "KON-3005",
+                    Code.FOLDER_UNUSABLE,
                     "the folder " + folder.toAbsolutePath() + " cannot be used: " + e.getMessage()
                             + "; the node needs to read and write there",
                     e);

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import kontor.kernel.entity.UniqueValues;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.embedded.Backups;
 import kontor.store.embedded.log.LogWriter;
 import kontor.store.embedded.log.TableChange;
@@ -64,7 +65,7 @@ public final class Housekeeping {
                         throw new CompletionException(e.getCause());
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
-                        throw new CompletionException(new KontorException("KON-3010", "the store is closed"));
+                        throw new CompletionException(new KontorException(Code.STORE_CLOSED, "the store is closed"));
                     }
                 },
                 worker);

@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.function.UnaryOperator;
 import kontor.kernel.model.NounModel;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.embedded.Settings;
 import kontor.store.embedded.log.Corruption;
 import kontor.store.embedded.log.LogFile;
@@ -54,7 +55,7 @@ public final class StoreStartup {
                 checkWal(wal, log, settings);
             }
         } catch (IOException e) {
-            throw new KontorException("KON-3005", file + " cannot be read: " + e.getMessage(), e);
+            throw new KontorException(Code.FOLDER_UNUSABLE, file + " cannot be read: " + e.getMessage(), e);
         }
     }
 
@@ -147,7 +148,7 @@ public final class StoreStartup {
         var problem = db.first("PRAGMA quick_check(1)", row -> row.getString(1)).orElse("ok");
         if (!problem.equals("ok")) {
             throw new KontorException(
-                    "KON-3004",
+                    Code.STORE_DAMAGED,
                     file + " is damaged: " + problem + ". Keep a copy of the folder, then restore the last backup");
         }
         LOG.debug("{} bytes checked in {} ms", bytes, (System.nanoTime() - begun) / 1_000_000);

@@ -6,6 +6,7 @@ import java.util.Base64;
 import java.util.List;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** The end of a page, opaque to the client. It holds the keys of the page's last row, never an offset. */
@@ -69,7 +70,7 @@ final class PageCursor {
 
     private static KontorException refused() {
         return new KontorException(
-                "KON-3422",
+                Code.FOREIGN_CURSOR,
                 "the cursor does not belong to this list; pass the 'cursor' of the previous page, with the same sort");
     }
 }

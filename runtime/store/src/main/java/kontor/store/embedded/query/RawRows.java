@@ -11,6 +11,7 @@ import kontor.kernel.model.Sizes;
 import kontor.kernel.port.PageItems;
 import kontor.kernel.port.Store.Page;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.StoredNames;
 import kontor.store.embedded.schema.NounColumn;
 import kontor.store.embedded.sqlite.SqlConnection;
@@ -24,7 +25,7 @@ public final class RawRows {
 
     public static Page<JsonNode> page(SqlConnection db, String noun, @Nullable String after) throws SQLException {
         var relation = db.first("SELECT relation FROM k_noun WHERE name = ?", row -> row.getString(1), noun)
-                .orElseThrow(() -> new KontorException("KON-3404", "the store has no noun '" + noun + "'"));
+                .orElseThrow(() -> new KontorException(Code.NOUN_NOT_IN_STORE, "the store has no noun '" + noun + "'"));
         var columns = db.list(
                 "SELECT c.field, c.kind, c.name FROM k_column c JOIN k_noun n USING(noun) WHERE n.name = ?",
                 row -> new NounColumn(

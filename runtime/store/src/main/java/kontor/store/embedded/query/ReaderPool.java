@@ -10,6 +10,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.embedded.Settings;
 import kontor.store.embedded.sqlite.EmbeddedMetrics;
 import kontor.store.embedded.sqlite.SqlConnection;
@@ -152,8 +153,9 @@ public final class ReaderPool {
             } catch (RejectedExecutionException e) {
                 fail(
                         threads.isShutdown()
-                                ? new KontorException("KON-3010", "the store is closed")
-                                : new KontorException("KON-3503", MAX_WAITING + " reads are waiting; try again later"));
+                                ? new KontorException(Code.STORE_CLOSED, "the store is closed")
+                                : new KontorException(
+                                        Code.STORE_OVERLOADED, MAX_WAITING + " reads are waiting; try again later"));
             }
         }
     }
@@ -161,13 +163,13 @@ public final class ReaderPool {
     private KontorException failed(Throwable e) {
         if (e instanceof SQLiteException given && given.getResultCode() == SQLiteErrorCode.SQLITE_INTERRUPT) {
             return new KontorException(
-                    "KON-3504",
+                    Code.READ_TOO_SLOW,
                     "a read timed out after " + settings.readLimit()
                             + ", because it keeps the write-ahead log from being restarted; request less"
                             + " at a time, or filter by a field that has an index");
         }
         LOG.warn("a read failed", e);
-        return new KontorException("KON-3501", "the store could not be read: " + e.getMessage(), e);
+        return new KontorException(Code.STORE_FAILED, "the store could not be read: " + e.getMessage(), e);
     }
 
     private <T> T execute(Query<T> query) throws SQLException, InterruptedException {

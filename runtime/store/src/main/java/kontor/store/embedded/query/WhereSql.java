@@ -12,6 +12,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Shape;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Condition.Operator;
 import kontor.store.embedded.schema.NounColumn;
 import kontor.store.embedded.schema.SqliteNounTable;
@@ -53,7 +54,7 @@ public final class WhereSql {
         int bytes = sql.getBytes(StandardCharsets.UTF_8).length;
         if (bytes > MAX_BYTES) {
             throw new KontorException(
-                    "KON-3413",
+                    Code.CONDITION_TOO_LONG,
                     "the condition comes to " + bytes + " bytes of SQL; at most " + MAX_BYTES
                             + " are possible. Compare a field with a list of values ($in), or split it over several requests");
         }
@@ -116,7 +117,7 @@ public final class WhereSql {
         int dot = path.indexOf('.');
         var column = table.column(dot < 0 ? path : path.substring(0, dot));
         if (column == null) {
-            throw new KontorException("KON-3430", table.noun().name() + " has no field '" + path + "'");
+            throw new KontorException(Code.UNKNOWN_FIELD, table.noun().name() + " has no field '" + path + "'");
         }
         return column;
     }
@@ -218,7 +219,8 @@ public final class WhereSql {
     private String in(NounColumn column, JsonNode members) {
         if (members.size() > MAX_VALUES) {
             throw new KontorException(
-                    "KON-3413", "a list of " + members.size() + " values; at most " + MAX_VALUES + " are compared");
+                    Code.CONDITION_TOO_LONG,
+                    "a list of " + members.size() + " values; at most " + MAX_VALUES + " are compared");
         }
         var keys = new ArrayList<Object>();
         boolean withNull = false;

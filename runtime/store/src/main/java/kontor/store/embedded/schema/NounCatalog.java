@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.StoredNames;
 import kontor.store.embedded.sqlite.SqlConnection;
 
@@ -65,7 +66,8 @@ public final class NounCatalog {
         var table = byName.get(noun);
         if (table == null) {
             throw new KontorException(
-                    "KON-3404", "the store has no noun '" + noun + "'; it was opened with " + byName.keySet());
+                    Code.NOUN_NOT_IN_STORE,
+                    "the store has no noun '" + noun + "'; it was opened with " + byName.keySet());
         }
         return table;
     }

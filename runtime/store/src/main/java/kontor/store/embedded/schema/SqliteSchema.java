@@ -3,6 +3,7 @@ package kontor.store.embedded.schema;
 import java.sql.SQLException;
 import java.util.List;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.embedded.sqlite.SqlConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -132,14 +133,14 @@ public final class SqliteSchema {
         int format = Integer.parseInt(getMeta(db, "format"));
         if (format > FORMAT) {
             throw new KontorException(
-                    "KON-3003",
+                    Code.NEWER_FORMAT,
                     file + " is in format " + format + "; this version reads formats up to " + FORMAT
                             + ". Run the version that wrote it, or a newer one");
         }
         int stored = Integer.parseInt(getMeta(db, "shards"));
         if (stored != shards) {
             throw new KontorException(
-                    "KON-3002",
+                    Code.OTHER_SHARD_COUNT,
                     file + " was made with " + stored + " shards and cannot be opened with " + shards
                             + "; the number is fixed for a store's life. Set kontor.shards = " + stored);
         }

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import kontor.kernel.port.Vectors;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.embedded.table.VectorTable.VectorChange;
 import org.jspecify.annotations.Nullable;
 
@@ -123,7 +124,7 @@ final class NounVectors {
 
     private KontorException wrongModel(int all, int length) {
         return new KontorException(
-                "KON-3012",
+                Code.OTHER_EMBEDDING_MODEL,
                 "all " + all + " vectors of " + noun + " have another length than the " + length
                         + " numbers of the query: another model made them. Stop the node and run ./kontor rebuild "
                         + noun

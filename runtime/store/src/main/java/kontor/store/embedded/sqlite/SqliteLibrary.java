@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.zip.CRC32;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.sqlite.SQLiteJDBCLoader;
 import org.sqlite.util.OSInfo;
 
@@ -35,7 +36,7 @@ public final class SqliteLibrary {
             return SQLiteJDBCLoader.initialize();
         } catch (Exception e) {
             throw new KontorException(
-                    "KON-3021",
+                    Code.SQLITE_NOT_LOADED,
                     "SQLite's native library cannot be loaded: " + e.getMessage()
                             + ". The store is not touched. The library is"
                             + " unpacked to " + data.resolve("native")

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import kontor.sdk.KontorException;
-import kontor.store.cassandra.cql.Cql;
+import kontor.sdk.spi.Code;
 
 /**
  * A log storage that behaves as badly as a network may. A request takes effect at some later moment. Its response comes
@@ -132,8 +132,8 @@ final class UnreliableLog {
         }
 
         private void lose(CompletableFuture<?> answer) {
-            pending.add(
-                    () -> deliver(() -> answer.completeExceptionally(new KontorException(Cql.UNREACHABLE, "lost"))));
+            pending.add(() -> deliver(
+                    () -> answer.completeExceptionally(new KontorException(Code.CASSANDRA_UNREACHABLE.id(), "lost"))));
         }
 
         @Override

@@ -5,6 +5,7 @@ import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Cursors for pages of messages or runs. A cursor says where a page ended, and is opaque to the caller. */
@@ -43,7 +44,7 @@ final class ListCursors {
 
     private static KontorException invalid() {
         return new KontorException(
-                "KON-3422",
+                Code.FOREIGN_CURSOR,
                 "the cursor does not belong to this list; pass the 'cursor' of the previous page, with the same filter");
     }
 }

@@ -14,9 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import kontor.kernel.message.Message;
+import kontor.sdk.spi.Code;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.cql.Parallel;
-import kontor.store.cassandra.log.ShardLog;
 import kontor.store.cassandra.log.ShardLogs;
 import kontor.store.cassandra.shard.MessagePlans.Location;
 import kontor.store.cassandra.shard.Position;
@@ -147,10 +147,11 @@ public final class Pruning {
                         shard,
                         new PruneRequest(shard, List.copyOf(candidates), before, deleted),
                         (long) PRUNED_BYTES * candidates.size())
-                .exceptionallyCompose(failure -> Cql.failure(failure).code().equals(ShardLog.FENCED)
-                        // The shard has moved to another node, which will prune it.
-                        ? CompletableFuture.completedStage(null)
-                        : CompletableFuture.failedStage(failure));
+                .exceptionallyCompose(
+                        failure -> Code.FENCED.is(Cql.failure(failure).code())
+                                // The shard has moved to another node, which will prune it.
+                                ? CompletableFuture.completedStage(null)
+                                : CompletableFuture.failedStage(failure));
     }
 
     // Reads the whole partition again: the empty ranges only save work, and must never hide a message from the lists.
