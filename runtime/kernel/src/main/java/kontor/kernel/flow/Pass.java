@@ -32,7 +32,9 @@ public record Pass(
         /** It pauses before its next attempt, and has kept its turn. */
         RETRYING,
         /** It is to end without executing. */
-        ENDING
+        ENDING,
+        /** It waits for the answer to a command, and has kept its turn. */
+        ASKING
     }
 
     /**
@@ -64,6 +66,11 @@ public record Pass(
     @Override
     public String name() {
         return nameOf(run);
+    }
+
+    /** Whether the run has begun, and is out of memory until its time or its answer comes. */
+    public boolean rests() {
+        return status == Status.SUSPENDED || status == Status.RETRYING || status == Status.ASKING;
     }
 
     public boolean holdsTurn() {

@@ -98,6 +98,11 @@ public record RunKeys(Map<String, String> keys, int priority) {
         return verb != null && verb.subject() == null && message.subject().equals(message.id());
     }
 
+    /** The key by which runs take turns, and messages are debounced and batched. */
+    public String turn() {
+        return key(GateId.TURN);
+    }
+
     String key(String gate) {
         return keys.getOrDefault(gate, "");
     }

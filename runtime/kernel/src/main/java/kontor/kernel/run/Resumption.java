@@ -36,6 +36,9 @@ public final class Resumption implements Trial {
     /** Runs an attempt on the calling thread. Never returns. */
     public static void execute(Ticket ticket, RunHost host) {
         var rule = host.model().rule(ticket.run().rule());
+        if (rule != null && !ticket.run().operations().isEmpty()) {
+            StaleRetry.endIfOvertaken(ticket, rule, host);
+        }
         if (rule != null && follows(ticket.run(), host.model())) {
             KernelRun.execute(ticket, rule, host);
         } else {

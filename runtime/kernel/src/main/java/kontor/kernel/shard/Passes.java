@@ -215,14 +215,17 @@ final class Passes {
 
     // --- leaving
 
-    /** Releases the permits of a run that has left memory in this state, except a turn that it may keep. */
-    void left(RunRecord run, Out out) {
+    /**
+     * Releases the permits of a run that has left memory in this state, except a turn that it may keep.
+     *
+     * @param resting its status, unless it has ended
+     */
+    void left(RunRecord run, Status resting, Out out) {
         var pass = passes.isEmpty() ? null : passes.get(run.id());
         if (pass == null) {
             return;
         }
         admitted.remove(run.id());
-        var resting = run.state() == RunState.RETRYING ? Status.RETRYING : Status.SUSPENDED;
         if (!run.state().ended() && run.state() != RunState.BLOCKED && keepsTurn(pass, resting)) {
             var turn = List.of(pass.route().getFirst());
             release(pass, turn, false, out);
@@ -234,11 +237,12 @@ final class Passes {
 
     private boolean keepsTurn(Pass pass, Status resting) {
         var rule = model.get().rule(pass.rule());
-        return pass.holdsTurn()
-                && (rule == null
-                        ? pass.terms().exclusive()
-                        : rule.flow().exclusive()
-                                || (resting == Status.RETRYING && rule.options().inOrder()));
+        if (!pass.holdsTurn() || rule == null) {
+            return pass.holdsTurn() && pass.terms().exclusive();
+        }
+        // What is collected for a key must arrive in order, or an old edit would overwrite a newer one.
+        var inOrder = rule.options().inOrder() || rule.flow().collect() != null;
+        return rule.flow().exclusive() || (inOrder && resting != Status.SUSPENDED);
     }
 
     private void release(Pass pass, List<Stage> except, boolean used, Out out) {
@@ -368,8 +372,7 @@ final class Passes {
     void review(Out out) {
         gates.review();
         for (var pass : List.copyOf(passes.values())) {
-            var rests = pass.status() == Status.SUSPENDED || pass.status() == Status.RETRYING;
-            if (rests && !keepsTurn(pass, pass.status())) {
+            if (pass.rests() && !keepsTurn(pass, pass.status())) {
                 drop(pass, out);
                 out.boundary();
             }

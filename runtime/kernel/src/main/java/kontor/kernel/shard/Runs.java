@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
+import kontor.kernel.flow.Pass.Status;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
@@ -217,7 +218,7 @@ final class Runs {
                 eachSteps().open(run, step, noun, where, now, out);
             }
         }
-        leave(loaded, out);
+        leave(loaded, reason instanceof Suspension.Reply ? Status.ASKING : Status.SUSPENDED, out);
     }
 
     private void await(LoadedRun loaded, List<Suspension.Next> waits, Out out) {
@@ -258,9 +259,9 @@ final class Runs {
     }
 
     // Unloads a run, and starts the next one that waits for its turn.
-    private void leave(LoadedRun loaded, Out out) {
+    private void leave(LoadedRun loaded, Status resting, Out out) {
         unload(loaded);
-        passes.left(loaded.run, out);
+        passes.left(loaded.run, resting, out);
         var next = turns.leave(key(loaded.run), loaded.run.id());
         var following = next == null ? null : loadedRuns.get(next);
         if (following != null) {
@@ -321,7 +322,7 @@ final class Runs {
             unload(loaded);
             turns.keep(next.id());
         } else {
-            leave(loaded, out);
+            leave(loaded, Status.RETRYING, out);
         }
     }
 
@@ -335,7 +336,7 @@ final class Runs {
                 null,
                 out);
         suspended.blocked(loaded.run.id());
-        leave(loaded, out);
+        leave(loaded, Status.SUSPENDED, out);
     }
 
     private boolean isInOrder(RunRecord run) {
@@ -372,7 +373,7 @@ final class Runs {
             var answer = shown == null ? outcome : new Done(shown);
             outbox.post(replyTo.shard(), new Envelope.Reply(replyTo.run(), replyTo.step(), answer), now, out);
         }
-        leave(loaded, out);
+        leave(loaded, Status.SUSPENDED, out);
         reportToPage(loaded.run, now, out);
         ticks.ended(loaded.run, now, out);
     }

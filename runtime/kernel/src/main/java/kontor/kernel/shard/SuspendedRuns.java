@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import kontor.kernel.flow.Pass.Status;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
@@ -92,7 +93,7 @@ final class SuspendedRuns {
                 changed(run.id());
                 out.event(new ShardEvent.Moved(stopped.withError(error)));
             }
-            runs.passes().left(stopped, out);
+            runs.passes().left(stopped, Status.SUSPENDED, out);
             blocked(run.id());
             return;
         }

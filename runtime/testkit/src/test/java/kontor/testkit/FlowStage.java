@@ -1,0 +1,135 @@
+package kontor.testkit;
+
+import static kontor.testkit.Playthrough.join;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import kontor.kernel.message.Admission;
+import kontor.kernel.message.Message;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
+import kontor.kernel.port.Gateway.Operation;
+import kontor.kernel.port.Store;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunState;
+import kontor.sdk.Business;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Run;
+import kontor.sdk.words.Verb;
+import kontor.testkit.memory.MemoryStore;
+import kontor.testkit.virtual.VirtualNode;
+import kontor.testkit.virtual.Witness;
+
+/** A node with an operator, and a partner that can be down, refuses what is "bad", and takes each idempotency key once. */
+final class FlowStage {
+    private static final VirtualNode.Shape SHAPE = VirtualNode.Shape.STANDARD;
+
+    /** The requests that the partner has accepted, in order. */
+    final List<String> accepted = new ArrayList<>();
+
+    final Store store;
+
+    /** The partner answers 503 to requests that contain this; null while it is up. */
+    String downFor;
+
+    private final Set<String> keys = new HashSet<>();
+    private final Model model;
+    private final VirtualNode node;
+
+    private FlowStage(Model model, CrashAt chance) {
+        this.model = model;
+        store = new MemoryStore(model, SHAPE.shards());
+        node = new VirtualNode(SHAPE, model, store, this::partner, chance, Witness.NONE, Rehearsal.START);
+        node.awaitIdle();
+    }
+
+    /** Plays a story without a crash, and once more for each point at which the node can die. No permit may be left. */
+    static void withCrashAtEveryStep(Class<? extends Business> business, Consumer<FlowStage> story) {
+        var model = RehearsalModel.model(List.of(business));
+        var points = CrashAt.never();
+        new FlowStage(model, points).play(story);
+        for (int point : points.distinctPoints()) {
+            var crash = CrashAt.point(point);
+            try {
+                new FlowStage(model, crash).play(story);
+            } catch (AssertionError e) {
+                throw new AssertionError("after a crash at " + crash.point() + ": " + e.getMessage(), e);
+            }
+        }
+    }
+
+    static void withoutCrash(Class<? extends Business> business, Consumer<FlowStage> story) {
+        new FlowStage(RehearsalModel.model(List.of(business)), CrashAt.never()).play(story);
+    }
+
+    private void play(Consumer<FlowStage> story) {
+        story.accept(this);
+        after(Duration.ofHours(2));
+        assertThat(FlowPermitsTest.rowsOf(store, SHAPE.shards())).isEmpty();
+    }
+
+    /** Calls the partner, from a rule. */
+    static void tell(Object request) {
+        Run.current().call("partner", "tell", request.toString(), String.class);
+    }
+
+    private JsonNode partner(Witness.Call call) throws IOException {
+        var request = call.request().asText();
+        if (downFor != null && request.contains(downFor)) {
+            throw new IOException("503");
+        }
+        if (request.contains("bad")) {
+            throw new KontorException("KON-4120", "422");
+        }
+        if (keys.add(call.key())) {
+            accepted.add(request);
+        }
+        return Json.of("ok");
+    }
+
+    /** Sends a message, again if a crash has lost it. */
+    <P> void send(String id, Verb<P> verb, P payload) {
+        while (join(store.message(id)).isEmpty()) {
+            submit(id, verb, payload);
+            node.awaitIdle();
+        }
+    }
+
+    /** Sends a message, and lets nothing happen yet. */
+    <P> void submit(String id, Verb<P> verb, P payload) {
+        node.submit(Admission.admit(
+                model,
+                new Admission.Inbound(id, Message.EVENTS, verb.name(), null, node.now(), Json.of(payload), "", null)));
+    }
+
+    /** Operates the run of a message, again if a crash has lost the operation. */
+    void operate(String message, Operation operation) {
+        int before = run(message).operations().size();
+        while (run(message).operations().size() == before) {
+            var operated = node.operate(run(message).id(), operation);
+            node.awaitIdle();
+            assertThat(operated.refused()).isNull();
+        }
+    }
+
+    void after(Duration duration) {
+        node.advance(duration);
+    }
+
+    RunRecord run(String message) {
+        var id = join(store.message(message)).orElseThrow().runs().getFirst().id();
+        return join(store.run(id)).orElseThrow().run();
+    }
+
+    List<RunState> states(String... messages) {
+        return Stream.of(messages).map(message -> run(message).state()).toList();
+    }
+}
