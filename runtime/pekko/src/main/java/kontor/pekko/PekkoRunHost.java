@@ -25,6 +25,7 @@ import kontor.kernel.port.Tracing;
 import kontor.kernel.run.Resumption;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunTrace;
+import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.shard.EachPage;
@@ -156,7 +157,7 @@ final class PekkoRunHost implements RunHost {
     // A connector call gets its own spans, one for each attempt.
     @Override
     public void stepped(StepRecord step) {
-        if (traces.isRecorded() && !step.kind().equals("call")) {
+        if (traces.isRecorded() && !StepKind.CALL.is(step)) {
             traces.spans().over(traces.trace().step(step));
         }
     }

@@ -24,6 +24,7 @@ import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunRelease;
 import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.EachState;
@@ -148,7 +149,7 @@ final class ExportedRuns {
 
     private static Optional<StepRecord> openEach(OpenRun open) {
         return open.steps().stream()
-                .filter(step -> step.kind().equals("each") && step.outcome() == null)
+                .filter(step -> StepKind.EACH.is(step) && step.outcome() == null)
                 .findFirst();
     }
 

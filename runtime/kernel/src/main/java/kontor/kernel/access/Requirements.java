@@ -2,22 +2,19 @@ package kontor.kernel.access;
 
 import static kontor.kernel.access.Permission.Operation.READ;
 
-import java.util.Set;
 import kontor.kernel.access.Permission.Operation;
 import kontor.kernel.message.HttpWrite;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Meaning;
 import kontor.kernel.model.Model;
 import kontor.kernel.run.EmbedRule;
+import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.WriteRule;
 
 /** The permission that a stored message, a run or a step requires. Anything unknown requires the operation on everything. */
 public final class Requirements {
     private static final Permission READ_ALL = Permission.all(READ);
-
-    /** Kinds of steps that hold no entity and no message. */
-    private static final Set<String> OF_THE_RULE = Set.of("call", "sleep", "calendar", "id");
 
     private final Model model;
 
@@ -57,10 +54,12 @@ public final class Requirements {
 
     /** Returns the permission to read the request and the result of a step in a run of this rule. */
     public Permission toRead(StepRecord step, String rule) {
-        if (OF_THE_RULE.contains(step.kind())) {
-            return onRule(READ, rule);
-        }
-        var noun = model.noun(step.target().split("/", 2)[0]);
-        return noun == null ? toRead(step.target()) : Permission.noun(READ, noun.name());
+        return switch (StepKind.of(step).shown()) {
+            case AS_RULE -> onRule(READ, rule);
+            case AS_TARGET -> {
+                var noun = model.noun(step.target().split("/", 2)[0]);
+                yield noun == null ? toRead(step.target()) : Permission.noun(READ, noun.name());
+            }
+        };
     }
 }

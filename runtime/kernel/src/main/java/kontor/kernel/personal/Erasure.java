@@ -5,9 +5,8 @@ import java.util.Collection;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.NounModel;
-import kontor.kernel.run.BatchSteps;
+import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
-import kontor.kernel.run.Undo;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
@@ -43,15 +42,13 @@ public final class Erasure {
      */
     public static Outcome.@Nullable Refused ofRun(Message message, Collection<StepRecord> steps, RunPersons persons) {
         // The message of a batch's run is only one of its members.
-        var isBatch = steps.stream().anyMatch(step -> step.kind().equals(BatchSteps.MEMBERS));
+        var isBatch = steps.stream().anyMatch(step -> StepKind.BATCH.is(step));
         if ((isBatch || !message.hash().equals(HASH))
                 && steps.stream().noneMatch(step -> step.hash().equals(HASH))) {
             return null;
         }
         var leavesWork = persons.hasDeclared()
-                || steps.stream()
-                        .anyMatch(
-                                step -> step.kind().equals(STEP) || step.kind().equals(Undo.REGISTERED));
+                || steps.stream().anyMatch(step -> StepKind.FORGET.is(step) || StepKind.UNDO.is(step));
         return leavesWork
                 ? new Outcome.Refused(
                         RUN_FAILED,

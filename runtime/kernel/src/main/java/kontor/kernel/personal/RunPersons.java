@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
-import kontor.kernel.run.BatchSteps;
+import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -26,10 +26,6 @@ import org.jspecify.annotations.Nullable;
  * steps.
  */
 public final class RunPersons {
-    /** The steps that return entities of the noun in their target. */
-    private static final Set<String> OF_ENTITIES =
-            Set.of("get", "find", "row", "create", "update", "upsert", "write", "list", "search");
-
     /** A shorter word or value would match by accident. */
     private static final int MIN_LENGTH = 3;
 
@@ -71,31 +67,44 @@ public final class RunPersons {
 
     /** Observes a step. */
     public void see(StepRecord step) {
+        var kind = StepKind.of(step);
         var layout = layoutOfEntities(step);
-        if (layout != null && (step.kind().equals("create") || step.kind().equals("upsert"))) {
+        if (layout != null && kind.request() == StepKind.Request.ENTITY) {
             layout.forEach(step.request(), null, this::identified);
         }
         if (!(step.outcome() instanceof Outcome.Done(var value))) {
             return;
         }
+        // With its null, the compiler checks that this switch names every answer.
+        switch (kind.answer()) {
+            case ENTITIES, SCORED_ENTITIES -> seeEntities(layout, entities(step, value));
+            case PAYLOADS -> seePayloads(step.target(), value);
+            case REPLY -> seeAnswer(step.target(), value);
+            case MESSAGE -> seeMatch(step.target(), value);
+            case OWN, VALUE -> {}
+            case null -> {}
+        }
+    }
+
+    private void seeEntities(@Nullable Layout layout, List<JsonNode> entities) {
         if (layout != null) {
-            var entities = entities(step, value);
             entities.forEach(
                     one -> layout.forEach(one, null, entities.size() == 1 ? this::identified : this::declared));
-        } else if (step.kind().equals(BatchSteps.DATA)) {
-            value.forEach(member -> {
-                forEachInMember(step.target(), member, this::declared);
-                see(copiedInto(member), member.path("data"));
-            });
-        } else if (step.kind().equals("ask")) {
-            seeAnswer(step.target(), value);
-        } else if (step.kind().equals("next") && value.has("data")) {
-            var payload = value.has("which") ? null : data.ofPayload(step.target());
-            if (payload != null) {
-                var accepted = Instant.parse(value.get("accepted").asText());
-                payload.forEach(
-                        value.get("data"), Persons.anonymous(value.get("id").asText(), accepted), this::declared);
-            }
+        }
+    }
+
+    private void seePayloads(String type, JsonNode members) {
+        members.forEach(member -> {
+            forEachInMember(type, member, this::declared);
+            see(copiedInto(member), member.path("data"));
+        });
+    }
+
+    private void seeMatch(String type, JsonNode match) {
+        var payload = match.has("data") && !match.has("which") ? data.ofPayload(type) : null;
+        if (payload != null) {
+            var accepted = Instant.parse(match.get("accepted").asText());
+            payload.forEach(match.get("data"), Persons.anonymous(match.get("id").asText(), accepted), this::declared);
         }
     }
 
@@ -136,7 +145,10 @@ public final class RunPersons {
      * their rows either.
      */
     public boolean returnsEntities(StepRecord step) {
-        return OF_ENTITIES.contains(step.kind());
+        return switch (StepKind.of(step).answer()) {
+            case ENTITIES, SCORED_ENTITIES -> true;
+            case OWN, PAYLOADS, REPLY, MESSAGE, VALUE -> false;
+        };
     }
 
     /** Returns the layout of the entities that a step returns, or null if it returns none with personal data. */
@@ -152,7 +164,7 @@ public final class RunPersons {
 
     /** The entity in one element of a step's list. */
     public static JsonNode entity(StepRecord step, JsonNode element) {
-        return step.kind().equals("search") ? element.path("state") : element;
+        return StepKind.of(step).answer() == StepKind.Answer.SCORED_ENTITIES ? element.path("state") : element;
     }
 
     private void declared(String person, JsonNode value) {

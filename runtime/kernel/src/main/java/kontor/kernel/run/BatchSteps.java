@@ -29,7 +29,15 @@ public final class BatchSteps {
         batch.forEach(member -> messages.add(identity(member.source(), member.message())));
         var request = Json.object();
         return new StepRecord(
-                0, MEMBERS, "", RunJournal.hash(MEMBERS, "", request), request, new Done(messages), at, at, 1);
+                0,
+                StepKind.BATCH.word(),
+                "",
+                RunJournal.hash(StepKind.BATCH, "", request),
+                request,
+                new Done(messages),
+                at,
+                at,
+                1);
     }
 
     private static JsonNode identity(String source, String id) {
@@ -40,9 +48,9 @@ public final class BatchSteps {
     static Message load(Steps steps, RunHost host) {
         var own = steps.message();
         var members = Values.done(steps.read(
-                MEMBERS, "", Json.object(), _ -> new Done(Json.list().add(identity(own.source(), own.id())))));
+                StepKind.BATCH, "", Json.object(), _ -> new Done(Json.list().add(identity(own.source(), own.id())))));
         // Recorded, because retention may delete the other messages while this run sleeps.
-        var recorded = Values.done(steps.read(DATA, own.type(), Json.object(), _ -> read(members, host)));
+        var recorded = Values.done(steps.read(StepKind.PAYLOADS, own.type(), Json.object(), _ -> read(members, host)));
         var verb = steps.code().verb(own.type());
         var payloads = Json.list();
         for (var member : recorded) {

@@ -14,7 +14,7 @@ final class Compensations {
     /** Looks for the marker among the run's own steps. */
     Compensations(List<StepRecord> steps) {
         marker = steps.stream()
-                .filter(step -> step.kind().equals(Undo.BEGUN))
+                .filter(step -> StepKind.UNDOING.is(step))
                 .findFirst()
                 .orElse(null);
     }

@@ -23,7 +23,6 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.model.Translation;
-import kontor.kernel.personal.Erasure;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.where.Filter;
@@ -66,12 +65,12 @@ final class EntitySteps {
 
     JsonNode create(NounModel noun, JsonNode entity) {
         var state = state(noun, entity);
-        return Values.done(step("create", noun, idOf(state), state, new EntityCommand.Create(state)));
+        return Values.done(step(StepKind.CREATE, noun, idOf(state), state, new EntityCommand.Create(state)));
     }
 
     JsonNode put(NounModel noun, JsonNode entity) {
         var state = state(noun, entity);
-        return Values.done(step("upsert", noun, idOf(state), state, new EntityCommand.Put(state)));
+        return Values.done(step(StepKind.UPSERT, noun, idOf(state), state, new EntityCommand.Put(state)));
     }
 
     private ObjectNode state(NounModel noun, JsonNode entity) {
@@ -102,16 +101,16 @@ final class EntitySteps {
                     .set("value", value);
         }
         var command = new EntityCommand.Update(fields, create);
-        return Values.done(step(create ? "upsert" : "update", noun, id, request, command));
+        return Values.done(step(create ? StepKind.UPSERT : StepKind.UPDATE, noun, id, request, command));
     }
 
     void delete(NounModel noun, String id) {
-        Values.done(step("delete", noun, id, Json.of(null), new EntityCommand.Delete()));
+        Values.done(step(StepKind.DELETE, noun, id, Json.of(null), new EntityCommand.Delete()));
     }
 
     Outcome forget(NounModel noun, String id) {
         return steps.effect(
-                Erasure.STEP,
+                StepKind.FORGET,
                 noun.name() + "/" + id,
                 Json.of(null),
                 (_, _) -> host.await(host.store().forget(steps.newest(noun).name(), id)));
@@ -120,8 +119,8 @@ final class EntitySteps {
     /** Carries out a write from outside. A refusal is returned, not thrown. */
     EntityAnswer write(NounModel noun, String id, EntityCommand command) {
         var answers = new ArrayList<EntityAnswer>();
-        var outcome =
-                steps.effect("write", noun.name() + "/" + id, ticket.message().data(), (step, hash) -> {
+        var outcome = steps.effect(
+                StepKind.WRITE, noun.name() + "/" + id, ticket.message().data(), (step, hash) -> {
                     var answer = ask(noun, id, command, step, hash);
                     answers.add(answer);
                     return outcome(answer);
@@ -138,7 +137,7 @@ final class EntitySteps {
         };
     }
 
-    private Outcome step(String kind, NounModel noun, String id, JsonNode request, EntityCommand command) {
+    private Outcome step(StepKind kind, NounModel noun, String id, JsonNode request, EntityCommand command) {
         return steps.effect(
                 kind, noun.name() + "/" + id, request, (step, hash) -> outcome(ask(noun, id, command, step, hash)));
     }
@@ -178,15 +177,15 @@ final class EntitySteps {
     // --- reading
 
     JsonNode get(NounModel noun, String id) {
-        return readExisting("get", noun, id, state -> Json.of(state.state()));
+        return readExisting(StepKind.GET, noun, id, state -> Json.of(state.state()));
     }
 
     Instant createdAt(NounModel noun, String id) {
-        return Instant.parse(readExisting("createdAt", noun, id, state -> Json.of(state.createdAt()))
+        return Instant.parse(readExisting(StepKind.CREATED_AT, noun, id, state -> Json.of(state.createdAt()))
                 .asText());
     }
 
-    private JsonNode readExisting(String kind, NounModel noun, String id, Function<EntityState, JsonNode> answer) {
+    private JsonNode readExisting(StepKind kind, NounModel noun, String id, Function<EntityState, JsonNode> answer) {
         return Values.done(steps.read(kind, noun.name() + "/" + id, Json.of(null), _ -> {
             var state = current(host, steps.newest(noun), id);
             return state.exists()
@@ -198,7 +197,7 @@ final class EntitySteps {
     }
 
     JsonNode find(NounModel noun, String id) {
-        return Values.done(steps.read("find", noun.name() + "/" + id, Json.of(null), _ -> {
+        return Values.done(steps.read(StepKind.FIND, noun.name() + "/" + id, Json.of(null), _ -> {
             var state = current(host, steps.newest(noun), id);
             return new Done(state.exists() ? Json.of(state.state()) : NullNode.getInstance());
         }));
@@ -206,7 +205,7 @@ final class EntitySteps {
 
     /** Reads the row of an {@code each} when its run starts. Returns JSON null if the row no longer matches. */
     static JsonNode row(Steps steps, RunHost host, NounModel noun, Filter filter, String id) {
-        return Values.done(steps.read("row", noun.name() + "/" + id, Json.of(null), _ -> {
+        return Values.done(steps.read(StepKind.ROW, noun.name() + "/" + id, Json.of(null), _ -> {
             var state = current(host, steps.newest(noun), id);
             var matches = state.exists()
                     && Matching.test(
@@ -225,7 +224,7 @@ final class EntitySteps {
         var request = Json.object().put("limit", limit);
         request.set("where", Filters.json(filter));
         request.set("sort", Json.of(sort));
-        var rows = Values.done(steps.read("list", noun.name(), request, _ -> readRows(noun, filter, sort, max)));
+        var rows = Values.done(steps.read(StepKind.LIST, noun.name(), request, _ -> readRows(noun, filter, sort, max)));
         var result = new ArrayList<JsonNode>();
         rows.forEach(result::add);
         return result;
@@ -261,7 +260,7 @@ final class EntitySteps {
     long count(NounModel noun, Where<?> where) {
         var filter = Filters.of(noun, where);
         return Values.done(steps.read(
-                        "count",
+                        StepKind.COUNT,
                         noun.name(),
                         Filters.json(filter),
                         _ -> new Done(Json.of(host.await(host.store()

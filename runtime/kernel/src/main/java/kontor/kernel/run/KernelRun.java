@@ -149,7 +149,7 @@ public final class KernelRun implements Run {
     public Instant after(Instant start, Period length, ZoneId zone) {
         var request = Json.object().put("from", start.toString()).put("length", length.toString());
         var end = steps.read(
-                "calendar",
+                StepKind.CALENDAR,
                 zone.getId(),
                 request,
                 _ -> new Outcome.Done(Json.of(start.atZone(zone).plus(length).toInstant())));

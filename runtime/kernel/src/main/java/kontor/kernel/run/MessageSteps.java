@@ -43,7 +43,7 @@ final class MessageSteps {
     <P> String send(Verb<P> verb, P payload, @Nullable Instant at) {
         var data = Json.of(payload);
         var request = at == null ? data : Json.object().put("at", at.toString()).<ObjectNode>set("data", data);
-        return steps.send("send", verb.name(), request, step -> {
+        return steps.send(StepKind.SEND, verb.name(), request, step -> {
                     var message = message(verb, data, step, null);
                     steps.outgoing(new Outgoing(message, isLocal(verb, data), at));
                     return Json.of(message.id());
@@ -59,7 +59,7 @@ final class MessageSteps {
     <P, R> Outcome ask(Command<P, R> command, P payload) {
         var answering = requireAnswering(command);
         var data = Json.of(payload);
-        return steps.ask("ask", command.name(), data, step -> {
+        return steps.ask(StepKind.ASK, command.name(), data, step -> {
             var replyTo = ticket.message().replyTo();
             var chain = new ArrayList<>(replyTo == null ? List.<String>of() : replyTo.chain());
             chain.add(rule.name() + "|" + ticket.message().subject());

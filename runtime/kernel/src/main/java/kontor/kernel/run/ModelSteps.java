@@ -135,7 +135,7 @@ final class ModelSteps {
      */
     JsonNode storeEmbedding(NounModel noun, String id) {
         return Values.done(steps.effect(
-                "embed", noun.name() + "/" + id, Json.of(null), (step, _) -> embedAndStore(noun, id, step)));
+                StepKind.EMBED, noun.name() + "/" + id, Json.of(null), (step, _) -> embedAndStore(noun, id, step)));
     }
 
     private Outcome embedAndStore(NounModel noun, String id, int step) {

@@ -83,8 +83,12 @@ final class QuerySteps {
         if (aggregation.by() != null) {
             requireGroup(noun, aggregation.by());
         }
-        var word = aggregation.by() == null ? "" : "By";
-        var kind = aggregation.function().name().toLowerCase(java.util.Locale.ROOT) + word;
+        var kind = switch (aggregation.function()) {
+            case COUNT -> StepKind.COUNT_BY;
+            case SUM -> aggregation.by() == null ? StepKind.SUM : StepKind.SUM_BY;
+            case MIN -> StepKind.MIN;
+            case MAX -> StepKind.MAX;
+        };
         var request = Json.object().put("field", aggregation.field()).put("by", aggregation.by());
         request.set("where", Filters.json(filter));
         var rows = Values.done(steps.read(kind, noun.name(), request, _ -> query(noun, filter, aggregation, limit)));
@@ -162,7 +166,7 @@ final class QuerySteps {
         request.put("embedding", Ids.hash(Json.text(Json.of(embedding.values()))));
         request.set("where", Filters.json(filter));
         var rows = Values.done(steps.read(
-                "search",
+                StepKind.SEARCH,
                 noun.name(),
                 request,
                 _ -> answer(

@@ -58,7 +58,7 @@ final class RunJournal {
 
     // The step that was begun last. Steps do not nest, so it needs no object of its own.
     private int index;
-    private String kind = "";
+    private StepKind kind = StepKind.UNKNOWN;
     private String target = "";
     private String hash = "";
     private JsonNode request = NullNode.getInstance();
@@ -74,7 +74,7 @@ final class RunJournal {
         this.personal = new PersonalSteps(ticket, levels, host);
         levels.prefix().forEach(step -> recorded.put(step.index(), step));
         ticket.steps().stream()
-                .filter(step -> !step.kind().equals(Rereading.FORGOTTEN))
+                .filter(step -> !StepKind.DISCARDED.is(step))
                 .forEach(step -> recorded.put(step.index(), step));
         beginAt(0);
     }
@@ -86,8 +86,7 @@ final class RunJournal {
             return;
         }
         recorded.values().stream()
-                .filter(step ->
-                        step.kind().equals(Undo.DONE) && step.index() >= from && step.index() < levels.nextEach())
+                .filter(step -> StepKind.UNDONE.is(step) && step.index() >= from && step.index() < levels.nextEach())
                 .sorted(Comparator.comparingInt(StepRecord::index))
                 .forEach(marker -> {
                     skipped += Undo.next(marker) - next;
@@ -121,7 +120,7 @@ final class RunJournal {
 
     /** Begins a step. Returns its record, or null if the step is new. Stops the run if another step was recorded in its place. */
     @Nullable
-    StepRecord begin(String kind, String target, JsonNode request) {
+    StepRecord begin(StepKind kind, String target, JsonNode request) {
         advance();
         this.kind = kind;
         this.target = target;
@@ -154,11 +153,11 @@ final class RunJournal {
         index = next++;
     }
 
-    static String hash(String kind, String target, JsonNode request) {
-        return Ids.hash(kind, target, Json.text(request));
+    static String hash(StepKind kind, String target, JsonNode request) {
+        return Ids.hash(kind.word(), target, Json.text(request));
     }
 
-    private @Nullable StepRecord replay(int step, String kind, String target, JsonNode request) {
+    private @Nullable StepRecord replay(int step, StepKind kind, String target, JsonNode request) {
         var before = compensations.isBeyond(step) ? null : recorded.get(step);
         if (before != null && !before.hash().equals(hash) && !isEquivalent(before, kind, target, request)) {
             differs(match.difference(before, kind, target, request));
@@ -167,7 +166,7 @@ final class RunJournal {
                             Code.REPLAY_DIFFERS,
                             "the code behaves differently when it is replayed: step " + step + " was recorded as "
                                     + brief(before.kind(), before.target(), before.request())
-                                    + ", now the code asks for " + brief(kind, target, request)
+                                    + ", now the code asks for " + brief(kind.word(), target, request)
                                     + "; use the clock, randomness and I/O only through steps. Retry with --newest, or cancel the run"));
         }
         if (compensations.isReplaying() && (before == null || before.outcome() == null)) {
@@ -178,7 +177,7 @@ final class RunJournal {
         }
         if (before == null) {
             requireFits("the request", step, kind, target, request);
-            host.began(kind);
+            host.began(kind.word());
         }
         return before;
     }
@@ -187,7 +186,7 @@ final class RunJournal {
         return Excerpts.brief(kind + " " + target + " " + Json.text(request));
     }
 
-    private boolean isEquivalent(StepRecord before, String kind, String target, JsonNode request) {
+    private boolean isEquivalent(StepRecord before, StepKind kind, String target, JsonNode request) {
         return match.isSameAction(before, kind, target)
                 && (before.index() < forced || match.isSameRequest(before, request));
     }
@@ -239,17 +238,17 @@ final class RunJournal {
      */
     void requireEach(String noun, JsonNode where) {
         var each = recorded.get(next);
-        if (trial != null && each != null && !isEquivalent(each, "each", noun, where)) {
-            differs(match.difference(each, "each", noun, where));
+        if (trial != null && each != null && !isEquivalent(each, StepKind.EACH, noun, where)) {
+            differs(match.difference(each, StepKind.EACH, noun, where));
         }
     }
 
     // --- recording
 
     /** Whether the next step is recorded, and of another kind. */
-    boolean continuesOtherThan(String kind) {
+    boolean continuesOtherThan(StepKind kind) {
         var step = recorded.get(next);
-        return levels.isNext(next) || (step != null && !step.kind().equals(kind));
+        return levels.isNext(next) || (step != null && !kind.is(step));
     }
 
     /** Returns the time when the next step first began: now, unless it is recorded. */
@@ -258,7 +257,7 @@ final class RunJournal {
         return step == null ? host.clock() : step.startedAt();
     }
 
-    private void requireFits(String part, int step, String kind, String target, JsonNode value) {
+    private void requireFits(String part, int step, StepKind kind, String target, JsonNode value) {
         long bytes = Sizes.of(value);
         if (bytes > Limits.VALUE) {
             var what = part + " of step " + step + " (" + kind + " " + target + ")";
@@ -271,7 +270,7 @@ final class RunJournal {
     private void add(StepRecord step) {
         long bytes = WriteSizes.step(step);
         if (bytes > Limits.VALUE && step.outcome() instanceof Done(var value)) {
-            requireFits("the answer", step.index(), step.kind(), step.target(), value);
+            requireFits("the answer", step.index(), StepKind.of(step), step.target(), value);
         }
         unrecordedBytes += bytes;
         unrecordedSteps.add(step);
@@ -281,18 +280,18 @@ final class RunJournal {
 
     /** Adds the current step as under way. */
     void addOpen(Instant startedAt, int attempts) {
-        add(StepRecord.open(index, kind, target, hash, request, startedAt, attempts));
+        add(StepRecord.open(index, kind.word(), target, hash, request, startedAt, attempts));
     }
 
     /** Adds the current step with a value that was known as soon as the step began. */
     void addDone(JsonNode value) {
         var at = host.clock();
-        add(new StepRecord(index, kind, target, hash, request, new Done(value), at, at, 1));
+        add(new StepRecord(index, kind.word(), target, hash, request, new Done(value), at, at, 1));
     }
 
     /** Adds the current step with an outcome that the run has observed: no later effect may precede its record. */
     void addObserved(Outcome outcome, Instant startedAt, int attempts) {
-        add(new StepRecord(index, kind, target, hash, request, outcome, startedAt, host.clock(), attempts));
+        add(new StepRecord(index, kind.word(), target, hash, request, outcome, startedAt, host.clock(), attempts));
         observed = true;
     }
 

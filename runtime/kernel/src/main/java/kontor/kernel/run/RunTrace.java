@@ -109,10 +109,7 @@ public record RunTrace(RunRecord run, Message message, TraceContext place, Strin
             attributes.put("kontor.entity", step.target());
         }
         var what = slash < 0 ? step.target() : step.target().substring(0, slash);
-        var kind = switch (step.kind()) {
-            case "send", "ask" -> Kind.PRODUCER;
-            default -> Kind.INTERNAL;
-        };
+        var kind = StepKind.of(step).request() == StepKind.Request.MESSAGE ? Kind.PRODUCER : Kind.INTERNAL;
         return below(
                 TraceContext.spanOfStep(run.id(), step.index()),
                 (step.kind() + " " + what).strip(),

@@ -25,8 +25,8 @@ final class StepMatch {
     }
 
     /** Whether both do the same kind of thing to the same noun, verb or connector. */
-    boolean isSameAction(StepRecord recorded, String kind, String target) {
-        if (!recorded.kind().equals(kind)) {
+    boolean isSameAction(StepRecord recorded, StepKind kind, String target) {
+        if (!kind.is(recorded)) {
             return false;
         }
         var noun = nounOf(recorded);
@@ -52,23 +52,20 @@ final class StepMatch {
     private JsonNode translated(StepRecord step) {
         var request = step.request();
         var noun = nounOf(step);
-        if (noun == null) {
-            return switch (step.kind()) {
-                case "send", "ask" -> message(step.target(), request);
-                case "next" -> next(step.target(), request);
-                default -> request;
-            };
-        }
-        return switch (step.kind()) {
-            case "create", "upsert", "update" ->
-                request.isArray() ? changes(noun, request) : Translation.known(noun.shape(), request);
-            case "count", "each" -> FilterTranslation.of(noun, noun, request);
-            default -> request.has("where") ? query(noun, request.deepCopy()) : request;
+        return switch (StepKind.of(step).request()) {
+            case MESSAGE -> message(step.target(), request);
+            case WAITS -> next(step.target(), request);
+            case ENTITY, CHANGES -> noun == null ? request : written(noun, request);
+            case CONDITION -> noun == null ? request : FilterTranslation.of(noun, noun, request);
+            case QUERY -> noun == null ? request : query(noun, request.deepCopy());
+            case OWN, VALUE -> request;
         };
     }
 
-    private static JsonNode changes(NounModel noun, JsonNode request) {
-        return Json.of(CommandTranslation.changes(noun, List.of(Values.of(request, FieldChange[].class))));
+    private static JsonNode written(NounModel noun, JsonNode request) {
+        return request.isArray()
+                ? Json.of(CommandTranslation.changes(noun, List.of(Values.of(request, FieldChange[].class))))
+                : Translation.known(noun.shape(), request);
     }
 
     private static JsonNode query(NounModel noun, ObjectNode request) {
@@ -118,10 +115,10 @@ final class StepMatch {
     }
 
     /** Describes how two steps differ. Values are in the run's record, and stay out of logs. */
-    String difference(StepRecord recorded, String kind, String target, JsonNode request) {
+    String difference(StepRecord recorded, StepKind kind, String target, JsonNode request) {
         var was = "step " + recorded.index() + " was " + brief(recorded.kind(), recorded.target());
         if (!isSameAction(recorded, kind, target)) {
-            var now = brief(kind, target);
+            var now = brief(kind.word(), target);
             return was + (was.endsWith(now) ? ", now with another id" : ", now it is " + now);
         }
         var before = translated(recorded);

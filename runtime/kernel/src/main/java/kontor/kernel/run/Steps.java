@@ -173,12 +173,12 @@ final class Steps {
     // --- reading, writing, sending
 
     /** A step that only reads. */
-    Outcome read(String kind, String target, JsonNode request, IntFunction<Outcome> action) {
+    Outcome read(StepKind kind, String target, JsonNode request, IntFunction<Outcome> action) {
         return observe(kind, target, request, false, (step, _) -> action.apply(step));
     }
 
     /** A step with an effect: everything observed before is recorded first. */
-    Outcome effect(String kind, String target, JsonNode request, Action action) {
+    Outcome effect(StepKind kind, String target, JsonNode request, Action action) {
         return observe(kind, target, request, true, action);
     }
 
@@ -188,7 +188,7 @@ final class Steps {
         Outcome apply(int step, String hash);
     }
 
-    private Outcome observe(String kind, String target, JsonNode request, boolean effect, Action action) {
+    private Outcome observe(StepKind kind, String target, JsonNode request, boolean effect, Action action) {
         var before = journal.begin(kind, target, request);
         if (before != null && before.outcome() != null) {
             return before.outcome();
@@ -203,7 +203,7 @@ final class Steps {
     }
 
     /** A send, which leaves with the next record. It needs no record of its own: a replay makes the same send. */
-    JsonNode send(String kind, String target, JsonNode request, IntFunction<JsonNode> action) {
+    JsonNode send(StepKind kind, String target, JsonNode request, IntFunction<JsonNode> action) {
         var before = journal.begin(kind, target, request);
         if (before != null && before.outcome() instanceof Done(var value)) {
             return value;
@@ -214,7 +214,7 @@ final class Steps {
     }
 
     /** A command and its answer. */
-    Outcome ask(String kind, String target, JsonNode request, Consumer<Integer> action) {
+    Outcome ask(StepKind kind, String target, JsonNode request, Consumer<Integer> action) {
         var before = journal.begin(kind, target, request);
         if (before != null && before.outcome() != null) {
             return before.outcome();
@@ -253,8 +253,9 @@ final class Steps {
      * such step.
      */
     void readClock() {
-        if (!journal.continuesOtherThan("clock")) {
-            now = Instant.parse(Values.done(read("clock", "", Json.object(), _ -> new Done(Json.of(host.clock()))))
+        if (!journal.continuesOtherThan(StepKind.CLOCK)) {
+            now = Instant.parse(Values.done(
+                            read(StepKind.CLOCK, "", Json.object(), _ -> new Done(Json.of(host.clock()))))
                     .asText());
         }
     }
@@ -262,15 +263,15 @@ final class Steps {
     void sleep(Deadline until) {
         var request = Json.object().put("until", until.asked().toString());
         if (until.asked().isAfter(now)) {
-            suspend("sleep", "", request, _ -> new Suspension.Sleep(until.due()));
-        } else if (journal.begin("sleep", "", request) == null) {
+            suspend(StepKind.SLEEP, "", request, _ -> new Suspension.Sleep(until.due()));
+        } else if (journal.begin(StepKind.SLEEP, "", request) == null) {
             journal.addDone(Json.of(null));
         }
     }
 
     /** A wait for messages; the suspension is made from the step's index. */
     JsonNode next(String type, JsonNode request, IntFunction<Suspension> suspension) {
-        return suspend("next", type, request, suspension);
+        return suspend(StepKind.NEXT, type, request, suspension);
     }
 
     void each(NounModel noun, Filter filter, RowBody body) {
@@ -285,14 +286,14 @@ final class Steps {
         }
         var where = Filters.json(filter);
         suspend(
-                "each",
+                StepKind.EACH,
                 noun.name(),
                 where,
                 step -> new Suspension.Each(
                         step, newest(noun).name(), FilterTranslation.of(noun, newest(noun), where)));
     }
 
-    private JsonNode suspend(String kind, String target, JsonNode request, IntFunction<Suspension> suspension) {
+    private JsonNode suspend(StepKind kind, String target, JsonNode request, IntFunction<Suspension> suspension) {
         var before = journal.begin(kind, target, request);
         if (before != null && before.outcome() instanceof Done(var value)) {
             now = before.endedAt() == null || before.endedAt().isBefore(now) ? now : before.endedAt();
@@ -328,7 +329,7 @@ final class Steps {
         }
         if (compensations.isBeyond(journal.next())) {
             journal.advance();
-        } else if (journal.begin(Undo.REGISTERED, "", Json.object()) == null) {
+        } else if (journal.begin(StepKind.UNDO, "", Json.object()) == null) {
             journal.addDone(Json.of(null));
             journal.flush();
         }
@@ -349,7 +350,7 @@ final class Steps {
      * @param check may refuse an answer before it is recorded
      */
     Outcome call(String connector, String operation, JsonNode request, Class<?> reply, UnaryOperator<Outcome> check) {
-        var before = journal.begin("call", connector + "." + operation, request);
+        var before = journal.begin(StepKind.CALL, connector + "." + operation, request);
         if (before != null && before.outcome() != null) {
             return before.outcome();
         }

@@ -39,7 +39,8 @@ public final class Undo {
      *     not change what is compensated
      */
     public static StepRecord begun(int index, int open, Refused error, Instant at) {
-        return new StepRecord(index, BEGUN, "", "", Json.object().put("open", open), error, at, at, 1);
+        return new StepRecord(
+                index, StepKind.UNDOING.word(), "", "", Json.object().put("open", open), error, at, at, 1);
     }
 
     static int open(StepRecord begun) {
@@ -50,7 +51,15 @@ public final class Undo {
     static StepRecord done(StepRecord begun, int undos, int next, Instant at) {
         var request = Json.object().put("undos", undos).put("next", next);
         return new StepRecord(
-                begun.index(), DONE, "", "", request, error(begun), begun.startedAt(), at, begun.attempts());
+                begun.index(),
+                StepKind.UNDONE.word(),
+                "",
+                "",
+                request,
+                error(begun),
+                begun.startedAt(),
+                at,
+                begun.attempts());
     }
 
     /** Returns the error that caused the compensation. */

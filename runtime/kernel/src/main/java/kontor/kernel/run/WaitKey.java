@@ -28,9 +28,7 @@ public record WaitKey(int step, int which, int count) {
         return new WaitKey(
                 step.index(),
                 0,
-                step.kind().equals("next")
-                        ? step.request().path(WaitSteps.UNLESS).size() + 1
-                        : 1);
+                StepKind.NEXT.is(step) ? step.request().path(WaitSteps.UNLESS).size() + 1 : 1);
     }
 
     public int number() {

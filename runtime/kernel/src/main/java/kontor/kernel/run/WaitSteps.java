@@ -77,7 +77,7 @@ public final class WaitSteps {
             return false;
         }
         // The timer of a time in the past fires before the search for earlier messages has ended.
-        var late = Values.done(steps.read("arrived", "", Json.object(), step -> new Done(arrived(step, cases))));
+        var late = Values.done(steps.read(StepKind.ARRIVED, "", Json.object(), step -> new Done(arrived(step, cases))));
         return late.isNull() || !take(cases, late);
     }
 
@@ -185,7 +185,7 @@ public final class WaitSteps {
     /** Returns, for each type whose wait in an open step can never match under a model, the reason. */
     public static Map<String, String> inVain(Model model, StepRecord step) {
         var reasons = new TreeMap<String, String>();
-        if (step.kind().equals("next") && step.outcome() == null) {
+        if (StepKind.NEXT.is(step) && step.outcome() == null) {
             reasons.computeIfAbsent(step.target(), type -> whyNever(model, type, where(step.request())));
             step.request()
                     .path(UNLESS)

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.TreeSet;
 import kontor.kernel.message.Message;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
-import kontor.kernel.run.Undo;
 import org.jspecify.annotations.Nullable;
 
 /** A run in memory: executing, or waiting for its turn. */
@@ -53,10 +53,10 @@ final class LoadedRun {
         } else {
             open.remove(step.index());
         }
-        switch (step.kind()) {
-            case Undo.REGISTERED -> undos = true;
-            case Undo.BEGUN -> compensationMarker = step;
-            case Undo.DONE -> {
+        switch (StepKind.of(step)) {
+            case UNDO -> undos = true;
+            case UNDOING -> compensationMarker = step;
+            case UNDONE -> {
                 // All earlier steps are closed, whether or not their outcome is known.
                 open.clear();
                 undos = false;

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.message.RowFailure;
+import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ final class RowFailures {
         long failed = 0;
         var failures = new ArrayList<JsonNode>();
         for (var step : steps) {
-            if (step.kind().equals("each") && step.outcome() instanceof Done(var result)) {
+            if (StepKind.EACH.is(step) && step.outcome() instanceof Done(var result)) {
                 failed += result.path("failed").asLong();
                 all += result.path("failed").asLong() + result.path("completed").asLong();
                 result.path("failures").forEach(failures::add);

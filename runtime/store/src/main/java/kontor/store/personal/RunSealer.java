@@ -9,27 +9,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import kontor.kernel.personal.Erasure;
 import kontor.kernel.personal.PersonalData;
 import kontor.kernel.personal.RunPersons;
-import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
-import kontor.kernel.run.Undo;
 import kontor.kernel.run.WriteRule;
 import org.jspecify.annotations.Nullable;
 
 /** Encrypts the record of one run with the keys of the persons that the run has seen. It exists as long as the run is in memory. */
 final class RunSealer {
-    /** Steps whose requests are the kernel's own. */
-    private static final Set<String> OWN_REQUESTS = Set.of("sleep", Undo.BEGUN, Undo.DONE);
-
-    /** Steps that return ids of messages, or a count of rows. */
-    private static final Set<String> OWN_OUTCOMES = Set.of("send", "each", BatchSteps.MEMBERS);
-
     /** The members of a write's result that a repeated request needs. */
     private static final Set<String> PLAIN_WRITE_MEMBERS = Set.of("status", "id", "version", "code");
 
@@ -54,7 +48,7 @@ final class RunSealer {
 
     void see(StepRecord step) {
         persons.see(step);
-        if (!OWN_REQUESTS.contains(step.kind())) {
+        if (StepKind.of(step).request() != StepKind.Request.OWN) {
             lastRequest = step.request();
         }
         if (step.outcome() == null) {
@@ -97,15 +91,15 @@ final class RunSealer {
     StepRecord step(StepRecord step, EntitySealer entities) {
         var plain = step.request();
         var isEmpty = plain.isNull() || (plain.isContainerNode() && plain.isEmpty());
-        var names = isEmpty || OWN_REQUESTS.contains(step.kind())
-                ? Set.<String>of()
-                : keys(persons.behind(plain), entities);
+        var request = StepKind.of(step).request();
+        var names =
+                isEmpty || request == StepKind.Request.OWN ? Set.<String>of() : keys(persons.behind(plain), entities);
         return new StepRecord(
                 step.index(),
                 step.kind(),
                 step.target(),
                 step.hash().equals(Erasure.HASH) ? step.hash() : seals.seal(names, step.hash()),
-                step.kind().equals("next") ? wait(plain, names) : seals.seal(names, plain),
+                request == StepKind.Request.WAITS ? wait(plain, names) : seals.seal(names, plain),
                 step.outcome() == null ? null : outcome(step, step.outcome(), entities),
                 step.startedAt(),
                 step.endedAt(),
@@ -125,20 +119,21 @@ final class RunSealer {
         if (!(outcome instanceof Outcome.Done(var value))) {
             return outcome(outcome, entities);
         }
-        if (step.kind().equals(BatchSteps.DATA)) {
-            var members = Json.list();
-            value.forEach(member -> members.add(member(step.target(), member, entities)));
-            return new Outcome.Done(members);
-        }
-        if (!persons.returnsEntities(step)) {
-            return OWN_OUTCOMES.contains(step.kind()) ? outcome : outcome(outcome, entities);
-        }
-        if (!value.isArray()) {
-            return new Outcome.Done(entity(step, value, value, entities));
-        }
-        var rows = Json.list();
-        value.forEach(row -> rows.add(entity(step, row, RunPersons.entity(step, row), entities)));
-        return new Outcome.Done(rows);
+        return switch (StepKind.of(step).answer()) {
+            case OWN -> outcome;
+            case PAYLOADS -> each(value, member -> member(step.target(), member, entities));
+            case ENTITIES, SCORED_ENTITIES ->
+                value.isArray()
+                        ? each(value, row -> entity(step, row, RunPersons.entity(step, row), entities))
+                        : new Outcome.Done(entity(step, value, value, entities));
+            case REPLY, MESSAGE, VALUE -> outcome(outcome, entities);
+        };
+    }
+
+    private static Outcome each(JsonNode elements, UnaryOperator<JsonNode> seal) {
+        var sealed = Json.list();
+        elements.forEach(element -> sealed.add(seal.apply(element)));
+        return new Outcome.Done(sealed);
     }
 
     private JsonNode member(String type, JsonNode member, EntitySealer entities) {

@@ -24,6 +24,7 @@ import kontor.kernel.personal.PersonalData;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.ShardEvent;
@@ -237,16 +238,18 @@ final class WriteSealer {
     }
 
     private static boolean hasForeignOutcome(StepRecord step) {
-        return step.kind().equals("ask")
-                || step.kind().equals("next")
-                || step.kind().equals("arrived");
+        return switch (StepKind.of(step).answer()) {
+            case REPLY, MESSAGE -> true;
+            case OWN, ENTITIES, SCORED_ENTITIES, PAYLOADS, VALUE -> false;
+        };
     }
 
     private StepRecord step(String run, StepRecord step) {
         var sealer = sealerOf(run);
         sealer.see(step);
         if (step.outcome() != null && hasForeignOutcome(step)) {
-            sealer.see(step.kind().equals("ask") ? keysOfAnswer(run, step.index()) : keysOfMatch(step), step.outcome());
+            var isReply = StepKind.of(step).answer() == StepKind.Answer.REPLY;
+            sealer.see(isReply ? keysOfAnswer(run, step.index()) : keysOfMatch(step), step.outcome());
         }
         sealer.takeLinks().forEach((person, messages) -> {
             for (var key : entities.keysOf(List.of(person))) {

@@ -1,0 +1,173 @@
+package kontor.kernel.run;
+
+import java.util.Arrays;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The kinds of steps, each with the decisions that the rest of the runtime needs: what its request and its answer hold,
+ * and so whose they are and how they are encrypted; whether a manual retry repeats it; and who may see it. Internal to
+ * the runtime.
+ */
+public enum StepKind {
+    CREATE("create", Request.ENTITY, Answer.ENTITIES, Repeated.IF_REFUSED, Shown.AS_TARGET),
+    UPSERT("upsert", Request.ENTITY, Answer.ENTITIES, Repeated.IF_REFUSED, Shown.AS_TARGET),
+    UPDATE("update", Request.CHANGES, Answer.ENTITIES, Repeated.IF_REFUSED, Shown.AS_TARGET),
+    DELETE("delete", Request.VALUE, Answer.VALUE, Repeated.IF_REFUSED, Shown.AS_TARGET),
+    /** A write over HTTP. */
+    WRITE("write", Request.VALUE, Answer.ENTITIES, Repeated.NEVER, Shown.AS_TARGET),
+    FORGET("forget", Request.VALUE, Answer.VALUE, Repeated.NEVER, Shown.AS_TARGET),
+    /** Stores the embedding of an entity's searchable text. */
+    EMBED("embed", Request.VALUE, Answer.VALUE, Repeated.IF_REFUSED, Shown.AS_TARGET),
+
+    GET("get", Request.VALUE, Answer.ENTITIES, Repeated.ALWAYS, Shown.AS_TARGET),
+    FIND("find", Request.VALUE, Answer.ENTITIES, Repeated.ALWAYS, Shown.AS_TARGET),
+    CREATED_AT("createdAt", Request.VALUE, Answer.VALUE, Repeated.ALWAYS, Shown.AS_TARGET),
+    /** Reads the row of an {@code each}. */
+    ROW("row", Request.VALUE, Answer.ENTITIES, Repeated.ALWAYS, Shown.AS_TARGET),
+    LIST("list", Request.QUERY, Answer.ENTITIES, Repeated.ALWAYS, Shown.AS_TARGET),
+    SEARCH("search", Request.QUERY, Answer.SCORED_ENTITIES, Repeated.ALWAYS, Shown.AS_TARGET),
+    COUNT("count", Request.CONDITION, Answer.VALUE, Repeated.ALWAYS, Shown.AS_TARGET),
+    SUM("sum", Request.QUERY, Answer.VALUE, Repeated.ALWAYS, Shown.AS_TARGET),
+    MIN("min", Request.QUERY, Answer.VALUE, Repeated.ALWAYS, Shown.AS_TARGET),
+    MAX("max", Request.QUERY, Answer.VALUE, Repeated.ALWAYS, Shown.AS_TARGET),
+    COUNT_BY("countBy", Request.QUERY, Answer.VALUE, Repeated.ALWAYS, Shown.AS_TARGET),
+    SUM_BY("sumBy", Request.QUERY, Answer.VALUE, Repeated.ALWAYS, Shown.AS_TARGET),
+    EACH("each", Request.CONDITION, Answer.OWN, Repeated.IF_STORE_REFUSED, Shown.AS_TARGET),
+
+    SEND("send", Request.MESSAGE, Answer.OWN, Repeated.NEVER, Shown.AS_TARGET),
+    /** A command. Its refusal stays, because its message was sent under the step's id. */
+    ASK("ask", Request.MESSAGE, Answer.REPLY, Repeated.NEVER, Shown.AS_TARGET),
+    NEXT("next", Request.WAITS, Answer.MESSAGE, Repeated.NEVER, Shown.AS_TARGET),
+    /** Looks for a message that ends a sleep whose time was already over. */
+    ARRIVED("arrived", Request.VALUE, Answer.MESSAGE, Repeated.NEVER, Shown.AS_TARGET),
+    /** Lists the messages of a batch. */
+    BATCH("batch", Request.VALUE, Answer.OWN, Repeated.NEVER, Shown.AS_TARGET),
+    /** Reads the data of a batch's messages. */
+    PAYLOADS("payloads", Request.VALUE, Answer.PAYLOADS, Repeated.NEVER, Shown.AS_TARGET),
+
+    CALL("call", Request.VALUE, Answer.VALUE, Repeated.IF_REFUSED, Shown.AS_RULE),
+    SLEEP("sleep", Request.OWN, Answer.VALUE, Repeated.NEVER, Shown.AS_RULE),
+    CLOCK("clock", Request.VALUE, Answer.VALUE, Repeated.NEVER, Shown.AS_RULE),
+    CALENDAR("calendar", Request.VALUE, Answer.VALUE, Repeated.NEVER, Shown.AS_RULE),
+
+    /** Registers a compensation. */
+    UNDO("undo", Request.VALUE, Answer.VALUE, Repeated.NEVER, Shown.AS_RULE),
+    /** The {@linkplain Undo marker} while the compensations run. */
+    UNDOING("undoing", Request.OWN, Answer.VALUE, Repeated.NEVER, Shown.AS_TARGET),
+    /** The marker once they are done. */
+    UNDONE("undone", Request.OWN, Answer.VALUE, Repeated.NEVER, Shown.AS_TARGET),
+    /** Stands in for a step that a manual retry repeats. A replay ignores it. */
+    DISCARDED("forgotten", Request.VALUE, Answer.VALUE, Repeated.ALWAYS, Shown.AS_TARGET),
+    /** A step that a later release has recorded. It gets the most cautious answers. */
+    UNKNOWN("", Request.VALUE, Answer.VALUE, Repeated.NEVER, Shown.AS_TARGET);
+
+    /** The content of a step's request. */
+    public enum Request {
+        /** Only the kernel's own values, which are nobody's. */
+        OWN,
+        /** An entity of the target's noun, or a list of changes to it. */
+        ENTITY,
+        /** A list of changes to an entity. */
+        CHANGES,
+        /** A condition on the target's noun. */
+        CONDITION,
+        /** A condition as {@code where}, with the fields to sort, group or add by. */
+        QUERY,
+        /** The data of a message of the target's verb. */
+        MESSAGE,
+        /** Conditions on messages. */
+        WAITS,
+        /** Anything else. It may be derived from any person that the run has seen. */
+        VALUE
+    }
+
+    /** The content of a step's answer. */
+    public enum Answer {
+        /** Ids of messages or a count of rows, which are nobody's. */
+        OWN,
+        /** An entity of the target's noun, or a list of them. */
+        ENTITIES,
+        /** A list of such entities, each as {@code state} next to its score. */
+        SCORED_ENTITIES,
+        /** The data of a batch's messages, each with its owners. */
+        PAYLOADS,
+        /** The answer of another run. */
+        REPLY,
+        /** A message that the run has waited for. */
+        MESSAGE,
+        /** Anything else. It may be derived from any person that the run has seen. */
+        VALUE
+    }
+
+    /** Whether a manual retry repeats the step, provided that no effect has followed it. */
+    public enum Repeated {
+        ALWAYS,
+        /** A refusal had no effect. */
+        IF_REFUSED,
+        /** Only the store's refusal had no effect. */
+        IF_STORE_REFUSED,
+        NEVER
+    }
+
+    /** The callers that may see a step's request and answer. */
+    public enum Shown {
+        /** Whoever may read the noun or verb of its target; without such a target, whoever may read everything. */
+        AS_TARGET,
+        /** Whoever may read the runs of its rule. */
+        AS_RULE
+    }
+
+    private static final Map<String, StepKind> BY_WORD =
+            Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(StepKind::word, kind -> kind));
+
+    private final String word;
+    private final Request request;
+    private final Answer answer;
+    private final Repeated repeated;
+    private final Shown shown;
+
+    StepKind(String word, Request request, Answer answer, Repeated repeated, Shown shown) {
+        this.word = word;
+        this.request = request;
+        this.answer = answer;
+        this.repeated = repeated;
+        this.shown = shown;
+    }
+
+    /** Returns the kind of a recorded step. */
+    public static StepKind of(StepRecord step) {
+        return BY_WORD.getOrDefault(step.kind(), UNKNOWN);
+    }
+
+    /** Whether a step is of this kind. */
+    public boolean is(StepRecord step) {
+        return word.equals(step.kind());
+    }
+
+    /** The name that is stored, hashed and shown. */
+    public String word() {
+        return word;
+    }
+
+    public Request request() {
+        return request;
+    }
+
+    public Answer answer() {
+        return answer;
+    }
+
+    public Repeated repeated() {
+        return repeated;
+    }
+
+    public Shown shown() {
+        return shown;
+    }
+
+    @Override
+    public String toString() {
+        return word;
+    }
+}
