@@ -64,13 +64,22 @@ class FlowSimulationTest {
         final Rule limited = on($.Tally.hit, hit -> {
                     call(hit);
                     sleep(seconds(hit.number() % 3));
+                    send($.Tally.take, new Tally.Take(hit.tally(), hit.number()));
                     call(hit);
                 })
                 .parallel()
                 .retry(Retry.times(3))
                 .concurrency(2)
                 .concurrency(1, Hit::other)
-                .priority(hit -> (int) hit.number() % 2);
+                .priority(hit -> (int) hit.number() % 2)
+                .shared("partner");
+        final Rule asked = on($.Tally.take, take -> {
+                    call(new Hit(take.tally(), "-", take.number()));
+                    return new Tally.Taken(0);
+                })
+                .concurrency(2)
+                .concurrency(1, _ -> "k0")
+                .shared("partner");
         final Rule exclusive = on($.Tally.dozed, hit -> {
                     call(hit);
                     sleep(minutes(hit.number() % 50));
@@ -204,8 +213,9 @@ class FlowSimulationTest {
         }
 
         private void checkLimits() {
-            var limited =
-                    of("limited").filter(run -> executing.contains(run.id())).map(run -> hit(run).other());
+            var limited = Stream.concat(of("limited"), of("asked"))
+                    .filter(run -> executing.contains(run.id()))
+                    .map(run -> hit(run) == null ? "k0" : hit(run).other());
             assertThat(limited)
                     .as("keys of the runs that execute")
                     .hasSizeLessThanOrEqualTo(2)
@@ -219,7 +229,7 @@ class FlowSimulationTest {
 
         private void checkEnd() {
             assertThat(runs)
-                    .hasSameSizeAs(hits)
+                    .hasSize(hits.size() + (int) of("asked").count())
                     .allSatisfy((_, run) -> assertThat(run.state().ended())
                             .as("%s has ended", run)
                             .isTrue());

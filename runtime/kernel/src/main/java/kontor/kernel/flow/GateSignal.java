@@ -11,7 +11,8 @@ import java.util.List;
     @JsonSubTypes.Type(value = GateSignal.Leave.class, name = "leave"),
     @JsonSubTypes.Type(value = GateSignal.Admit.class, name = "admit"),
     @JsonSubTypes.Type(value = GateSignal.Absorb.class, name = "absorb"),
-    @JsonSubTypes.Type(value = GateSignal.Requeue.class, name = "requeue")
+    @JsonSubTypes.Type(value = GateSignal.Requeue.class, name = "requeue"),
+    @JsonSubTypes.Type(value = GateSignal.Yield.class, name = "yield")
 })
 public sealed interface GateSignal {
     /** To a gate: a run requests a permit. */
@@ -28,6 +29,9 @@ public sealed interface GateSignal {
 
     /** To a run: the first run of its batch was cancelled, so it queues again. */
     record Requeue(String run) implements GateSignal {}
+
+    /** To a run: the command of this step, or one that it has led to, waits for a permit. */
+    record Yield(String run, int step) implements GateSignal {}
 
     /** A run of a batch, and its message. */
     record Member(String run, int shard, String source, String message) {}
@@ -48,7 +52,7 @@ public sealed interface GateSignal {
                                                 * (one.source().length()
                                                         + one.message().length()))
                                 .sum();
-            case Leave _, Absorb _, Requeue _ -> 200;
+            case Leave _, Absorb _, Requeue _, Yield _ -> 200;
         };
     }
 }

@@ -117,7 +117,7 @@ public final class BusinessCode {
                                 + "), calls outside (line "
                                 + race.call()
                                 + "), then writes (line " + race.write() + "): "
-                                + (rule.options().inOrder()
+                                + (rule.keepsOrder()
                                         ? "while it sleeps or waits"
                                         : "when the call fails and the run is retried")
                                 + ", other runs of its subject pass, and what it has read may be outdated. Add .exclusive(), or .parallel() where that does no harm");
@@ -132,9 +132,7 @@ public final class BusinessCode {
     }
 
     private static boolean losesTurn(RuleModel rule, CheckThenAct.Finding race) {
-        return !rule.options().parallel()
-                && !rule.flow().exclusive()
-                && (race.waits() || !rule.options().inOrder());
+        return !rule.options().parallel() && !rule.flow().exclusive() && (race.waits() || !rule.keepsOrder());
     }
 
     /** A rule's effects. */

@@ -72,4 +72,12 @@ public record RuleModel(
     public boolean answers() {
         return listens instanceof Listens.To to && to.answers();
     }
+
+    /**
+     * Whether a run keeps its turn through retries and commands. What is collected for a key must arrive in order, or an
+     * old edit would overwrite a newer one.
+     */
+    public boolean keepsOrder() {
+        return options.inOrder() || flow.collect() != null;
+    }
 }

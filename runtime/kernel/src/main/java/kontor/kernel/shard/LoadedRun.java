@@ -77,6 +77,11 @@ final class LoadedRun {
         return open.contains(step);
     }
 
+    /** Whether the run executes, and can do nothing before this step has its outcome. */
+    boolean waitsAt(int step) {
+        return token > 0 && step == last && isOpen(step);
+    }
+
     /** Whether the run has registered compensations. */
     boolean hasUndos() {
         return undos;

@@ -51,6 +51,7 @@ final class Passes {
     private final Runs runs;
     private final Gates gates = new Gates();
     private final AdmittedRuns admitted;
+    private final Askers askers = new Askers();
     private final Map<String, Pass> passes = new LinkedHashMap<>();
     private final Map<String, Long> queued = new HashMap<>();
     private Instant now = Instant.EPOCH;
@@ -97,6 +98,7 @@ final class Passes {
                 || status != Status.ADMITTED
                 || (rule != null && !Routes.isCurrent(pass, model.get(), rule, loaded.run))) {
             admitted.remove(loaded.run.id());
+            askers.remove(loaded.run.id());
             pass = advance(plan(loaded, pass, rule, isNew, out), out);
         }
         if (pass.status() != Status.ADMITTED) {
@@ -213,6 +215,36 @@ final class Passes {
         }
     }
 
+    // --- commands
+
+    /** Tells the run that waits for the answer of a queued run: it may hold the very permit that this one needs. */
+    void queued(LoadedRun loaded, Out out) {
+        var rule = loaded.message.replyTo() == null ? null : model.get().rule(loaded.run.rule());
+        if (rule != null && rule.answers() && Askers.needsPermits(rule)) {
+            tellAsker(loaded, out);
+        }
+    }
+
+    private void tellAsker(LoadedRun loaded, Out out) {
+        var asker = loaded.message.replyTo();
+        if (asker != null) {
+            send(asker.shard(), new GateSignal.Yield(asker.run(), asker.step()), out);
+        }
+    }
+
+    private void giveWay(String run, int step, Out out) {
+        var loaded = runs.find(run);
+        if (loaded == null || !loaded.waitsAt(step)) {
+            return;
+        }
+        var pass = passes.get(run);
+        if (pass != null && Askers.isInTheWay(pass, model.get())) {
+            askers.add(run, now);
+            runs.suspendAsking(loaded, step, now, out);
+        }
+        tellAsker(loaded, out);
+    }
+
     // --- leaving
 
     /**
@@ -240,9 +272,9 @@ final class Passes {
         if (!pass.holdsTurn() || rule == null) {
             return pass.holdsTurn() && pass.terms().exclusive();
         }
-        // What is collected for a key must arrive in order, or an old edit would overwrite a newer one.
-        var inOrder = rule.options().inOrder() || rule.flow().collect() != null;
-        return rule.flow().exclusive() || (inOrder && resting != Status.SUSPENDED);
+        return rule.flow().exclusive()
+                || (rule.keepsOrder() && resting != Status.SUSPENDED)
+                || askers.keepsTurn(pass.run());
     }
 
     private void release(Pass pass, List<Stage> except, boolean used, Out out) {
@@ -255,6 +287,7 @@ final class Passes {
 
     private void drop(Pass pass, Out out) {
         release(pass, List.of(), false, out);
+        askers.remove(pass.run());
         count(passes.remove(pass.run()), -1);
         out.event(new ShardEvent.FlowMoved(pass.name(), null));
     }
@@ -282,6 +315,7 @@ final class Passes {
             case GateSignal.Enter(var request) -> gates.enter(request, now, new GateHost(out));
             case GateSignal.Leave leave -> gates.leave(leave, now, new GateHost(out));
             case GateSignal.Admit admit -> admit(admit, out);
+            case GateSignal.Yield(var run, var step) -> giveWay(run, step, out);
             case GateSignal.Absorb(var run, var by, var batched) -> {
                 var pass = queuedPass(run);
                 if (pass != null) {
@@ -359,6 +393,9 @@ final class Passes {
                 case Pass pass -> {
                     passes.put(pass.run(), pass);
                     count(pass, 1);
+                    if (pass.status() == Status.ASKING) {
+                        askers.add(pass.run(), now);
+                    }
                     if (pass.status() == Status.ADMITTED || pass.status() == Status.ENDING) {
                         admitted.add(pass.run(), pass.status() == Status.ENDING);
                     }
@@ -371,11 +408,13 @@ final class Passes {
     /** Applies changed rules: a suspended or retrying run releases a turn that it may no longer keep. */
     void review(Out out) {
         gates.review();
-        for (var pass : List.copyOf(passes.values())) {
-            if (pass.rests() && !keepsTurn(pass, pass.status())) {
-                drop(pass, out);
-                out.boundary();
-            }
+        List.copyOf(passes.values()).forEach(pass -> review(pass, out));
+    }
+
+    private void review(@Nullable Pass pass, Out out) {
+        if (pass != null && pass.rests() && !keepsTurn(pass, pass.status())) {
+            drop(pass, out);
+            out.boundary();
         }
     }
 
@@ -388,16 +427,21 @@ final class Passes {
         if (gates.isEmpty() && passes.isEmpty()) {
             return;
         }
+        askers.takeDue(now).forEach(run -> review(passes.get(run), out));
         var host = new GateHost(out);
         for (int i = 0; i < MAX_DECISIONS && gates.step(model.get(), now, host); i++) {
             out.boundary();
         }
-        var due = gates.nextDue();
+        setTimer(gates.nextDue(), out);
+        setTimer(askers.nextDue(), out);
+        admitted.read(out);
+    }
+
+    private void setTimer(@Nullable Instant due, Out out) {
         if (due != null && (timer == null || due.isBefore(timer))) {
             timer = due;
             out.effect(new Effect.TickTimer(TIMER, due));
         }
-        admitted.read(out);
     }
 
     boolean needsNudge() {

@@ -136,6 +136,7 @@ final class Runs {
                 passes.has(loaded.run.id()) || (passes.controls(loaded.run, rule) && !turns.isKept(loaded.run.id()));
         if (gated && !passes.admits(loaded, isNew, out)) {
             suspendAs(loaded, Input.WAIT, null, out);
+            passes.queued(loaded, out);
             return;
         }
         loadedRuns.put(loaded.run.id(), loaded);
@@ -183,6 +184,10 @@ final class Runs {
             return;
         }
         saveProgress(loaded, progress, now, out);
+        if (!isLoaded(run)) {
+            // It has sent a command on this shard, and given way to it.
+            return;
+        }
         if (loaded.run.isCancelling()) {
             endCancelled(loaded, now, out);
             out.effect(new Effect.Abandon(run, token));
@@ -219,6 +224,12 @@ final class Runs {
             }
         }
         leave(loaded, reason instanceof Suspension.Reply ? Status.ASKING : Status.SUSPENDED, out);
+    }
+
+    /** Takes the thread and the permits from a run that waits for the answer to a command. */
+    void suspendAsking(LoadedRun loaded, int step, Instant now, Out out) {
+        out.effect(new Effect.Abandon(loaded.run.id(), loaded.token));
+        suspend(loaded.run.id(), loaded.token, Progress.NONE, new Suspension.Reply(step), now, out);
     }
 
     private void await(LoadedRun loaded, List<Suspension.Next> waits, Out out) {
