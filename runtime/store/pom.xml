@@ -41,6 +41,10 @@
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-persistence-query_${scala.binary}</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-testkit_${scala.binary}</artifactId>
       <scope>test</scope>
     </dependency>

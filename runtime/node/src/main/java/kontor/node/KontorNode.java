@@ -35,6 +35,7 @@ import kontor.store.embedded.EmbeddedStore;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.StoreExtension;
 import kontor.store.personal.PersonalStore;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -205,6 +206,11 @@ public final class KontorNode implements AutoCloseable {
     /** Returns the URL at which the node listens. */
     public String url() {
         return ingress.url();
+    }
+
+    /** Returns the node's actor system, for Pekko Persistence Query; see docs/read-journal.md. It ends when the node is closed. */
+    public ActorSystem<?> system() {
+        return pekko.system();
     }
 
     /** Returns the node's configuration. */

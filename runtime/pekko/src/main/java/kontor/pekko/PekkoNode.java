@@ -237,6 +237,11 @@ public final class PekkoNode implements AutoCloseable {
         return membership.isLeader();
     }
 
+    /** Returns the node's actor system, which ends when the node is closed. */
+    public ActorSystem<?> system() {
+        return system;
+    }
+
     /** Returns the entry point for messages and operations. */
     public Gateway gateway() {
         return gateway;

@@ -30,13 +30,12 @@ public sealed interface Pid {
         return new Plain(text);
     }
 
-    /** Parses the persistence id of an entity. The plugins store no other actors. */
+    /** Parses the persistence id of an entity, and refuses any other. */
     static Entity parseEntity(String text) {
         if (parse(text) instanceof Entity entity) {
             return entity;
         }
-        throw new IllegalArgumentException("'" + text
-                + "' is not of the form entity|Noun|id; give other persistent actors a journal of their own");
+        throw new IllegalArgumentException("'" + text + "' is not of the form entity|Noun|id");
     }
 
     /** Returns the persistence id of an entity. */

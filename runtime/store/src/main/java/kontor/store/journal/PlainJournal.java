@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Events and snapshots that belong to no shard, stored as bytes under a name. It holds the catalog of releases and their jars. */
+/** Events and snapshots that belong to no shard, stored as bytes under a name. It holds the catalog of releases and their jars, and a program's own persistent actors. */
 public interface PlainJournal {
     /** Appends events atomically. Fails with KON-3009 if one of their sequence numbers exists already. */
     CompletionStage<Void> append(List<Entry> entries);

@@ -1,5 +1,5 @@
 /**
- * The Pekko Persistence plugins for entities, and the operations that a node needs from a store in addition to the kernel's port.
+ * The Pekko Persistence plugins (journal, snapshots, queries), and the operations that a node needs from a store in addition to the kernel's port.
  * Begin with {@link JournalStore}.
  */
 @NullMarked

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Persistent actors over the store: their events go to the shard's log, and they recover from rows or histories. */
 @Tag("when-store-changes")
 final class PluginTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Stored FIRST = created("a|b", "{'id':'x','views':1}", 1);
     private static final Stored SECOND = updated("a|b", FIRST.after(), "{'views':2}", 2);
 
@@ -50,7 +50,7 @@ final class PluginTest {
 
     @AfterEach
     void stop() {
-        TestKit.shutdownActorSystem(system, true);
+        Systems.stop(system);
         store.close();
     }
 

@@ -10,10 +10,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import kontor.kernel.entity.EntityCommand;
+import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Outcome;
@@ -37,7 +40,10 @@ import kontor.sdk.words.Index;
 import kontor.sdk.words.Noun;
 import kontor.sdk.words.Verb;
 import kontor.store.journal.JournalStore;
+import kontor.store.journal.Pid;
+import kontor.store.journal.Systems;
 import kontor.testkit.contract.StoreFixtures;
+import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -133,6 +139,48 @@ public abstract class PersonalContract {
             }
         }
         return false;
+    }
+
+    @Test
+    void theReadJournalDecryptsAndEvenAStreamUnderWayLosesAForgottenPerson() {
+        try (var store = node(empty())) {
+            var guest = EntityState.NONE;
+            var events = new ArrayList<ShardEvent>();
+            for (int i = 1; i <= 50; i++) {
+                var state = (ObjectNode) Json.of(new Guest("a", "Ada " + i, BigDecimal.ONE, "room " + i));
+                var command = i == 1 ? new EntityCommand.Create(state) : new EntityCommand.Put(state);
+                var stored = StoreFixtures.stored(GUEST, "a", guest, command, i);
+                events.add(new ShardEvent.EntityWritten(stored));
+                guest = stored.after();
+            }
+            int shard = Ids.shard("a", StoreFixtures.SHARDS);
+            await(store.write(new ShardRecord(shard, 1, await(store.own(shard)), events)));
+            var system = Systems.over(store);
+            try {
+                var changes = Systems.journal(system)
+                        .currentEventsByPersistenceId(Pid.entity("Guest", "a"), 0, Long.MAX_VALUE)
+                        .map(envelope -> ((EntityEvent) envelope.event()).change());
+
+                // When she is forgotten, the consumer has the first event, and an operator of the stream may hold the
+                // second.
+                var read = await(changes.mapAsync(
+                                1,
+                                change -> change.path("room").asText().equals("room 1")
+                                        ? store.forget("Guest", "a").thenApply(_ -> change)
+                                        : CompletableFuture.completedStage(change))
+                        .runWith(Sink.seq(), system));
+
+                assertThat(read.getFirst().path("name").asText()).isEqualTo("Ada 1");
+                assertThat(read.subList(2, 50).toString()).doesNotContain("Ada").contains("room 3", "room 50");
+                assertThat(await(changes.runWith(Sink.seq(), system))
+                                .getFirst()
+                                .get("name")
+                                .isNull())
+                        .isTrue();
+            } finally {
+                Systems.stop(system);
+            }
+        }
     }
 
     @Test
