@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class OneShot extends RequestBody {
     private final byte[] bytes;
     private final @Nullable MediaType type;
+    private volatile boolean sent;
 
     /** Creates a body with these bytes and this media type. */
     public OneShot(byte[] bytes, @Nullable MediaType type) {
@@ -34,6 +35,12 @@ public final class OneShot extends RequestBody {
 
     @Override
     public void writeTo(BufferedSink sink) throws IOException {
+        sent = true;
         sink.write(bytes);
+    }
+
+    /** Whether the client has begun to send it. */
+    public boolean wasSent() {
+        return sent;
     }
 }

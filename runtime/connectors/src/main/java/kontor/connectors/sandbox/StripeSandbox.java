@@ -20,6 +20,8 @@ final class StripeSandbox {
     private static final Pattern PAID = Pattern.compile("pi_sandbox_[0-9a-z]+_(\\d+)([a-z]{3})");
     private static final Pattern CHARGED = Pattern.compile("ch_sandbox_[0-9a-z]+_(\\d+)[a-z]{3}");
     private static final Pattern QUERY = Pattern.compile("metadata\\['kontor']:'(.*)'");
+    private static final List<String> CREATED =
+            List.of("v1/payment_intents", "v1/refunds", "v1/transfers", "v1/accounts");
     private static final int MAX_ENTRIES = 10_000;
 
     private record SavedResponse(String fingerprint, SandboxResponse response) {}
@@ -90,6 +92,9 @@ final class StripeSandbox {
         } else if (request.is("GET", "v1/customers/search")) {
             var query = QUERY.matcher(request.query().getOrDefault("query", ""));
             return found("search_result", query.matches() ? query.group(1) : "");
+        } else if (CREATED.stream().anyMatch(path -> request.is("GET", path))) {
+            // No key expires here, and ids are derived from keys: repeating a request finds its object.
+            return found("list", "");
         } else if (customer != null) {
             return SandboxResponse.json(200, customer(customer, customer));
         } else if (intent != null) {

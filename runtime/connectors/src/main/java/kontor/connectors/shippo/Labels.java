@@ -9,16 +9,13 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import kontor.kernel.model.Json;
+import kontor.kernel.port.CallAttempt;
 import kontor.sdk.KontorException;
 import kontor.sdk.api.ShippoApi.Label;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Buys labels. Shippo takes no idempotency key, so each label carries the step's key as metadata, and the newest labels are
- * searched for that key before a purchase. This detects an attempt that died after buying.
- */
+/** Buys labels, each once (see {@link Purchases}). */
 final class Labels {
     private final ShippoClient shippo;
     private final NewestLabels newest;
@@ -73,31 +70,32 @@ final class Labels {
      *
      * @param carrier the required carrier, null for any
      */
-    Purchase buy(JsonNode shipment, @Nullable String carrier, String key) throws IOException {
-        var before = newest.of(key);
-        try {
-            if (before != null) {
-                return bought(before, shippo.get("rates/" + rateOf(before)), shipment);
-            }
-            var made = shippo.post("shipments/", shipment);
-            var rate = cheapest(made, carrier);
-            if (rate == null && isDivisible(shipment)) {
-                return oneByOne(shipment, carrier, key);
-            }
-            if (rate == null) {
-                throw noRate(made, carrier, shipment);
-            }
-            var transaction = shippo.post(
-                    "transactions/",
-                    Json.object()
-                            .put("rate", rate.path("object_id").asText())
-                            .put("label_file_type", "PDF")
-                            .put("metadata", key)
-                            .put("async", false));
-            return bought(transaction, rate, shipment);
-        } finally {
-            newest.attemptEnded(key);
+    Purchase buy(ObjectNode shipment, @Nullable String carrier, CallAttempt attempt) throws IOException {
+        var purchases = new Purchases(shippo, newest, attempt);
+        // An earlier attempt may have begun to ship the parcels separately.
+        return purchases.earlier(1) == null
+                ? buy(shipment, carrier, purchases, Purchases.WHOLE)
+                : oneByOne(shipment, carrier, purchases);
+    }
+
+    private Purchase buy(ObjectNode shipment, @Nullable String carrier, Purchases purchases, int number)
+            throws IOException {
+        var before = purchases.earlier(number);
+        if (before != null) {
+            return bought(before, shippo.get("rates/" + rateOf(before)), shipment);
         }
+        purchases.requireNoDoubt();
+        var made = shippo.post("shipments/", shipment.put("metadata", purchases.mark(number)));
+        var rate = cheapest(made, carrier);
+        if (rate == null && isDivisible(shipment)) {
+            return oneByOne(shipment, carrier, purchases);
+        }
+        if (rate == null) {
+            throw noRate(made, carrier, shipment);
+        }
+        var purchase = bought(purchases.buy(number, rate), rate, shipment);
+        purchases.completed();
+        return purchase;
     }
 
     // A customs declaration covers all parcels together.
@@ -106,14 +104,14 @@ final class Labels {
     }
 
     // Some carriers, such as USPS, accept several parcels only as separate shipments.
-    private Purchase oneByOne(JsonNode shipment, @Nullable String carrier, String key) throws IOException {
+    private Purchase oneByOne(ObjectNode shipment, @Nullable String carrier, Purchases purchases) throws IOException {
         var labels = new ArrayList<Label>();
         Purchase first = null;
         for (var parcel : shipment.path("parcels")) {
             var number = labels.size() + 1;
-            var single = ((ObjectNode) shipment.deepCopy()).put("metadata", key + "#" + number);
+            var single = shipment.deepCopy();
             single.putArray("parcels").add(parcel);
-            var bought = buy(single, first == null ? carrier : first.carrier(), key + "#" + number);
+            var bought = buy(single, first == null ? carrier : first.carrier(), purchases, number);
             first = first == null ? bought : first;
             labels.addAll(bought.parcels());
         }

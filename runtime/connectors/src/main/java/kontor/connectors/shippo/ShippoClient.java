@@ -2,6 +2,7 @@ package kontor.connectors.shippo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Set;
 import java.util.function.Supplier;
 import kontor.connectors.OnFirstUse;
@@ -22,11 +23,21 @@ import org.jspecify.annotations.Nullable;
 final class ShippoClient {
     private static final Set<Integer> TRANSIENT = Set.of(408, 409, 425, 429);
     private static final MediaType JSON = MediaType.get("application/json");
+    private static final int TOO_MANY_REQUESTS = 429;
     private static final int MAX_EXCERPT = 500;
 
     private final HttpUrl url;
     private final String key;
     private final Supplier<OkHttpClient> client;
+
+    /** A failure after which the request is known to have had no effect. */
+    static final class NotTaken extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        NotTaken(String message) {
+            super(message);
+        }
+    }
 
     /** Fails with KON-1001 if the URL in the settings is invalid. */
     ShippoClient(ShippoSettings settings) {
@@ -38,10 +49,17 @@ final class ShippoClient {
         }
         url = given;
         key = settings.key();
-        client = OnFirstUse.of(() -> new OkHttpClient.Builder()
-                .callTimeout(settings.timeout())
+        client = OnFirstUse.of(() -> http(settings.timeout()));
+    }
+
+    // Carriers may take long, and the timeouts for reading and writing would end a call after ten seconds.
+    static OkHttpClient http(Duration timeout) {
+        return new OkHttpClient.Builder()
+                .callTimeout(timeout)
+                .readTimeout(Duration.ZERO)
+                .writeTimeout(Duration.ZERO)
                 .followRedirects(false)
-                .build());
+                .build();
     }
 
     JsonNode get(String path) throws IOException {
@@ -49,7 +67,12 @@ final class ShippoClient {
     }
 
     JsonNode post(String path, JsonNode body) throws IOException {
-        return send(path, new OneShot(Json.bytes(body), JSON));
+        var once = new OneShot(Json.bytes(body), JSON);
+        try {
+            return send(path, once);
+        } catch (IOException e) {
+            throw once.wasSent() ? e : new NotTaken("Shippo cannot be reached: " + e.getMessage());
+        }
     }
 
     private JsonNode send(String path, @Nullable RequestBody body) throws IOException {
@@ -87,7 +110,8 @@ final class ShippoClient {
             throw new KontorException(
                     Code.SHIPPO_REFUSED, "Shippo refuses " + what + " (HTTP " + status + "): " + said);
         }
-        throw new IOException("Shippo answered " + what + " with HTTP " + status + ": " + said);
+        var failure = "Shippo answered " + what + " with HTTP " + status + ": " + said;
+        throw status == TOO_MANY_REQUESTS ? new NotTaken(failure) : new IOException(failure);
     }
 
     private String excerpt(String text) {

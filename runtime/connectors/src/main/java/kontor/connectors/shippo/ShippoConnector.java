@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import kontor.connectors.Spending;
 import kontor.kernel.model.Json;
+import kontor.kernel.port.CallAttempt;
 import kontor.kernel.port.Connector;
 import kontor.sdk.KontorException;
 import kontor.sdk.api.ShippoApi;
@@ -42,12 +44,11 @@ public final class ShippoConnector implements Connector {
      */
     @Override
     public JsonNode call(String operation, JsonNode request, String idempotencyKey) throws IOException {
-        return Json.of(
-                switch (operation) {
-                    case "createShipment" -> shipment(given(request, NewShipment.class), idempotencyKey);
-                    case "createReturnLabel" -> returned(given(request, NewReturn.class), idempotencyKey);
-                    default -> throw Connector.unknownOperation(NAME, operation, "createShipment, createReturnLabel");
-                });
+        return Json.of(Spending.<Object>once("Shippo", idempotencyKey, attempt -> switch (operation) {
+            case "createShipment" -> shipment(given(request, NewShipment.class), attempt);
+            case "createReturnLabel" -> returned(given(request, NewReturn.class), attempt);
+            default -> throw Connector.unknownOperation(NAME, operation, "createShipment, createReturnLabel");
+        }));
     }
 
     private static <T> T given(JsonNode request, Class<T> type) {
@@ -63,10 +64,10 @@ public final class ShippoConnector implements Connector {
         return labels;
     }
 
-    private Shipment shipment(NewShipment request, String key) throws IOException {
+    private Shipment shipment(NewShipment request, CallAttempt attempt) throws IOException {
         var labels = required();
-        var shipment = shipment(request.from(), request.to(), request.parcels(), request.customs(), key);
-        var bought = labels.buy(shipment, null, key);
+        var shipment = shipment(request.from(), request.to(), request.parcels(), request.customs());
+        var bought = labels.buy(shipment, null, attempt);
         return new Shipment(
                 bought.shipment(),
                 bought.trackingNumber(),
@@ -77,12 +78,12 @@ public final class ShippoConnector implements Connector {
     }
 
     // Shippo swaps the addresses of a return itself, so the request describes the outbound shipment.
-    private ReturnLabel returned(NewReturn request, String key) throws IOException {
+    private ReturnLabel returned(NewReturn request, CallAttempt attempt) throws IOException {
         var labels = required();
-        var outbound = shipment(request.to(), request.from(), request.parcels(), request.customs(), key);
+        var outbound = shipment(request.to(), request.from(), request.parcels(), request.customs());
         outbound.set("extra", Json.object().put("is_return", true));
         var carrier = request.carrier() == null ? labels.carrier(request.trackingNumber()) : request.carrier();
-        var bought = labels.buy(outbound, carrier, key);
+        var bought = labels.buy(outbound, carrier, attempt);
         return new ReturnLabel(
                 bought.shipment(),
                 bought.trackingNumber(),
@@ -91,8 +92,8 @@ public final class ShippoConnector implements Connector {
     }
 
     private static ObjectNode shipment(
-            Address from, Address to, List<Parcel> parcels, ShippoApi.@Nullable Customs customs, String key) {
-        var shipment = Json.object().put("async", false).put("metadata", key);
+            Address from, Address to, List<Parcel> parcels, ShippoApi.@Nullable Customs customs) {
+        var shipment = Json.object().put("async", false);
         shipment.set("address_from", Parcels.address(from));
         shipment.set("address_to", Parcels.address(to));
         shipment.set("parcels", Parcels.of(parcels));

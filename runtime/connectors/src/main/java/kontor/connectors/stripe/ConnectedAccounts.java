@@ -2,15 +2,18 @@ package kontor.connectors.stripe;
 
 import com.stripe.StripeClient;
 import com.stripe.exception.StripeException;
+import com.stripe.model.Account;
 import com.stripe.param.AccountCreateParams;
 import com.stripe.param.AccountCreateParams.Capabilities;
 import com.stripe.param.AccountLinkCreateParams;
 import com.stripe.param.AccountListParams;
 import com.stripe.param.TransferCreateParams;
 import com.stripe.param.TransferListParams;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import kontor.kernel.port.CallAttempt;
 import kontor.sdk.KontorException;
 import kontor.sdk.api.StripeApi.AccountLink;
 import kontor.sdk.api.StripeApi.AccountStatus;
@@ -24,23 +27,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Stripe Connect: the accounts of those who are paid through the business, and transfers to them. */
 final class ConnectedAccounts {
-    private static final long PAGE = 100;
     private static final String INACTIVE = "inactive";
 
     private final StripeClient stripe;
-    private final IdempotentCreate idempotent;
 
-    ConnectedAccounts(StripeClient stripe, IdempotentCreate idempotent) {
+    ConnectedAccounts(StripeClient stripe) {
         this.stripe = stripe;
-        this.idempotent = idempotent;
     }
 
-    ConnectedAccount open(NewConnectedAccount request, String step) throws StripeException {
+    ConnectedAccount open(NewConnectedAccount request, CallAttempt attempt) throws StripeException, IOException {
+        var marks = new Marks(attempt);
         var params = AccountCreateParams.builder()
                 .setEmail(request.email())
                 // Passed through unchecked: Stripe decides which types exist.
                 .putExtraParam("type", request.type())
-                .putMetadata(IdempotentCreate.STEP, step);
+                .putAllMetadata(marks.metadata());
         if (!request.type().equals("standard")) {
             params.setCapabilities(Capabilities.builder()
                     .setCardPayments(Capabilities.CardPayments.builder()
@@ -50,14 +51,17 @@ final class ConnectedAccounts {
                             Capabilities.Transfers.builder().setRequested(true).build())
                     .build());
         }
-        var created = idempotent.create(
-                step,
-                key -> stripe.v1().accounts().create(params.build(), key),
-                () -> IdempotentCreate.findIn(
-                        step,
+        var created = IdempotentCreate.create(
+                attempt,
+                () -> marks.find(
                         stripe.v1()
                                 .accounts()
-                                .list(AccountListParams.builder().setLimit(PAGE).build())));
+                                .list(AccountListParams.builder()
+                                        .setLimit(Marks.PAGE)
+                                        .build()),
+                        Account::getCreated,
+                        one -> marks.isOfStep(one.getMetadata())),
+                () -> key -> stripe.v1().accounts().create(params.build(), key));
         return new ConnectedAccount(created.getId(), request.email(), request.type());
     }
 
@@ -88,25 +92,28 @@ final class ConnectedAccounts {
                 due == null ? List.of() : List.copyOf(due));
     }
 
-    Transfer transfer(NewTransfer request, String step) throws StripeException {
-        var params = TransferCreateParams.builder()
-                .setAmount(Money.minor(request.amount(), request.currency()))
-                .setCurrency(request.currency())
+    Transfer transfer(NewTransfer request, CallAttempt attempt) throws StripeException, IOException {
+        var marks = new Marks(attempt);
+        var toAccount = TransferListParams.builder()
                 .setDestination(request.destination())
-                .setSourceTransaction(charge(request.paymentIntent()))
-                .putMetadata(IdempotentCreate.STEP, step)
+                .setLimit(Marks.PAGE)
                 .build();
-        var created = idempotent.create(
-                step,
-                key -> stripe.v1().transfers().create(params, key),
-                () -> IdempotentCreate.findIn(
-                        step,
-                        stripe.v1()
-                                .transfers()
-                                .list(TransferListParams.builder()
-                                        .setDestination(request.destination())
-                                        .setLimit(PAGE)
-                                        .build())));
+        var created = IdempotentCreate.create(
+                attempt,
+                () -> marks.find(
+                        stripe.v1().transfers().list(toAccount),
+                        com.stripe.model.Transfer::getCreated,
+                        one -> marks.isOfStep(one.getMetadata())),
+                () -> {
+                    var params = TransferCreateParams.builder()
+                            .setAmount(Money.minor(request.amount(), request.currency()))
+                            .setCurrency(request.currency())
+                            .setDestination(request.destination())
+                            .setSourceTransaction(charge(request.paymentIntent()))
+                            .putAllMetadata(marks.metadata())
+                            .build();
+                    return key -> stripe.v1().transfers().create(params, key);
+                });
         return new Transfer(
                 created.getId(), Money.major(created.getAmount(), created.getCurrency()), request.destination());
     }

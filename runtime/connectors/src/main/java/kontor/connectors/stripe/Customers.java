@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.StreamSupport;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class Customers {
     private static final String OWN_ID = "kontor";
     private static final long MAX_MATCHES = 10;
-    private static final long PAGE = 100;
+    private static final long MAX_RECENT = 1_000;
     private static final Duration SEARCHABLE = Duration.ofHours(2);
     private static final int NOT_FOUND = 404;
     private final StripeClient stripe;
@@ -39,9 +40,8 @@ final class Customers {
      */
     record Payer(String id, String paymentMethod) {}
 
-    /** Refused with KON-4214 when there is no such customer, or none with a default payment method. */
-    Payer find(String customer) throws StripeException {
-        var found = found(customer);
+    /** Refused with KON-4214 when no customer was found for the name, or none with a default payment method. */
+    static Payer payer(String customer, List<Customer> found) {
         for (var one : found) {
             var method = paymentMethod(one);
             if (method != null) {
@@ -56,7 +56,8 @@ final class Customers {
                         : "the customer '" + customer + "' has no default payment method at Stripe; set one there");
     }
 
-    private List<Customer> found(String customer) throws StripeException {
+    /** Returns the customers that a name stands for. */
+    List<Customer> named(String customer) throws StripeException {
         if (customer.startsWith("cus_")) {
             return retrieved(customer);
         }
@@ -117,10 +118,14 @@ final class Customers {
                         .setCreated(CustomerListParams.Created.builder()
                                 .setGte(since)
                                 .build())
-                        .setLimit(PAGE)
+                        .setLimit(Marks.PAGE)
                         .build());
-        var found = IdempotentCreate.findIn(OWN_ID, id, listed);
-        return found == null ? List.of() : List.of(found);
+        return StreamSupport.stream(Marks.all(listed).spliterator(), false)
+                .limit(MAX_RECENT)
+                .filter(one ->
+                        one.getMetadata() != null && id.equals(one.getMetadata().get(OWN_ID)))
+                .limit(1)
+                .toList();
     }
 
     private List<Customer> retrieved(String id) throws StripeException {

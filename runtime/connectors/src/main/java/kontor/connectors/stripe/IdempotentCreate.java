@@ -3,46 +3,41 @@ package kontor.connectors.stripe;
 import com.stripe.exception.CardException;
 import com.stripe.exception.IdempotencyException;
 import com.stripe.exception.StripeException;
-import com.stripe.model.HasId;
-import com.stripe.model.MetadataStore;
-import com.stripe.model.StripeCollection;
 import com.stripe.net.RequestOptions;
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Set;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import kontor.kernel.port.CallAttempt;
+import kontor.kernel.port.Doubt;
+import kontor.kernel.port.Doubt.Level;
+import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates an object at Stripe once per step. Stripe replays the first response to an idempotency key, errors included
- * (https://docs.stripe.com/api/idempotent_requests), so a repeated error carries no new information. In that case the step's
- * object is searched for and, if there is none, created under the next key. Keys are derived from the step's key, so a later
- * attempt follows the same sequence, even after a restart.
+ * One attempt to create a step's object at Stripe (https://docs.stripe.com/error-low-level). Stripe replays its first response to
+ * an idempotency key for a day, errors included, and may complete a request long after it has answered with an error of its own.
+ * So an attempt looks for the object first, and then repeats the key. The next key follows only a saved refusal, or an operator's
+ * retry.
  */
-final class IdempotentCreate {
-    /** The metadata field in which a created object carries the step's key. */
-    static final String STEP = "kontor_step";
-
-    private static final String REPLAYED = "Idempotent-Replayed";
-    private static final int FAILED = 500;
+final class IdempotentCreate<T> {
+    // Stripe keeps a key for 24 hours; the last one is left for clocks that differ.
+    private static final Duration KEY_LIFE = Duration.ofHours(23);
     private static final int MAX_KEYS = 20;
-    private static final int MAX_FAILED = 10_000;
-    private static final int MAX_LISTED = 1_000;
 
-    // The keys that have failed, for responses that are not marked as replayed.
-    private final Set<String> failed = Collections.synchronizedSet(Collections.newSetFromMap(new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
-            return size() > MAX_FAILED;
-        }
-    }));
+    private final CallAttempt attempt;
+    private final Finder<T> finder;
+    private boolean searched;
 
     /** Creates the object under an idempotency key. */
     @FunctionalInterface
     interface Creator<T> {
         T create(RequestOptions key) throws StripeException;
+    }
+
+    /** Reads what the request needs. That may be refused, although an earlier attempt has succeeded. */
+    @FunctionalInterface
+    interface Preparation<T> {
+        Creator<T> prepare() throws StripeException;
     }
 
     /** Finds the object that was created for the step; null if there is none. */
@@ -52,70 +47,128 @@ final class IdempotentCreate {
         T find() throws StripeException;
     }
 
-    <T> T create(String step, Creator<T> creator, Finder<T> finder) throws StripeException {
-        for (int number = 1; ; number++) {
-            var key = number == 1 ? step : step + "~" + number;
+    private IdempotentCreate(CallAttempt attempt, Finder<T> finder) {
+        this.attempt = attempt;
+        this.finder = finder;
+    }
+
+    static <T> T create(CallAttempt attempt, Finder<T> finder, Preparation<T> preparation)
+            throws StripeException, IOException {
+        var once = new IdempotentCreate<>(attempt, finder);
+        var made = once.earlier();
+        if (made != null) {
+            return made;
+        }
+        once.requireProtection();
+        return once.send(once.prepared(preparation));
+    }
+
+    // An old run may have sent this request before the store was restored, under a key that has expired since.
+    private @Nullable T earlier() throws StripeException {
+        if (attempt.doubt().isOpen() || hasExpired(attempt.times().run())) {
+            return search();
+        }
+        try {
+            return attempt.purpose() == null ? null : search();
+        } catch (StripeException _) {
+            // Nothing points to an earlier request, so trouble with listings does not hold up every payment.
+            return null;
+        }
+    }
+
+    private @Nullable T search() throws StripeException {
+        var found = searched ? null : finder.find();
+        searched = true;
+        return found;
+    }
+
+    private boolean hasExpired(Instant keyUsed) {
+        return keyUsed.plus(KEY_LIFE).isBefore(attempt.times().now());
+    }
+
+    // A key that Stripe has forgotten is as good as a new one.
+    private void requireProtection() throws IOException {
+        var doubt = attempt.doubt();
+        if (doubt.level() == Level.UNDECIDED && hasExpired(doubt.since())) {
+            if (!doubt.waived()) {
+                throw new IOException("Stripe shows nothing of the request of " + doubt.since()
+                        + ", and its idempotency key has expired");
+            }
+            attempt.report(doubt.before(doubt.number() + 1));
+        }
+    }
+
+    private Creator<T> prepared(Preparation<T> preparation) throws StripeException {
+        try {
+            return preparation.prepare();
+        } catch (KontorException e) {
+            if (attempt.doubt().waived()) {
+                attempt.report(attempt.doubt().settled());
+            }
+            throw e;
+        }
+    }
+
+    private T send(Creator<T> creator) throws StripeException {
+        for (int keys = 1; ; keys++) {
+            var before = attempt.doubt();
+            var key = before.number() == 1 ? before.step() : before.step() + "~" + before.number();
+            // Holds if the client fails in a way of its own, such as on an answer that it cannot read.
+            attempt.report(before.raised(Level.UNANSWERED, attempt.times().now()));
             try {
                 return creator.create(
                         RequestOptions.builder().setIdempotencyKey(key).build());
             } catch (StripeException e) {
-                var otherRequest = e instanceof IdempotencyException;
-                if (!otherRequest && !isReplayed(key, e)) {
-                    throw e;
-                }
-                var made = found(finder, e);
+                attempt.report(after(before, e));
+                var isOld = StripeErrors.isReplayed(e) || e instanceof IdempotencyException;
+                var made = isOld && !(e instanceof CardException) ? found(e) : null;
                 if (made != null) {
                     return made;
                 }
-                if (otherRequest || number == MAX_KEYS) {
+                if (keys == MAX_KEYS || !allowsNextKey(before, e)) {
                     throw e;
                 }
+                attempt.report(before.before(before.number() + 1));
             }
         }
+    }
+
+    private Doubt after(Doubt before, StripeException e) {
+        var now = attempt.times().now();
+        return switch (StripeErrors.effect(e)) {
+            case TURNED_AWAY -> before;
+            case UNANSWERED -> before.raised(Level.UNANSWERED, now);
+            case UNDECIDED -> before.raised(Level.UNDECIDED, now);
+            case DECLINED -> before.settled();
+            // Stripe checks parameters before it looks at the key, so only a saved refusal speaks for an earlier
+            // request.
+            case REFUSED ->
+                before.level() != Level.UNDECIDED || before.waived() || StripeErrors.isReplayed(e)
+                        ? before.settled()
+                        : before;
+        };
     }
 
     // A declined card is this step's final answer, however often the request is repeated.
-    private boolean isReplayed(String key, StripeException e) {
-        var again = e.getStatusCode() != null && e.getStatusCode() == FAILED && !failed.add(key);
-        return !(e instanceof CardException) && (again || isMarkedReplayed(e));
-    }
-
-    private static boolean isMarkedReplayed(StripeException e) {
-        var response = e.getStripeError() == null ? null : e.getStripeError().getLastResponse();
-        return response != null
-                && response.headers()
-                        .firstValue(REPLAYED)
-                        .filter("true"::equals)
-                        .isPresent();
+    private static boolean allowsNextKey(Doubt before, StripeException e) {
+        return switch (StripeErrors.effect(e)) {
+            case DECLINED -> false;
+            case REFUSED, TURNED_AWAY -> StripeErrors.isReplayed(e);
+            case UNANSWERED, UNDECIDED ->
+                before.waived()
+                        && (StripeErrors.isReplayed(e)
+                                || e instanceof IdempotencyException
+                                || (before.level() == Level.UNDECIDED && StripeErrors.isSavedFailure(e)));
+        };
     }
 
     // While it is unknown whether the object exists, it is not created again.
-    private static <T> @Nullable T found(Finder<T> finder, StripeException before) throws StripeException {
+    private @Nullable T found(StripeException answer) throws StripeException {
         try {
-            return finder.find();
+            return search();
         } catch (StripeException e) {
-            before.addSuppressed(e);
-            throw before;
+            answer.addSuppressed(e);
+            throw answer;
         }
-    }
-
-    /** Returns the newest listed object that was created for the step, or null. */
-    static <T extends HasId & MetadataStore<T>> @Nullable T findIn(String step, StripeCollection<T> listed) {
-        return findIn(STEP, step, listed);
-    }
-
-    /** Returns the newest listed object with this metadata, or null if there is none among the first thousand. */
-    static <T extends HasId & MetadataStore<T>> @Nullable T findIn(
-            String name, String value, StripeCollection<T> listed) {
-        var seen = 0;
-        for (var one : Boolean.TRUE.equals(listed.getHasMore()) ? listed.autoPagingIterable() : listed.getData()) {
-            if (one.getMetadata() != null && value.equals(one.getMetadata().get(name))) {
-                return one;
-            }
-            if (++seen == MAX_LISTED) {
-                return null;
-            }
-        }
-        return null;
     }
 }

@@ -3,13 +3,17 @@ package kontor.connectors.stripe;
 import com.stripe.StripeClient;
 import com.stripe.exception.CardException;
 import com.stripe.exception.StripeException;
+import com.stripe.model.Customer;
 import com.stripe.model.StripeError;
 import com.stripe.param.PaymentIntentCreateParams;
 import com.stripe.param.PaymentIntentListParams;
 import com.stripe.param.RefundCreateParams;
 import com.stripe.param.RefundListParams;
+import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import kontor.kernel.port.CallAttempt;
 import kontor.sdk.api.StripeApi.NewPaymentIntent;
 import kontor.sdk.api.StripeApi.NewRefund;
 import kontor.sdk.api.StripeApi.PaymentIntent;
@@ -19,41 +23,40 @@ import org.jspecify.annotations.Nullable;
 
 /** Charges and refunds customers. */
 final class Payments {
-    private static final long PAGE = 100;
     private static final String DECLINED = "declined";
     // The states of an intent that was created but never attempted a charge.
     private static final Set<String> UNTRIED = Set.of("requires_confirmation", "canceled");
+    private static final Set<String> TAKING = Set.of("succeeded", "processing", "requires_capture");
+    private static final Set<String> NOT_GIVEN = Set.of("failed", "canceled");
 
     private final StripeClient stripe;
     private final Customers customers;
-    private final IdempotentCreate idempotent;
     private final StripeErrors errors;
 
-    Payments(StripeClient stripe, IdempotentCreate idempotent, StripeErrors errors) {
+    Payments(StripeClient stripe, StripeErrors errors) {
         this.stripe = stripe;
         this.customers = new Customers(stripe);
-        this.idempotent = idempotent;
         this.errors = errors;
     }
 
-    PaymentIntent pay(NewPaymentIntent request, String step) throws StripeException {
+    PaymentIntent pay(NewPaymentIntent request, CallAttempt attempt) throws StripeException, IOException {
         var amount = Money.minor(request.amount(), request.currency());
-        var payer = customers.find(request.customer());
-        var params = PaymentIntentCreateParams.builder()
-                .setAmount(amount)
-                .setCurrency(request.currency())
-                .setCustomer(payer.id())
-                .setPaymentMethod(payer.paymentMethod())
-                .setDescription(request.description())
-                .setConfirm(true)
-                .setOffSession(true)
-                .putMetadata(IdempotentCreate.STEP, step)
-                .build();
+        var named = customers.named(request.customer());
         try {
-            var created = idempotent.create(
-                    step,
-                    key -> stripe.v1().paymentIntents().create(params, key),
-                    () -> tried(step, payer.id(), amount));
+            var created = IdempotentCreate.create(attempt, () -> tried(attempt, named, amount), () -> {
+                var payer = Customers.payer(request.customer(), named);
+                var params = PaymentIntentCreateParams.builder()
+                        .setAmount(amount)
+                        .setCurrency(request.currency())
+                        .setCustomer(payer.id())
+                        .setPaymentMethod(payer.paymentMethod())
+                        .setDescription(request.description())
+                        .setConfirm(true)
+                        .setOffSession(true)
+                        .putAllMetadata(new Marks(attempt).metadata())
+                        .build();
+                return key -> stripe.v1().paymentIntents().create(params, key);
+            });
             return new PaymentIntent(
                     created.getId(),
                     status(created),
@@ -65,23 +68,37 @@ final class Payments {
         }
     }
 
-    private com.stripe.model.@Nullable PaymentIntent tried(String step, String customer, long amount)
+    // The name may by now stand for another customer as well, or for nobody: then everybody's payments are searched.
+    private com.stripe.model.@Nullable PaymentIntent tried(CallAttempt attempt, List<Customer> named, long amount)
             throws StripeException {
-        var created = IdempotentCreate.findIn(
-                step,
-                stripe.v1()
-                        .paymentIntents()
-                        .list(PaymentIntentListParams.builder()
-                                .setCustomer(customer)
-                                .setLimit(PAGE)
-                                .build()));
-        return created == null
-                        || !Objects.equals(created.getAmount(), amount)
-                        || UNTRIED.contains(created.getStatus())
-                        || created.getStatus().equals("requires_payment_method")
-                                && created.getLastPaymentError() == null
-                ? null
-                : created;
+        var marks = new Marks(attempt);
+        for (var customer : named) {
+            var found = tried(marks, PaymentIntentListParams.builder().setCustomer(customer.getId()), amount);
+            if (found != null) {
+                return found;
+            }
+        }
+        return named.isEmpty() && attempt.doubt().isOpen()
+                ? tried(marks, PaymentIntentListParams.builder(), amount)
+                : null;
+    }
+
+    private com.stripe.model.@Nullable PaymentIntent tried(Marks marks, PaymentIntentListParams.Builder of, long amount)
+            throws StripeException {
+        return marks.find(
+                stripe.v1().paymentIntents().list(of.setLimit(Marks.PAGE).build()),
+                com.stripe.model.PaymentIntent::getCreated,
+                one -> marks.isOfStep(one.getMetadata())
+                        ? wasTried(one)
+                        : marks.hasPurpose(one.getMetadata(), one.getCreated())
+                                && Objects.equals(one.getAmount(), amount)
+                                && TAKING.contains(one.getStatus()));
+    }
+
+    private static boolean wasTried(com.stripe.model.PaymentIntent intent) {
+        return intent.getStatus().equals("requires_payment_method")
+                ? intent.getLastPaymentError() != null
+                : !UNTRIED.contains(intent.getStatus());
     }
 
     private static String status(com.stripe.model.PaymentIntent created) {
@@ -104,30 +121,39 @@ final class Payments {
                 errors.mask(error == null ? e.getMessage() : error.getMessage()));
     }
 
-    Refund refund(NewRefund request, String step) throws StripeException {
-        // The size of a minor unit depends on the payment's currency.
-        var paid = stripe.v1().paymentIntents().retrieve(request.paymentIntent());
-        var params = RefundCreateParams.builder()
-                .setPaymentIntent(request.paymentIntent())
-                .setAmount(Money.minor(request.amount(), paid.getCurrency()))
-                .putMetadata(IdempotentCreate.STEP, step)
-                .build();
-        var created = idempotent.create(
-                step,
-                key -> stripe.v1().refunds().create(params, key),
-                () -> IdempotentCreate.findIn(
-                        step,
-                        stripe.v1()
-                                .refunds()
-                                .list(RefundListParams.builder()
-                                        .setPaymentIntent(request.paymentIntent())
-                                        .setLimit(PAGE)
-                                        .build())));
+    Refund refund(NewRefund request, CallAttempt attempt) throws StripeException, IOException {
+        var marks = new Marks(attempt);
+        var created = IdempotentCreate.create(attempt, () -> given(marks, request), () -> {
+            // The size of a minor unit depends on the payment's currency.
+            var paid = stripe.v1().paymentIntents().retrieve(request.paymentIntent());
+            var params = RefundCreateParams.builder()
+                    .setPaymentIntent(request.paymentIntent())
+                    .setAmount(Money.minor(request.amount(), paid.getCurrency()))
+                    .putAllMetadata(marks.metadata())
+                    .build();
+            return key -> stripe.v1().refunds().create(params, key);
+        });
         return new Refund(
                 created.getId(),
                 Objects.requireNonNullElse(created.getStatus(), "succeeded"),
                 Money.major(created.getAmount(), created.getCurrency()),
                 request.paymentIntent());
+    }
+
+    private com.stripe.model.@Nullable Refund given(Marks marks, NewRefund request) throws StripeException {
+        var ofPayment = RefundListParams.builder()
+                .setPaymentIntent(request.paymentIntent())
+                .setLimit(Marks.PAGE)
+                .build();
+        return marks.find(
+                stripe.v1().refunds().list(ofPayment),
+                com.stripe.model.Refund::getCreated,
+                one -> marks.isOfStep(one.getMetadata())
+                        || (marks.hasPurpose(one.getMetadata(), one.getCreated())
+                                && Money.major(one.getAmount(), one.getCurrency())
+                                                .compareTo(request.amount())
+                                        == 0
+                                && !NOT_GIVEN.contains(String.valueOf(one.getStatus()))));
     }
 
     Standing payment(String id) throws StripeException {

@@ -12,7 +12,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import kontor.connectors.OnFirstUse;
+import kontor.connectors.Spending;
 import kontor.kernel.model.Json;
+import kontor.kernel.port.CallAttempt;
 import kontor.kernel.port.Connector;
 import kontor.kernel.port.Tracing;
 import kontor.sdk.KontorException;
@@ -33,6 +35,8 @@ public final class StripeConnector implements Connector {
     public static final String NAME = "stripe";
 
     private static final Set<String> READS = Set.of("paymentStatus", "refundStatus", "accountStatus");
+    private static final Set<String> CREATES =
+            Set.of("createPaymentIntent", "refund", "transfer", "createConnectedAccount");
     private final @Nullable Supplier<Account> account;
 
     /** Stripe's own HTTP client, with the headers of the call's trace. */
@@ -66,8 +70,7 @@ public final class StripeConnector implements Connector {
                 .setHttpClient(new TracingClient())
                 .build();
         var errors = new StripeErrors(settings.key());
-        var idempotent = new IdempotentCreate();
-        return new Account(new Payments(stripe, idempotent, errors), new ConnectedAccounts(stripe, idempotent), errors);
+        return new Account(new Payments(stripe, errors), new ConnectedAccounts(stripe), errors);
     }
 
     @Override
@@ -89,27 +92,47 @@ public final class StripeConnector implements Connector {
      */
     @Override
     public JsonNode call(String operation, JsonNode request, String idempotencyKey) throws IOException {
+        if (!CREATES.contains(operation)) {
+            return ask(operation, called -> answer(called, operation, request));
+        }
+        return Spending.once(
+                "Stripe",
+                idempotencyKey,
+                attempt -> ask(operation, called -> create(called, operation, request, attempt)));
+    }
+
+    @FunctionalInterface
+    private interface Request {
+        Object to(Account account) throws StripeException, IOException;
+    }
+
+    private JsonNode ask(String operation, Request request) throws IOException {
         var called = required();
         try {
-            return Json.of(answer(called, operation, request, idempotencyKey));
+            return Json.of(request.to(called));
         } catch (StripeException e) {
             throw called.errors().refusal(operation, e);
         }
     }
 
-    private static Object answer(Account called, String operation, JsonNode request, String key)
-            throws StripeException {
+    private static Object create(Account called, String operation, JsonNode request, CallAttempt attempt)
+            throws StripeException, IOException {
+        return switch (operation) {
+            case "createPaymentIntent" -> called.payments().pay(given(request, NewPaymentIntent.class), attempt);
+            case "refund" -> called.payments().refund(given(request, NewRefund.class), attempt);
+            case "transfer" -> called.accounts().transfer(given(request, NewTransfer.class), attempt);
+            default -> called.accounts().open(given(request, NewConnectedAccount.class), attempt);
+        };
+    }
+
+    private static Object answer(Account called, String operation, JsonNode request) throws StripeException {
         var payments = called.payments();
         var accounts = called.accounts();
         return switch (operation) {
-            case "createPaymentIntent" -> payments.pay(given(request, NewPaymentIntent.class), key);
             case "paymentStatus" -> payments.payment(request.asText());
-            case "refund" -> payments.refund(given(request, NewRefund.class), key);
             case "refundStatus" -> payments.refund(request.asText());
-            case "createConnectedAccount" -> accounts.open(given(request, NewConnectedAccount.class), key);
             case "createAccountLink" -> accounts.link(given(request, NewAccountLink.class));
             case "accountStatus" -> accounts.status(request.asText());
-            case "transfer" -> accounts.transfer(given(request, NewTransfer.class), key);
             default ->
                 throw Connector.unknownOperation(
                         NAME,

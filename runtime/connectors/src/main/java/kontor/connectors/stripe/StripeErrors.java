@@ -1,9 +1,11 @@
 package kontor.connectors.stripe;
 
 import com.stripe.exception.ApiConnectionException;
+import com.stripe.exception.CardException;
 import com.stripe.exception.IdempotencyException;
 import com.stripe.exception.StripeException;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Set;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -14,17 +16,66 @@ import org.jspecify.annotations.Nullable;
  * same idempotency key, under which Stripe replays its earlier response.
  */
 final class StripeErrors {
-    private static final Set<Integer> TRANSIENT = Set.of(408, 409, 425, 429);
+    private static final Set<Integer> TRANSIENT = Set.of(408, 409, 424, 425, 429);
+    private static final int FAILED = 500;
+
     private final String key;
 
     StripeErrors(String key) {
         this.key = key;
     }
 
+    /** What an error says about the request that it answers. */
+    enum Effect {
+        /** It was stopped before its key was looked at. */
+        TURNED_AWAY,
+        /** It may have arrived, or is still being carried out. */
+        UNANSWERED,
+        /** Stripe has failed and may yet complete it, or knows its key from another request. */
+        UNDECIDED,
+        /** The card was tried, and declined. */
+        DECLINED,
+        /** It was refused. */
+        REFUSED
+    }
+
+    static Effect effect(StripeException e) {
+        if (e instanceof CardException) {
+            return Effect.DECLINED;
+        }
+        var status = e.getStatusCode() == null ? 0 : e.getStatusCode();
+        return switch (status) {
+            case 401, 403, 425, 429 -> Effect.TURNED_AWAY;
+            case 408, 409 -> Effect.UNANSWERED;
+            case 424 -> Effect.UNDECIDED;
+            default -> {
+                if (status >= FAILED || e instanceof IdempotencyException) {
+                    yield Effect.UNDECIDED;
+                }
+                yield status < 400 ? Effect.UNANSWERED : Effect.REFUSED;
+            }
+        };
+    }
+
+    /** Whether Stripe says that this is its saved answer to an earlier request. */
+    static boolean isReplayed(StripeException e) {
+        var response = e.getStripeError() == null ? null : e.getStripeError().getLastResponse();
+        return response != null
+                && response.headers()
+                        .firstValue("Idempotent-Replayed")
+                        .filter("true"::equals)
+                        .isPresent();
+    }
+
+    /** Whether this is the failure that Stripe saves for a key; the higher statuses come from its gateways. */
+    static boolean isSavedFailure(StripeException e) {
+        return Objects.equals(e.getStatusCode(), FAILED);
+    }
+
     /** Returns the refusal to throw, or throws an {@link IOException} if the failure may be transient. */
     KontorException refusal(String operation, StripeException e) throws IOException {
         var status = e.getStatusCode() == null ? 0 : e.getStatusCode();
-        if (e instanceof ApiConnectionException || status == 0 || status >= 500 || TRANSIENT.contains(status)) {
+        if (e instanceof ApiConnectionException || status < 400 || status >= FAILED || TRANSIENT.contains(status)) {
             throw new IOException("Stripe could not answer " + operation + (status == 0 ? "" : " (HTTP " + status + ")")
                     + ": " + describe(e));
         }

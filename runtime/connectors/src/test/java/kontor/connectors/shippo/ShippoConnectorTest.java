@@ -1,5 +1,8 @@
 package kontor.connectors.shippo;
 
+import java.time.Instant;
+import kontor.kernel.port.CallAttempt;
+import kontor.kernel.port.Doubt;
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.absent;
 import static com.github.tomakehurst.wiremock.client.WireMock.any;
@@ -305,7 +308,10 @@ class ShippoConnectorTest {
         // The answer to the first attempt was lost, and its label is in no older listing.
         bought("", label("rate7", "FIRST").replace("{", "{\"metadata\":\"step-7\","));
         SHIPPO.stubFor(get("/rates/rate7").willReturn(okJson("{\"shipment\":\"shp7\",\"provider\":\"DHL\"}")));
-        assertThat(shippo.call("createShipment", Json.of(WANTED), "step-7")
+        var times = new CallAttempt.Times(Instant.EPOCH, Instant.EPOCH, Instant.EPOCH);
+        var second = new CallAttempt("step-7", times, Doubt.none("step-7", Instant.EPOCH), null);
+        assertThat(ScopedValue.where(CallAttempt.CURRENT, second)
+                        .call(() -> shippo.call("createShipment", Json.of(WANTED), "step-7"))
                         .path("trackingNumber")
                         .asText())
                 .isEqualTo("FIRST");
@@ -404,6 +410,14 @@ class ShippoConnectorTest {
         assertThatThrownBy(() -> patient(Duration.ofMillis(200)).call("createShipment", Json.of(WANTED), "step"))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("timeout");
+    }
+
+    @Test
+    void onlyTheConfiguredTimeoutLimitsACall() {
+        var http = ShippoClient.http(Duration.ofSeconds(60));
+
+        assertThat(List.of(http.callTimeoutMillis(), http.readTimeoutMillis(), http.writeTimeoutMillis()))
+                .containsExactly(60_000, 0, 0);
     }
 
     @Test

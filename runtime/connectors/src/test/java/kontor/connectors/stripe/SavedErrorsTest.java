@@ -93,13 +93,14 @@ class SavedErrorsTest {
 
     @ParameterizedTest
     @MethodSource("creations")
-    void anErrorThatComesAgainIsFollowedByAnotherKey(String operation, String path, Object request) throws IOException {
-        answers(path, "step-1", error(500, "api_error"));
-        answers(path, "step-1~2", okJson(object(path, "new")));
+    void anErrorThatComesAgainIsNotFollowedByAnotherKey(String operation, String path, Object request) {
+        answers(path, "step-1", error(500, "api_error").withHeader("Idempotent-Replayed", "true"));
         lists(path);
 
-        assertThatThrownBy(() -> made(operation, request)).isExactlyInstanceOf(IOException.class);
-        assertThat(made(operation, request)).isEqualTo("new");
+        assertThatThrownBy(() -> made(operation, request))
+                .isExactlyInstanceOf(IOException.class)
+                .hasMessageContainingAll("the outcome is unknown", "step-1");
+        STRIPE.verify(1, postRequestedFor(urlPathEqualTo("/v1/" + path)));
     }
 
     @ParameterizedTest
@@ -144,11 +145,10 @@ class SavedErrorsTest {
     }
 
     @Test
-    void anIntentThatNeverTriedToTakeMoneyIsNoPayment() throws IOException {
+    void anIntentThatNeverTriedToTakeMoneyIsNoPayment() {
         answers("payment_intents", "step-1", error(500, "api_error").withHeader("Idempotent-Replayed", "true"));
-        answers("payment_intents", "step-1~2", okJson(object("payment_intents", "pi_new")));
         lists("payment_intents", object("payment_intents", "pi_half").replace("succeeded", "requires_confirmation"));
 
-        assertThat(made("createPaymentIntent", PAYMENT)).isEqualTo("pi_new");
+        assertThatThrownBy(() -> made("createPaymentIntent", PAYMENT)).hasMessageContaining("the outcome is unknown");
     }
 }

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import kontor.kernel.port.CallAttempt;
 import kontor.sdk.KontorException;
 import kontor.sdk.api.StripeApi.NewPaymentIntent;
 import kontor.sdk.api.StripeApi.PaymentIntent;
@@ -134,8 +135,9 @@ final class Charging {
             return note(payment, Status.SUCCEEDED, null, null);
         }
         try {
-            var intent = api.stripe.createPaymentIntent(
-                    new NewPaymentIntent(payment.amount(), CURRENCY, payment.account(), description));
+            var intent = ScopedValue.where(CallAttempt.PURPOSE, "payment:" + payment.id())
+                    .call(() -> api.stripe.createPaymentIntent(
+                            new NewPaymentIntent(payment.amount(), CURRENCY, payment.account(), description)));
             return note(payment, status(intent.status()), intent.id(), intent.succeeded() ? null : reason(intent));
         } catch (KontorException e) {
             if (NO_PROVIDER.contains(e.code())) {

@@ -9,6 +9,7 @@ import static kontor.sdk.Do.where;
 import java.math.BigDecimal;
 import java.util.Objects;
 import java.util.Optional;
+import kontor.kernel.port.CallAttempt;
 import kontor.sdk.KontorException;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.Payment;
@@ -98,7 +99,8 @@ final class Refunding {
 
     private static void give(Refund refund, String intent) {
         try {
-            var given = api.stripe.refund(intent, refund.amount());
+            var given = ScopedValue.where(CallAttempt.PURPOSE, "refund:" + refund.id())
+                    .call(() -> api.stripe.refund(intent, refund.amount()));
             var status = status(given.status());
             var noted = note(refund, status, given.id(), reason(status, given.status(), null));
             if (status == Status.DUE) {

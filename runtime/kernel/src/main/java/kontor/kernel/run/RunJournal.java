@@ -160,7 +160,7 @@ final class RunJournal {
     private @Nullable StepRecord replay(int step, StepKind kind, String target, JsonNode request) {
         var before = compensations.isBeyond(step) ? null : recorded.get(step);
         if (before != null && !before.hash().equals(hash) && !isEquivalent(before, kind, target, request)) {
-            differs(match.difference(before, kind, target, request));
+            differs(match.difference(Doubts.without(before), kind, target, request));
             finish(
                     new End.Stopped(
                             Code.REPLAY_DIFFERS,
@@ -188,7 +188,7 @@ final class RunJournal {
 
     private boolean isEquivalent(StepRecord before, StepKind kind, String target, JsonNode request) {
         return match.isSameAction(before, kind, target)
-                && (before.index() < forced || match.isSameRequest(before, request));
+                && (before.index() < forced || match.isSameRequest(Doubts.without(before), request));
     }
 
     // --- the trial of other code
@@ -280,7 +280,12 @@ final class RunJournal {
 
     /** Adds the current step as under way. */
     void addOpen(Instant startedAt, int attempts) {
-        add(StepRecord.open(index, kind.word(), target, hash, request, startedAt, attempts));
+        addOpen(request, startedAt, attempts);
+    }
+
+    /** Adds the current step as under way, with notes in its request. */
+    void addOpen(JsonNode noted, Instant startedAt, int attempts) {
+        add(StepRecord.open(index, kind.word(), target, hash, noted, startedAt, attempts));
     }
 
     /** Adds the current step with a value that was known as soon as the step began. */

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
@@ -45,6 +46,7 @@ final class Steps {
     private final Model code;
     private final EachLevels levels;
     private final RunJournal journal;
+    private final CallAttempts calls;
     private final SeenMessages seen = new SeenMessages();
     private final Set<String> generatedIds = new HashSet<>();
     private Instant now;
@@ -57,6 +59,7 @@ final class Steps {
         this.host = host;
         this.levels = new EachLevels(ticket, host);
         this.journal = new RunJournal(ticket, levels, host, code, trial);
+        this.calls = new CallAttempts(ticket, host, journal);
         this.now = levels.startedAt();
         seen.take(message().id(), message().type(), message().accepted());
     }
@@ -350,26 +353,31 @@ final class Steps {
      * @param check may refuse an answer before it is recorded
      */
     Outcome call(String connector, String operation, JsonNode request, Class<?> reply, UnaryOperator<Outcome> check) {
-        var before = journal.begin(StepKind.CALL, connector + "." + operation, request);
+        var target = connector + "." + operation;
+        var before = journal.begin(StepKind.CALL, target, request);
+        var replaced = levels.isOwn() ? calls.replaced(target) : null;
         if (before != null && before.outcome() != null) {
             return before.outcome();
         }
-        var attempts = before == null ? 1 : before.attempts() + 1;
+        var attempts = CallAttempts.attempts(before);
         var started = before == null ? host.clock() : before.startedAt();
-        if (!host.reads(connector, operation)) {
-            journal.addOpen(started, attempts);
-            journal.flush();
-        }
-        var outcome = check.apply(called(journal.index(), connector, operation, request));
+        var attempt = host.reads(connector, operation) ? null : calls.begin(target, request, before, replaced, started);
+        var outcome = check.apply(called(journal.index(), connector, operation, request, attempt));
         journal.addObserved(shown(outcome, reply), started, attempts);
         return outcome;
     }
 
     /** Calls a connector within a step; if the call fails, the attempt ends. */
     Outcome called(int step, String connector, String operation, JsonNode request) {
+        return called(step, connector, operation, request, null);
+    }
+
+    private Outcome called(
+            int step, String connector, String operation, JsonNode request, CallAttempts.@Nullable Begun attempt) {
         var key = Ids.ofStep(runId(), step, connector + "." + operation);
+        Callable<JsonNode> call = () -> host.connector(connector, operation, request, key);
         try {
-            return new Done(host.connector(connector, operation, request, key));
+            return new Done(attempt == null ? call.call() : attempt.make(call));
         } catch (KontorException e) {
             return new Refused(e.code(), String.valueOf(e.getMessage()));
         } catch (Exception e) {

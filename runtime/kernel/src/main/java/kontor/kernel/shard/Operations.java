@@ -2,6 +2,7 @@ package kontor.kernel.shard;
 
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Gateway.Operation;
+import kontor.kernel.run.Doubts;
 import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.Rereading;
 import kontor.kernel.run.RunRecord;
@@ -136,18 +138,20 @@ final class Operations {
 
     // --- retry
 
-    // A run that has ended repeats its last reads, and its attempts are counted from 1 again.
+    // A run that has ended repeats its last reads, may pay where the outcome is unknown, and its attempts are counted
+    // from 1 again.
     private void retry(ActiveRun active, Instant now, Out out) {
         var run = active.run();
         if (!run.state().ended()) {
             suspended.retry(active, run.attempts() + 1, out);
             return;
         }
-        var forgotten = Rereading.forget(active.steps(), now);
-        if (!forgotten.isEmpty()) {
-            out.event(new ShardEvent.Stepped(run.id(), forgotten));
+        var changed = new ArrayList<>(Doubts.waive(active.steps()));
+        changed.addAll(Rereading.forget(active.steps(), now));
+        if (!changed.isEmpty()) {
+            out.event(new ShardEvent.Stepped(run.id(), changed));
         }
-        suspended.retry(new ActiveRun(run, active.message(), replaced(active.steps(), forgotten)), 1, out);
+        suspended.retry(new ActiveRun(run, active.message(), replaced(active.steps(), changed)), 1, out);
     }
 
     private void moveToNewest(ActiveRun active, Instant now, Out out) {

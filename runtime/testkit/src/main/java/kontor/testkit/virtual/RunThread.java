@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import kontor.kernel.message.Outcome;
+import kontor.kernel.port.CallAttempt;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.run.RunHost.Progress;
@@ -52,7 +53,7 @@ final class RunThread {
 
         record Entity(EntityRequest request) implements Request {}
 
-        record Call(Witness.Call call) implements Request {}
+        record Call(Witness.Call call, @Nullable CallAttempt attempt) implements Request {}
 
         record Died(Throwable cause) implements Request {}
     }

@@ -13,6 +13,7 @@ import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.port.CallAttempt;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.shard.Incarnation;
@@ -131,7 +132,8 @@ final class VirtualHost implements RunHost {
 
     @Override
     public JsonNode connector(String name, String operation, JsonNode request, String key) throws Exception {
-        var answer = thread.ask(new Request.Call(new Witness.Call(name, operation, request, key)));
+        var attempt = CallAttempt.CURRENT.isBound() ? CallAttempt.CURRENT.get() : null;
+        var answer = thread.ask(new Request.Call(new Witness.Call(name, operation, request, key), attempt));
         return switch (answer) {
             case JsonNode json -> json;
             case RuntimeException refused -> throw refused;

@@ -13,6 +13,7 @@ import kontor.kernel.entity.EntityInput;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.port.CallAttempt;
 import kontor.kernel.run.Resumption;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunHost.End;
@@ -159,7 +160,8 @@ final class VirtualRuns {
             case Request.Reply(var step, var patient) -> reply(thread, step, patient);
             case Request.Entity(var request) -> entity(thread, request);
             case Request.Query _ -> throw new IllegalStateException("a query is answered where the body is resumed");
-            case Request.Call(var call) -> whenDurable(thread, () -> shard.task(() -> call(thread, call)));
+            case Request.Call(var call, var attempt) ->
+                whenDurable(thread, () -> shard.task(() -> call(thread, call, attempt)));
             case Request.Died(var cause) -> throw new IllegalStateException("the body of run " + run + " died", cause);
         }
     }
@@ -262,12 +264,14 @@ final class VirtualRuns {
                 shard.alive(() -> answered(run, token, asked, VirtualHost.UNREACHABLE)));
     }
 
-    private void call(RunThread thread, Witness.Call call) {
+    private void call(RunThread thread, Witness.Call call, @Nullable CallAttempt attempt) {
         var name = call.connector() + "." + call.operation();
         context.point(Point.Kind.BEFORE_CALL, shard.number, name);
         Object answer;
         try {
-            JsonNode given = context.outside.call(call);
+            JsonNode given = attempt == null
+                    ? context.outside.call(call)
+                    : ScopedValue.where(CallAttempt.CURRENT, attempt).call(() -> context.outside.call(call));
             context.witness.called(call, given, context.now());
             answer = given;
         } catch (KontorException e) {

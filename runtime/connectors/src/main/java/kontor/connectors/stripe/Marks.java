@@ -1,0 +1,79 @@
+package kontor.connectors.stripe;
+
+import com.stripe.model.HasId;
+import com.stripe.model.MetadataStore;
+import com.stripe.model.StripeCollection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import kontor.kernel.port.CallAttempt;
+import org.jspecify.annotations.Nullable;
+
+/** The metadata that says which step has created an object, and the search for it. */
+final class Marks {
+    /** The size of a listing's page. */
+    static final long PAGE = 100;
+
+    private static final String STEP = "kontor_step";
+    private static final String PURPOSE = "kontor_for";
+    private static final Duration CLOCKS_DIFFER = Duration.ofHours(1);
+    // An older object with the same purpose rather belongs to an earlier installation than to a restored one.
+    private static final Duration PURPOSE_LIFE = Duration.ofDays(30);
+
+    private final CallAttempt attempt;
+
+    Marks(CallAttempt attempt) {
+        this.attempt = attempt;
+    }
+
+    Map<String, String> metadata() {
+        var metadata = new LinkedHashMap<String, String>();
+        metadata.put(STEP, attempt.doubt().step());
+        if (attempt.purpose() != null) {
+            metadata.put(PURPOSE, attempt.purpose());
+        }
+        return metadata;
+    }
+
+    /** Whether the step has created an object with this metadata. */
+    boolean isOfStep(@Nullable Map<String, String> metadata) {
+        return metadata != null && attempt.doubt().step().equals(metadata.get(STEP));
+    }
+
+    /** Whether a step of any run has lately created this object for the same purpose. */
+    boolean hasPurpose(@Nullable Map<String, String> metadata, @Nullable Long created) {
+        var purpose = attempt.purpose();
+        return metadata != null
+                && purpose != null
+                && purpose.equals(metadata.get(PURPOSE))
+                && !isBefore(created, attempt.times().run().minus(PURPOSE_LIFE));
+    }
+
+    /** Returns the newest wanted object. It reads the first page, and on to the start of the run however far that is. */
+    <T extends HasId & MetadataStore<T>> @Nullable T find(
+            StripeCollection<T> listed, Function<T, @Nullable Long> created, Predicate<T> wanted) {
+        var oldest = attempt.times().run().minus(CLOCKS_DIFFER);
+        long seen = 0;
+        for (var one : all(listed)) {
+            if (wanted.test(one)) {
+                return one;
+            }
+            if (++seen >= PAGE && isBefore(created.apply(one), oldest)) {
+                break;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the objects of all pages, newest first. */
+    static <T extends HasId> Iterable<T> all(StripeCollection<T> listed) {
+        return Boolean.TRUE.equals(listed.getHasMore()) ? listed.autoPagingIterable() : listed.getData();
+    }
+
+    private static boolean isBefore(@Nullable Long created, Instant time) {
+        return created != null && created < time.getEpochSecond();
+    }
+}

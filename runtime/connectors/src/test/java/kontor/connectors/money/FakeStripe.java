@@ -1,0 +1,143 @@
+package kontor.connectors.money;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import kontor.kernel.model.Json;
+import org.jspecify.annotations.Nullable;
+
+/** Stripe as https://docs.stripe.com/error-low-level describes it: saved answers, keys that expire, late completions. */
+final class FakeStripe extends Vendor {
+    /** What becomes of a request that Stripe begins to carry out. */
+    enum Fate {
+        DONE,
+        /** The answer is 500, and {@link #reconcile} may complete the request. */
+        FAILS,
+        /** The answer is 424. */
+        DEPENDENCY_FAILS,
+        REFUSED
+    }
+
+    private record Saved(String body, Answer answer, Instant at) {}
+
+    final Deque<Fate> fates = new ArrayDeque<>();
+    /** The key of each request that was carried out, and not replayed. */
+    final List<String> begun = new ArrayList<>();
+
+    volatile boolean answersAreLost;
+    volatile boolean listingsFail;
+    volatile boolean keyIsRevoked;
+    volatile boolean customerIsDeleted;
+    volatile @Nullable String card = "pm_1";
+
+    private final InstantSource clock;
+    private final Map<String, Saved> saved = new HashMap<>();
+    private final List<ObjectNode> objects = new ArrayList<>();
+    private final List<ObjectNode> undecided = new ArrayList<>();
+
+    FakeStripe(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    /** Returns how many objects Kontor has caused. */
+    synchronized long made() {
+        return objects.stream().filter(one -> one.path("metadata").has("kontor_step")).count();
+    }
+
+    synchronized void reconcile() {
+        objects.addAll(undecided);
+        undecided.clear();
+    }
+
+    /** Adds newer objects of the last one's kind that are somebody else's. */
+    synchronized void bury(int count) {
+        var last = objects.getLast();
+        for (int i = 0; i < count; i++) {
+            objects.add(last.deepCopy().put("id", "other_" + i).set("metadata", Json.object()));
+        }
+    }
+
+    @Override
+    @Nullable
+    Answer answer(String request, Map<String, String> query, String body, @Nullable String key) {
+        var path = request.substring(request.indexOf("/v1/") + 4);
+        if (keyIsRevoked) {
+            return error(401, "invalid_request_error");
+        } else if (request.startsWith("POST")) {
+            var answer = once(path, body, String.valueOf(key));
+            return answersAreLost ? null : answer;
+        } else if (path.startsWith("customers/")) {
+            var customer = Json.object().put("id", "cus_1").put("deleted", customerIsDeleted);
+            return Answer.ok(customer.put("default_source", card));
+        } else if (path.startsWith("payment_intents/")) {
+            return Answer.ok(Json.object().put("currency", "eur"));
+        }
+        return listingsFail ? error(503, "api_error") : list(path, query);
+    }
+
+    private Answer once(String path, String body, String key) {
+        saved.values().removeIf(one -> one.at().plus(Duration.ofHours(24)).isBefore(clock.instant()));
+        var before = saved.get(key);
+        if (before != null) {
+            return before.body().equals(body)
+                    ? new Answer(before.answer().status(), before.answer().body(), true)
+                    : error(400, "idempotency_error");
+        }
+        begun.add(key);
+        var answer = carryOut(object(path, form(body)));
+        saved.put(key, new Saved(body, answer, clock.instant()));
+        return answer;
+    }
+
+    private Answer carryOut(ObjectNode object) {
+        var fate = fates.isEmpty() ? Fate.DONE : fates.remove();
+        if (fate != Fate.REFUSED) {
+            (fate == Fate.DONE ? objects : undecided).add(object);
+        }
+        return switch (fate) {
+            case DONE -> Answer.ok(object);
+            case FAILS -> error(500, "api_error");
+            case DEPENDENCY_FAILS -> error(424, "api_error");
+            case REFUSED -> error(400, "invalid_request_error");
+        };
+    }
+
+    private ObjectNode object(String path, Map<String, String> form) {
+        var object = Json.object()
+                .put("id", "id_" + begun.size())
+                .put("object", path.substring(0, path.length() - 1))
+                .put("created", clock.instant().getEpochSecond())
+                .put("amount", Long.parseLong(form.getOrDefault("amount", "0")))
+                .put("currency", "eur")
+                .put("status", "succeeded");
+        var metadata = object.putObject("metadata");
+        form.forEach((name, value) -> {
+            if (name.startsWith("metadata[")) {
+                metadata.put(name.substring("metadata[".length(), name.length() - 1), value);
+            }
+        });
+        return object;
+    }
+
+    private Answer list(String path, Map<String, String> query) {
+        var all = objects.reversed().stream()
+                .filter(one -> path.equals(one.path("object").asText() + "s"))
+                .toList();
+        int from = all.stream().map(one -> one.path("id").asText()).toList().indexOf(query.getOrDefault("starting_after", "")) + 1;
+        int until = Math.min(all.size(), from + Integer.parseInt(query.getOrDefault("limit", "10")));
+        var page = Json.object().put("object", "list").put("url", "/v1/" + path);
+        return Answer.ok(page.put("has_more", until < all.size()).set("data", Json.of(all.subList(from, until))));
+    }
+
+    private static Answer error(int status, String type) {
+        return new Answer(
+                status, Json.object().set("error", Json.object().put("type", type).put("message", "no")), false);
+    }
+}

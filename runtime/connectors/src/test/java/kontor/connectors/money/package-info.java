@@ -1,0 +1,4 @@
+@NullMarked
+package kontor.connectors.money;
+
+import org.jspecify.annotations.NullMarked;
