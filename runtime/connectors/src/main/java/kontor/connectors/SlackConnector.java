@@ -66,8 +66,7 @@ public final class SlackConnector implements Connector {
         config.setHttpClientReadTimeoutMillis(timeout);
         config.setHttpClientWriteTimeoutMillis(timeout);
         config.setMethodsConfig(MethodsConfig.builder().statsEnabled(false).build());
-        var http = SlackHttpClient.buildOkHttpClient(config)
-                .newBuilder()
+        var http = Connections.careful(SlackHttpClient.buildOkHttpClient(config).newBuilder())
                 .addInterceptor(SlackConnector::traced)
                 .build();
         return com.slack.api.Slack.getInstance(config, new SlackHttpClient(http))

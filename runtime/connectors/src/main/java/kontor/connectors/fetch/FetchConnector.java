@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import kontor.connectors.Connections;
 import kontor.connectors.OnFirstUse;
 import kontor.kernel.port.Connector;
 import kontor.kernel.port.Tracing;
@@ -64,7 +65,7 @@ public final class FetchConnector implements Connector {
     /** A client that resolves names through the guard, and an unguarded one for addresses that the configuration chose. */
     private record Clients(OkHttpClient guarded, OkHttpClient unguarded) {
         static Clients guardedBy(AddressGuard guard) {
-            var guarded = new OkHttpClient.Builder()
+            var guarded = Connections.careful(new OkHttpClient.Builder())
                     .dns(guard)
                     .proxy(Proxy.NO_PROXY)
                     .followRedirects(false)

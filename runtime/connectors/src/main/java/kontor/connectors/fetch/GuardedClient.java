@@ -7,6 +7,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import kontor.connectors.Connections;
 import kontor.connectors.OnFirstUse;
 import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
@@ -26,7 +27,7 @@ public final class GuardedClient {
      */
     public GuardedClient(List<String> allow, Duration timeout) {
         this.guard = new AddressGuard(allow, List.of(), InetAddress::getAllByName);
-        this.client = OnFirstUse.of(() -> new OkHttpClient.Builder()
+        this.client = OnFirstUse.of(() -> Connections.careful(new OkHttpClient.Builder())
                 .dns(guard)
                 .proxy(Proxy.NO_PROXY)
                 .followRedirects(false)

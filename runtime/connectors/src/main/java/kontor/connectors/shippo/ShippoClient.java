@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.Supplier;
+import kontor.connectors.Connections;
 import kontor.connectors.OnFirstUse;
 import kontor.connectors.OneShot;
 import kontor.kernel.model.Json;
@@ -54,7 +55,7 @@ final class ShippoClient {
 
     // Carriers may take long, and the timeouts for reading and writing would end a call after ten seconds.
     static OkHttpClient http(Duration timeout) {
-        return new OkHttpClient.Builder()
+        return Connections.careful(new OkHttpClient.Builder())
                 .callTimeout(timeout)
                 .readTimeout(Duration.ZERO)
                 .writeTimeout(Duration.ZERO)

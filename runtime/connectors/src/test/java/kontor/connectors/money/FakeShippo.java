@@ -63,8 +63,11 @@ final class FakeShippo extends Vendor {
         return switch (request) {
             case "POST /shipments/" ->
                 Answer.ok(Json.object()
-                        .set("rates", Json.of(Json.parse(body).path("parcels").size() > 1 ? List.of() : List.of(rate))));
-            case "POST /transactions/" -> buy(label(Json.parse(body).path("metadata").asText()));
+                        .set(
+                                "rates",
+                                Json.of(Json.parse(body).path("parcels").size() > 1 ? List.of() : List.of(rate))));
+            case "POST /transactions/" ->
+                buy(label(Json.parse(body).path("metadata").asText()));
             case "GET /transactions/" -> Answer.ok(page(Integer.parseInt(query.getOrDefault("page", "1"))));
             default -> Answer.ok(rate);
         };
@@ -93,7 +96,10 @@ final class FakeShippo extends Vendor {
     }
 
     private JsonNode page(int number) {
-        var page = labels.reversed().stream().skip(100L * (number - 1)).limit(100).toList();
-        return Json.object().put("next", 100 * number < labels.size() ? "next" : null).set("results", Json.of(page));
+        var page =
+                labels.reversed().stream().skip(100L * (number - 1)).limit(100).toList();
+        return Json.object()
+                .put("next", 100 * number < labels.size() ? "next" : null)
+                .set("results", Json.of(page));
     }
 }

@@ -48,7 +48,9 @@ final class FakeStripe extends Vendor {
 
     /** Returns how many objects Kontor has caused. */
     synchronized long made() {
-        return objects.stream().filter(one -> one.path("metadata").has("kontor_step")).count();
+        return objects.stream()
+                .filter(one -> one.path("metadata").has("kontor_step"))
+                .count();
     }
 
     synchronized void reconcile() {
@@ -130,7 +132,11 @@ final class FakeStripe extends Vendor {
         var all = objects.reversed().stream()
                 .filter(one -> path.equals(one.path("object").asText() + "s"))
                 .toList();
-        int from = all.stream().map(one -> one.path("id").asText()).toList().indexOf(query.getOrDefault("starting_after", "")) + 1;
+        int from = all.stream()
+                        .map(one -> one.path("id").asText())
+                        .toList()
+                        .indexOf(query.getOrDefault("starting_after", ""))
+                + 1;
         int until = Math.min(all.size(), from + Integer.parseInt(query.getOrDefault("limit", "10")));
         var page = Json.object().put("object", "list").put("url", "/v1/" + path);
         return Answer.ok(page.put("has_more", until < all.size()).set("data", Json.of(all.subList(from, until))));
@@ -138,6 +144,8 @@ final class FakeStripe extends Vendor {
 
     private static Answer error(int status, String type) {
         return new Answer(
-                status, Json.object().set("error", Json.object().put("type", type).put("message", "no")), false);
+                status,
+                Json.object().set("error", Json.object().put("type", type).put("message", "no")),
+                false);
     }
 }

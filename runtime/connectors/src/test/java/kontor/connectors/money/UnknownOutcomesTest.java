@@ -25,10 +25,10 @@ import kontor.connectors.shippo.ShippoSettings;
 import kontor.connectors.stripe.StripeConnector;
 import kontor.connectors.stripe.StripeSettings;
 import kontor.kernel.builtin.BuiltIn;
+import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
-import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Connector;
@@ -67,7 +67,9 @@ class UnknownOutcomesTest {
     private static final BigDecimal TEN = new BigDecimal("10.00");
     private static final Payment.Process ORDER = new Payment.Process("order-1", "cus_1", TEN);
     private static final Model MODEL = new BusinessCode(
-                    ServiceLoader.load(Index.class).stream().map(ServiceLoader.Provider::get).toList(),
+                    ServiceLoader.load(Index.class).stream()
+                            .map(ServiceLoader.Provider::get)
+                            .toList(),
                     List.of(Spender.class, BuiltIn.class),
                     _ -> null)
             .model();
@@ -97,7 +99,9 @@ class UnknownOutcomesTest {
                 case "TRANSFER" -> api.stripe.transfer(TEN, "acct_1");
                 case "ACCOUNT" -> api.stripe.createConnectedAccount("eve@example.com", "express");
                 case "ORDER" -> send($.Payment.process, ORDER);
-                default -> api.shippo.createShipment(here, here, Collections.nCopies(Integer.parseInt(task.outcome()), parcel));
+                default ->
+                    api.shippo.createShipment(
+                            here, here, Collections.nCopies(Integer.parseInt(task.outcome()), parcel));
             }
         });
     }
@@ -137,7 +141,8 @@ class UnknownOutcomesTest {
     }
 
     private JsonNode call(Witness.Call call) throws Exception {
-        return (call.connector().equals("stripe") ? payments : labels).call(call.operation(), call.request(), call.key());
+        return (call.connector().equals("stripe") ? payments : labels)
+                .call(call.operation(), call.request(), call.key());
     }
 
     /** Submits a message. If the node is to crash, it is left as the crash leaves it. */
@@ -179,7 +184,11 @@ class UnknownOutcomesTest {
     }
 
     private String status(String noun, String id) {
-        return Json.of(store.entity(noun, id).toCompletableFuture().join().orElseThrow().state())
+        return Json.of(store.entity(noun, id)
+                        .toCompletableFuture()
+                        .join()
+                        .orElseThrow()
+                        .state())
                 .path("status")
                 .asText();
     }
@@ -329,7 +338,8 @@ class UnknownOutcomesTest {
             order();
             submit("Refund.process", new Refund.Process("return-1", "order-1", BigDecimal.ONE));
 
-            assertThat(List.of(status("Payment", "order-1"), status("Refund", "return-1"))).containsOnly("succeeded");
+            assertThat(List.of(status("Payment", "order-1"), status("Refund", "return-1")))
+                    .containsOnly("succeeded");
             assertThat(stripe.made()).isEqualTo(2);
         }
     }

@@ -1,8 +1,5 @@
 package kontor.connectors.shippo;
 
-import java.time.Instant;
-import kontor.kernel.port.CallAttempt;
-import kontor.kernel.port.Doubt;
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.absent;
 import static com.github.tomakehurst.wiremock.client.WireMock.any;
@@ -26,10 +23,13 @@ import com.github.tomakehurst.wiremock.junit5.WireMockExtension;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import kontor.kernel.model.Json;
+import kontor.kernel.port.CallAttempt;
+import kontor.kernel.port.Doubt;
 import kontor.sdk.KontorException;
 import kontor.sdk.api.ShippoApi.Address;
 import kontor.sdk.api.ShippoApi.Customs;

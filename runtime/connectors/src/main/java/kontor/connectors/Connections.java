@@ -1,0 +1,89 @@
+package kontor.connectors;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import okhttp3.Call;
+import okhttp3.Connection;
+import okhttp3.EventListener;
+import okhttp3.Interceptor;
+import okhttp3.OkHttpClient;
+import okhttp3.Protocol;
+import okhttp3.Response;
+import okio.Buffer;
+
+/**
+ * How the connectors use OkHttp's connections. OkHttp trusts one that was idle for less than ten seconds, and resends the
+ * request if that fails; but a request with a body may have taken effect. So a connection is checked before each use, and a body
+ * is sent once.
+ */
+public final class Connections {
+    private Connections() {}
+
+    /** Returns the builder, set up in this way. */
+    public static OkHttpClient.Builder careful(OkHttpClient.Builder builder) {
+        return builder.eventListenerFactory(_ -> new IdleCheck()).addInterceptor(Connections::once);
+    }
+
+    private static Response once(Interceptor.Chain chain) throws IOException {
+        var request = chain.request();
+        var body = request.body();
+        if (body == null || body.isOneShot()) {
+            return chain.proceed(request);
+        }
+        var bytes = new Buffer();
+        body.writeTo(bytes);
+        return chain.proceed(request.newBuilder()
+                .method(request.method(), new OneShot(bytes.readByteArray(), body.contentType()))
+                .build());
+    }
+
+    /** Closes a pooled connection that the other side has given up. OkHttp then takes another, before it writes anything. */
+    private static final class IdleCheck extends EventListener {
+        private boolean isNew;
+
+        @Override
+        public void connectStart(Call call, InetSocketAddress address, Proxy proxy) {
+            isNew = true;
+        }
+
+        // A connection of HTTP/2 has a thread that reads it, and so notices its end.
+        @Override
+        public void connectionAcquired(Call call, Connection connection) {
+            var isPooledHttp1 = !isNew
+                    && (connection.protocol() == Protocol.HTTP_1_1 || connection.protocol() == Protocol.HTTP_1_0);
+            isNew = false;
+            if (isPooledHttp1 && !isSilent(connection.socket())) {
+                close(connection.socket());
+            }
+        }
+
+        // Whatever comes before a request is the end of the stream, or a farewell such as 408.
+        private static boolean isSilent(Socket socket) {
+            try {
+                int timeout = socket.getSoTimeout();
+                socket.setSoTimeout(1);
+                try {
+                    var _ = socket.getInputStream().read();
+                    return false;
+                } finally {
+                    socket.setSoTimeout(timeout);
+                }
+            } catch (SocketTimeoutException _) {
+                return true;
+            } catch (IOException _) {
+                return false;
+            }
+        }
+
+        private static void close(Socket socket) {
+            try {
+                socket.close();
+            } catch (IOException _) {
+                // It counts as closed all the same.
+            }
+        }
+    }
+}
