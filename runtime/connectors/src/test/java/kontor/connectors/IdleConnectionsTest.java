@@ -60,15 +60,19 @@ class IdleConnectionsTest {
 
     @BeforeEach
     void listen() {
-        Thread.ofPlatform()
-                .daemon()
-                .start(() -> catchThrowable(() -> {
-                    while (true) {
-                        var connection = server.accept();
-                        connections.add(connection);
-                        Thread.ofPlatform().daemon().start(() -> catchThrowable(() -> serve(connection)));
-                    }
-                }));
+        untilClosed(() -> {
+            while (true) {
+                var connection = server.accept();
+                connections.add(connection);
+                untilClosed(() -> serve(connection));
+            }
+        });
+    }
+
+    private static void untilClosed(ThrowingCallable work) {
+        Thread.ofPlatform().daemon().start(() -> {
+            var _ = catchThrowable(work);
+        });
     }
 
     @AfterEach
@@ -160,9 +164,8 @@ class IdleConnectionsTest {
         assertThat(posts).hasValue(3);
     }
 
-    // The JDK's client under Stripe's does repeat it, but with the same idempotency key.
     @ParameterizedTest
-    @EnumSource(names = "STRIPE", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource
     void anOpenConnectionIsUsedAgainAndARequestThatItLosesIsNotRepeated(Client client) {
         var caller = caller(client);
         caller.run();

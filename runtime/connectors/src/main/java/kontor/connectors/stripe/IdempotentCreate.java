@@ -63,15 +63,15 @@ final class IdempotentCreate<T> {
         return once.send(once.prepared(preparation));
     }
 
-    // An old run may have sent this request before the store was restored, under a key that has expired since.
+    // An old run may have sent this request before the store was restored, even if this is its first recorded attempt.
     private @Nullable T earlier() throws StripeException {
-        if (attempt.doubt().isOpen() || hasExpired(attempt.times().run())) {
+        if (attempt.doubt().waived() || hasExpired(attempt.times().run())) {
             return search();
         }
         try {
-            return attempt.purpose() == null ? null : search();
+            return attempt.doubt().isOpen() || attempt.purpose() != null ? search() : null;
         } catch (StripeException _) {
-            // Nothing points to an earlier request, so trouble with listings does not hold up every payment.
+            // The key still protects the step, so trouble with listings need not hold it up.
             return null;
         }
     }

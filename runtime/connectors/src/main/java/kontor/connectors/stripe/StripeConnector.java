@@ -2,11 +2,7 @@ package kontor.connectors.stripe;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.stripe.StripeClient;
-import com.stripe.exception.ApiConnectionException;
 import com.stripe.exception.StripeException;
-import com.stripe.net.HttpURLConnectionClient;
-import com.stripe.net.StripeRequest;
-import com.stripe.net.StripeResponse;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Set;
@@ -16,7 +12,6 @@ import kontor.connectors.Spending;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.CallAttempt;
 import kontor.kernel.port.Connector;
-import kontor.kernel.port.Tracing;
 import kontor.sdk.KontorException;
 import kontor.sdk.api.StripeApi.NewAccountLink;
 import kontor.sdk.api.StripeApi.NewConnectedAccount;
@@ -39,18 +34,6 @@ public final class StripeConnector implements Connector {
             Set.of("createPaymentIntent", "refund", "transfer", "createConnectedAccount");
     private final @Nullable Supplier<Account> account;
 
-    /** Stripe's own HTTP client, with the headers of the call's trace. */
-    private static final class TracingClient extends HttpURLConnectionClient {
-        @Override
-        public StripeResponse request(StripeRequest request) throws ApiConnectionException {
-            var traced = request;
-            for (var header : Tracing.headers().entrySet()) {
-                traced = traced.withAdditionalHeader(header.getKey(), header.getValue());
-            }
-            return super.request(traced);
-        }
-    }
-
     private record Account(Payments payments, ConnectedAccounts accounts, StripeErrors errors) {}
 
     /** Creates the connector. With null settings, every call is refused (KON-4210). */
@@ -59,15 +42,12 @@ public final class StripeConnector implements Connector {
     }
 
     private static Account account(StripeSettings settings) {
-        var timeout = Math.toIntExact(settings.timeout().toMillis());
         var url = settings.url();
         var stripe = StripeClient.builder()
                 .setApiKey(settings.key())
                 .setApiBase(url.endsWith("/") ? url.substring(0, url.length() - 1) : url)
-                .setConnectTimeout(timeout)
-                .setReadTimeout(timeout)
                 .setMaxNetworkRetries(0)
-                .setHttpClient(new TracingClient())
+                .setHttpClient(new StripeHttp(settings.timeout()))
                 .build();
         var errors = new StripeErrors(settings.key());
         return new Account(new Payments(stripe, errors), new ConnectedAccounts(stripe), errors);
