@@ -27,6 +27,7 @@ import kontor.kernel.release.ChangeReport;
 import kontor.node.config.NodeConfig;
 import kontor.node.release.Candidate;
 import kontor.node.release.Deployments;
+import kontor.node.restore.Timelines;
 import kontor.node.webhook.NodeWebhooks;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
@@ -104,6 +105,7 @@ public final class KontorNode implements AutoCloseable {
         var opened = new ArrayDeque<Runnable>(List.of(store::close));
         try {
             var keys = JournalKeyRing.keysOfNode(config, store);
+            new Timelines(store, keys::ring, config.data(), PekkoNode.CLOCK, LOG::warn).start();
             var embedder = new MiniLm();
             var vendors = Vendors.open(config);
             opened.push(vendors::close);

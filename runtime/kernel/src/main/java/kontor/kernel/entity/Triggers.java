@@ -43,12 +43,12 @@ public final class Triggers {
         var type = noun.name() + "." + event.kind().word();
         var heard = model.isHeard(type);
         if (heard || model.isAwaited(type) || (event.kind() != Kind.UPDATED && !noun.fact())) {
-            caused.add(message(type, noun, id, event, data(after), heard, depth));
+            caused.add(message(model, type, noun, id, event, data(after), heard, depth));
         }
         for (var trigger : model.triggers(noun.name())) {
             if (event.kind() != Kind.DELETED
                     && fires(trigger, before.exists() ? before.state() : null, after.state())) {
-                caused.add(message(trigger.name(), noun, id, event, data(after), true, depth));
+                caused.add(message(model, trigger.name(), noun, id, event, data(after), true, depth));
             }
         }
         for (var field : model.watched(noun.name())) {
@@ -57,11 +57,11 @@ public final class Triggers {
                 if (before.exists()) {
                     data.set(BEFORE, Matching.at(before.state(), field));
                 }
-                caused.add(message(Model.written(noun.name(), field), noun, id, event, data, false, depth));
+                caused.add(message(model, Model.written(noun.name(), field), noun, id, event, data, false, depth));
             }
         }
         if (Meaning.any(noun) && event.kind() != Kind.DELETED && !sameText(noun, before, after)) {
-            caused.add(message(Meaning.TYPE, noun, id, event, Meaning.data(noun.name(), id), true, depth));
+            caused.add(message(model, Meaning.TYPE, noun, id, event, Meaning.data(noun.name(), id), true, depth));
         }
         return caused;
     }
@@ -84,14 +84,28 @@ public final class Triggers {
     }
 
     private static Caused message(
-            String type, NounModel noun, String id, EntityEvent event, JsonNode data, boolean heard, int depth) {
+            Model model,
+            String type,
+            NounModel noun,
+            String id,
+            EntityEvent event,
+            JsonNode data,
+            boolean heard,
+            int depth) {
         var key = event.key();
         var cause = event.cause() == null ? Cause.ofStep(key.run(), key.step()) : event.cause();
         // Other nouns may have the same id, and the same message.
         var what = type.equals(Meaning.TYPE) ? type + "/" + noun.name() : type;
         var identity = what + "/" + id + "/" + event.version();
         var messageId = identity.length() <= 400 ? identity : what + "/" + Ids.hash(id) + "/" + event.version();
-        var message = Message.of(messageId, Message.DB, type, id, event.time(), data, event.hash());
+        var message = Message.of(
+                model.deployment().timeline().marked(messageId),
+                Message.DB,
+                type,
+                id,
+                event.time(),
+                data,
+                event.hash());
         return new Caused(message.causedBy(cause).atDepth(depth), heard);
     }
 

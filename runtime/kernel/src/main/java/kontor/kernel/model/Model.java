@@ -97,8 +97,8 @@ public final class Model {
     public Model in(Deployment other) {
         var all = new TreeSet<>(deployment.awaited());
         all.addAll(other.awaited());
-        var joined =
-                new Deployment(other.release(), other.number(), other.lineage().then(lineage()), other.kept(), all);
+        var joined = new Deployment(
+                other.release(), other.number(), other.lineage().then(lineage()), other.kept(), all, other.timeline());
         return new Model(nouns, verbs, rules, triggers, businesses, joined);
     }
 

@@ -149,8 +149,13 @@ public final class PersonalData {
         if (isEmpty || text.isEmpty() || text.equals(message.subject())) {
             return false;
         }
-        var rest = copiedInto(message).isEmpty() ? map(message, (_, _) -> Json.of(null)) : Json.of(message.subject());
+        var rest = impersonal(message);
         return !rest.equals(message.data()) && !Phrases.words(rest).containsAll(Phrases.words(text));
+    }
+
+    /** Returns the part of a message's data that forgetting leaves as it is. */
+    public JsonNode impersonal(Message message) {
+        return copiedInto(message).isEmpty() ? map(message, (_, _) -> Json.of(null)) : Json.of(message.subject());
     }
 
     /** Returns a message's data with its declared personal values replaced. */

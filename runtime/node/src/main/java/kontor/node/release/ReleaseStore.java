@@ -15,6 +15,7 @@ import kontor.kernel.release.Catalog;
 import kontor.kernel.release.Catalog.Jar;
 import kontor.kernel.release.Manifest;
 import kontor.node.internal.Journals;
+import kontor.node.restore.Timelines;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.PlainJournal;
@@ -129,7 +130,7 @@ final class ReleaseStore {
 
     /** Returns the model that a release's code has as the newest release of this catalog. */
     Model model(String id, BusinessCode code, Catalog catalog) {
-        return code.model().in(catalog.deploymentOf(id, this::manifest));
+        return code.model().in(catalog.deploymentOf(id, this::manifest).on(Timelines.of(journal)));
     }
 
     /** Refused with KON-1035 if the bytes do not match the jar's hash. */

@@ -8,7 +8,6 @@ import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Set;
 import kontor.connectors.webhook.Sender;
-import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Connector;
@@ -23,6 +22,7 @@ import kontor.kernel.webhook.Outgoing.Result;
 import kontor.kernel.webhook.Outgoing.Scan;
 import kontor.kernel.webhook.Outgoing.Targets;
 import kontor.kernel.webhook.Subscribers;
+import kontor.kernel.webhook.WebhookIds;
 import kontor.pekko.LiveModel;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -106,7 +106,7 @@ final class SubscriptionConnector implements Connector, Subscribers {
             return Attempt.failed("the subscription has no secret; rotate it");
         }
         var message = models.get().translate(logged.get().message());
-        var id = "msg_" + Ids.hash(message.source(), message.id());
+        var id = WebhookIds.of(models.get(), logged.get().message());
         var now = clock.instant();
         return sender.post(post.url(), id, payload(message), keys.get().valid(now), now, said -> quote(message, said));
     }

@@ -21,11 +21,15 @@ public final class Stage implements AutoCloseable {
     }
 
     public Stage(Path folder, Sources first, String settings) throws IOException, InterruptedException {
+        this(folder, first.jar(folder), settings);
+    }
+
+    public Stage(Path folder, Path jar, String settings) throws IOException, InterruptedException {
         this.folder = folder;
         var config = NodeConfig.load(Files.writeString(conf(), settings), Map.of())
                 .withData(folder.resolve("data"))
                 .withPort(0);
-        this.node = KontorNode.start(config, Businesses.load(List.of(first.jar(folder))));
+        this.node = KontorNode.start(config, Businesses.load(List.of(jar)));
     }
 
     Path conf() {

@@ -9,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
@@ -16,12 +17,16 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.embedded.log.LogReplay;
 import kontor.store.embedded.maintenance.StoreStartup;
+import kontor.store.embedded.schema.SqliteSchema;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.embedded.sqlite.Sqlite;
 import kontor.store.embedded.sqlite.SqliteLibrary;
 
 /** Copies a store from outside its node, whether or not that node is running. */
 public final class Backups {
+    /** The entry of a copy that says when it was made. */
+    static final String COPIED = "copied";
+
     private static final String READ_ONLY = "1";
     private static final String BUSY_TIMEOUT_MILLIS = "10000";
 
@@ -109,6 +114,7 @@ public final class Backups {
             try (var copy = new SqlConnection(DriverManager.getConnection("jdbc:sqlite:" + part))) {
                 copy.exec("BEGIN");
                 log.replayInto(copy);
+                SqliteSchema.putMeta(copy, COPIED, Instant.now().toString());
                 copy.exec("COMMIT");
             }
             sync(part);

@@ -52,6 +52,7 @@ import kontor.store.embedded.query.ReaderPool;
 import kontor.store.embedded.query.RecoveryQueries;
 import kontor.store.embedded.schema.NounCatalog;
 import kontor.store.embedded.schema.SqliteNounTable;
+import kontor.store.embedded.schema.SqliteSchema;
 import kontor.store.embedded.search.EmbeddingIndex;
 import kontor.store.embedded.sqlite.EmbeddedMetrics;
 import kontor.store.embedded.sqlite.SqlConnection;
@@ -489,6 +490,11 @@ public final class EmbeddedStore implements JournalStore {
         } catch (CompletionException e) {
             throw e.getCause() instanceof KontorException refused ? refused : e;
         }
+    }
+
+    @Override
+    public CompletionStage<String> copiedAt() {
+        return readers.read(db -> SqliteSchema.getMeta(db, Backups.COPIED));
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
 import kontor.kernel.model.Model;
@@ -36,6 +37,11 @@ public interface JournalStore extends Store, AutoCloseable {
      * written those rows. Blocks. The store of a single node has no such rows.
      */
     default void refill(Instant after) {}
+
+    /** Returns the time of the last backup from which this store descends; empty if it is not known to be a copy. */
+    default CompletionStage<String> copiedAt() {
+        return CompletableFuture.completedStage("");
+    }
 
     /** Returns the nouns that have tables, whichever nouns the store was opened with. */
     CompletionStage<List<String>> storedNouns();

@@ -100,6 +100,11 @@ abstract class ForwardingStore implements JournalStore {
     }
 
     @Override
+    public CompletionStage<String> copiedAt() {
+        return inner.copiedAt();
+    }
+
+    @Override
     public CompletionStage<List<String>> storedNouns() {
         return inner.storedNouns();
     }

@@ -13,6 +13,7 @@ import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.RoleFilter;
 import kontor.ingress.routes.Views;
 import kontor.kernel.message.Message;
+import kontor.kernel.model.Timeline;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.sdk.KontorException;
@@ -70,14 +71,20 @@ public final class StreamRoutes {
                 .with(BUFFERING, "no");
     }
 
+    private Timeline timeline() {
+        return context.model().deployment().timeline();
+    }
+
     private long from(@Nullable String last) {
         if (last == null || last.isEmpty()) {
             return Futures.await(context.store().lastPosition());
         }
         var position = StreamEventIds.position(last);
         if (position != null) {
-            // A log that was restored from a backup may end before this position.
-            return Math.min(position, Futures.await(context.store().lastPosition()));
+            // A log that was restored from a backup may have other messages at this position, or end before it.
+            return Math.min(
+                    Math.min(position, timeline().sharedWith(last)),
+                    Futures.await(context.store().lastPosition()));
         }
         return Futures.await(context.store().message(Message.EVENTS, last))
                 .or(() -> Futures.await(context.store().message(last)))
@@ -105,7 +112,7 @@ public final class StreamRoutes {
                 for (var logged : page) {
                     position = logged.position();
                     if ((type == null || type.equals(logged.message().type())) && filter.sees(logged)) {
-                        stream.send(StreamEventIds.of(logged), Views.message(logged));
+                        stream.send(StreamEventIds.of(logged, timeline()), Views.message(logged));
                     }
                 }
                 stream.flush();
@@ -141,7 +148,7 @@ public final class StreamRoutes {
                 for (var logged : fresh) {
                     position = logged.position();
                     if (filter.sees(logged)) {
-                        stream.send(StreamEventIds.of(logged), Views.message(logged));
+                        stream.send(StreamEventIds.of(logged, timeline()), Views.message(logged));
                     }
                 }
                 stream.flush();

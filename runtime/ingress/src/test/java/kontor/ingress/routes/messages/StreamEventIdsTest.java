@@ -6,13 +6,14 @@ import java.time.Instant;
 import java.util.List;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.Timeline;
 import kontor.kernel.port.Store.LoggedMessage;
 import org.junit.jupiter.api.Test;
 
 class StreamEventIdsTest {
     private static String id(String source, String id) {
         var message = new Message(id, source, "T", "s", Instant.EPOCH, Instant.EPOCH, Json.object(), "", null, 0, null);
-        return StreamEventIds.of(new LoggedMessage(42, message, List.of()));
+        return StreamEventIds.of(new LoggedMessage(42, message, List.of()), Timeline.NONE);
     }
 
     @Test

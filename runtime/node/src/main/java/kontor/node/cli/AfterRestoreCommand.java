@@ -1,0 +1,45 @@
+package kontor.node.cli;
+
+import java.nio.file.Files;
+import kontor.kernel.port.Meters;
+import kontor.node.JournalKeyRing;
+import kontor.node.OpenStore;
+import kontor.node.cli.terminal.Text;
+import kontor.node.restore.Timelines;
+import kontor.pekko.PekkoNode;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Tells a store that it was restored. */
+@Command(
+        name = "after-restore",
+        description = {
+            "Tell a store that it was restored, so that it repeats no id, and list what the restore brings back.",
+            "",
+            "Run it while all nodes are stopped, after restoring Cassandra or a snapshot of a disk. A node notices a backup"
+                    + " or a copied data folder by itself. Doing it twice does no harm."
+        },
+        footer = {"", "Example: ./kontor after-restore --conf production.conf"})
+final class AfterRestoreCommand extends BaseCommand {
+    @Mixin
+    private final FolderOptions folder = new FolderOptions();
+
+    @Override
+    int execute() {
+        var config = folder.config();
+        if (config.cassandra() == null && !Files.isRegularFile(config.data().resolve("kontor.db"))) {
+            throw usage("there is no store in " + config.data().toAbsolutePath()
+                    + "; name the restored folder with --data");
+        }
+        try (var store = OpenStore.withoutNouns(config, Meters.NONE)) {
+            new Timelines(
+                            store,
+                            JournalKeyRing.keys(store)::ring,
+                            config.data(),
+                            PekkoNode.CLOCK,
+                            line -> out().println(Text.plain(line)))
+                    .declareRestore();
+        }
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,147 @@
+package kontor.node.restore;
+
+import static kontor.kernel.port.Futures.await;
+
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import kontor.kernel.access.KeyRing;
+import kontor.kernel.message.Ids;
+import kontor.kernel.message.Wire;
+import kontor.kernel.model.Timeline;
+import kontor.kernel.port.Store;
+import kontor.node.internal.Journals;
+import kontor.sdk.KontorException;
+import kontor.store.journal.JournalStore;
+import kontor.store.journal.PlainJournal;
+import org.jspecify.annotations.Nullable;
+
+/** Records each start in the store's journal, and begins a new {@link Timeline} if the store was restored. All calls block. */
+public final class Timelines {
+    private static final String NAME = "kontor|timeline";
+
+    /** This many starts are retained, so that a slow node finds its number taken. */
+    private static final int RETAINED = 16;
+
+    private static final int MARK_LENGTH = 12;
+
+    private final JournalStore store;
+    private final Supplier<KeyRing> keys;
+    private final Witness witness;
+    private final InstantSource clock;
+    private final Consumer<String> warn;
+
+    /** Warnings go to {@code warn}, a line at a time. */
+    public Timelines(
+            JournalStore store, Supplier<KeyRing> keys, Path folder, InstantSource clock, Consumer<String> warn) {
+        this.store = store;
+        this.keys = keys;
+        this.witness = new Witness(folder);
+        this.clock = clock;
+        this.warn = warn;
+    }
+
+    /** Returns the timeline of a store. */
+    public static Timeline of(PlainJournal journal) {
+        var last = last(journal);
+        return last == null ? Timeline.NONE : last.timeline();
+    }
+
+    // On Cassandra a very late write can lower the highest number, so the entries after it are read, too.
+    private static @Nullable Start last(PlainJournal journal) {
+        var entries =
+                await(journal.read(NAME, Math.max(1, await(journal.highest(NAME))), Long.MAX_VALUE, 2 * RETAINED));
+        return entries.isEmpty() ? null : Wire.read(entries.getLast().payload().bytes(), Start.class);
+    }
+
+    /** Records a node's start. Call it before the node makes an id. */
+    public void start() {
+        record(this::evidence);
+    }
+
+    /** Records a restore that a node could not notice by itself. */
+    public void declareRestore() {
+        record(_ -> "as you say");
+    }
+
+    /** Returns how a restore shows, or null if nothing shows one. */
+    private @Nullable String evidence(@Nullable Start last) {
+        var copiedAt = await(store.copiedAt());
+        if (!copiedAt.equals(last == null ? "" : last.copiedAt())) {
+            return "from a backup of " + copiedAt;
+        }
+        if (last == null) {
+            return null;
+        }
+        var seen = witness.read();
+        if (seen != null && seen.isLostIn(last)) {
+            return "since it does not know the start at " + seen.at();
+        }
+        return isInFolder() && !last.witnesses().isEmpty() && !last.witnesses().contains(witness.identity())
+                ? "or moved, since its folder is a copy of the one that was started at " + last.at()
+                : null;
+    }
+
+    private boolean isInFolder() {
+        return store.kind().equals("embedded");
+    }
+
+    private void record(Function<@Nullable Start, @Nullable String> evidence) {
+        while (true) {
+            var last = last(store.plain());
+            var now = clock.instant();
+            var timeline = last == null ? new Timeline(now, List.of()) : last.timeline();
+            var reason = evidence.apply(last);
+            if (reason != null) {
+                // Before the record, so that a crash repeats the warning rather than loses it.
+                new RestoreWarning(store, keys, now).lines(reason).forEach(warn);
+                timeline = timeline.after(new Timeline.Restore(randomMark(), await(store.lastPosition()), now));
+            }
+            var start = new Start(
+                    last == null ? randomMark() : last.store(),
+                    last == null ? 1 : last.number() + 1,
+                    now,
+                    timeline,
+                    await(store.copiedAt()),
+                    List.of());
+            if (append(start, last == null || reason != null)) {
+                return;
+            }
+        }
+    }
+
+    /** Returns false if another node has taken the number. */
+    private boolean append(Start start, boolean isRequired) {
+        var before = witness.identity();
+        var after = witness.prepare(start);
+        // A missing file is no witness: the next copy of the store into an empty folder would match it.
+        var witnesses = Stream.of(before, after).filter(one -> !one.isEmpty()).toList();
+        try {
+            if (!Journals.tryAppend(
+                    store.plain(), NAME, start.number(), Wire.write(start.seenBy(witnesses), Start.class))) {
+                return false;
+            }
+            if (!after.isEmpty()) {
+                witness.commit();
+            }
+            if (start.number() > RETAINED) {
+                await(store.plain().delete(NAME, start.number() - RETAINED));
+            }
+        } catch (KontorException e) {
+            // A node with a full disk still serves reads.
+            if (isRequired || !Store.lacksRoom(e)) {
+                throw e;
+            }
+        }
+        return true;
+    }
+
+    private static String randomMark() {
+        return Ids.hash(UUID.randomUUID().toString()).substring(0, MARK_LENGTH);
+    }
+}
