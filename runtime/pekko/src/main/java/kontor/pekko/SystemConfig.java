@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Builds Pekko's configuration from this module's resource files and the node's settings. */
+/** Builds Pekko's configuration from this module's resource files, system properties over them, and the node's settings over both. */
 final class SystemConfig {
     private SystemConfig() {}
 
@@ -27,6 +27,7 @@ final class SystemConfig {
             own.putAll(secured(cluster.tls()));
         }
         return ConfigFactory.parseMap(own)
+                .withFallback(ConfigFactory.defaultOverrides())
                 .withFallback(ConfigFactory.parseResources(SystemConfig.class.getClassLoader(), "kontor-cluster.conf"))
                 .withFallback(ConfigFactory.load("kontor-pekko"))
                 .resolve();
