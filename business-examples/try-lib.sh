@@ -27,7 +27,7 @@ all_as_expected() { printf '\nAll as expected. Look around: %s/\n' "$url"; }
 call() {
     local method=$1 path=$2
     shift 2
-    curl -sS --max-time 30 -X "$method" -w '\n%{http_code}' ${auth[@]+"${auth[@]}"} "$@" "$url$path" ||
+    curl -sS --max-time 120 -X "$method" -w '\n%{http_code}' ${auth[@]+"${auth[@]}"} "$@" "$url$path" ||
         fail "no answer from $url; start a node with ./kontor run, or set KONTOR_URL"
 }
 
@@ -61,7 +61,7 @@ has() {
     done
 }
 
-# until_has WHAT PATH PATTERN... [-- curl options]: polls until the response matches the patterns, for up to ten seconds.
+# until_has WHAT PATH PATTERN... [-- curl options]: polls until the response matches the patterns, for two minutes or more.
 until_has() {
     local what=$1 path=$2 patterns=() answer=
     shift 2
@@ -70,7 +70,7 @@ until_has() {
         shift
     done
     [ $# -eq 0 ] || shift
-    for _ in $(seq 50); do
+    for _ in $(seq 600); do
         answer=$(call GET "$path" "$@") || exit 1
         if has "$answer" "${patterns[@]}"; then
             say "$what"

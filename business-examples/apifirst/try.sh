@@ -26,7 +26,7 @@ expect 201 POST /db/Account -H 'Content-Type: application/json' \
 say "$account"
 
 step "2. Its key, which is shown once"
-answer=$(post "{\"type\":\"API.generateKey\",\"data\":{\"account\":\"$account\"}}" -H 'Prefer: wait=10') || exit 1
+answer=$(post "{\"type\":\"API.generateKey\",\"data\":{\"account\":\"$account\"}}" -H 'Prefer: wait=60') || exit 1
 key=$(grep -Eo '"key" *: *"[^"]+"' <<<"$answer" | cut -d'"' -f4) || fail "it returns a key" "$answer"
 id=${key%%.*}
 say "the key $id.…"
@@ -84,7 +84,7 @@ step "7. The invoice for the month that has ended"
 month=$(date -u -d "$(date -u +%Y-%m-01) -1 day" +%Y-%m 2>/dev/null || date -u -v1d -v-1d +%Y-%m)
 for day in 02 03; do
     post "{\"type\":\"Usage.track\",\"data\":{\"account\":\"$account\",\"endpoint\":\"/v1/echo\",\"timestamp\":\"$month-${day}T00:00:00Z\"}}" \
-        -H 'Prefer: wait=10' >/dev/null
+        -H 'Prefer: wait=60' >/dev/null
 done
 expect '2??' POST /schedules/APIBusiness.billing/run >/dev/null
 until_has "an invoice $account:$month-api: two calls, which the plan includes" "/db/Invoice/$account:$month-api" \

@@ -48,14 +48,14 @@ until_has "the model has given it a title" "/db/Content/swing-$tag" '"title" *: 
 step "3. Bob searches for jazz piano lessons, for 20 at most"
 # Content can be found a moment after it was written.
 query="{\"text\":\"jazz piano lessons\",\"limit\":3,\"where\":{\"creator\":\"$creator\"}}"
-for attempt in $(seq 50); do
+for attempt in $(seq 600); do
     found=$(expect 200 POST /db/Content/search "${json[@]}" -d "$query") || exit 1
     ! has "$found" "swing-$tag" "garden-$tag" "master-$tag" || break
-    [ "$attempt" -lt 50 ] || fail "the content can be searched" "$found"
+    [ "$attempt" -lt 600 ] || fail "the content can be searched" "$found"
     sleep 0.2
 done
 answer=$(post "{\"type\":\"Buyer.searches\",\"data\":{\"buyer\":\"$buyer\",\"text\":\"jazz piano lessons\",\"maxPrice\":20}}" \
-    -H 'Prefer: wait=10') || exit 1
+    -H 'Prefer: wait=60') || exit 1
 hits=$(grep -Eo '"content" *: *"[^"]+"' <<<"$answer" | cut -d'"' -f4)
 # Earlier runs of this script have left items with the same texts.
 [[ $(head -n 1 <<<"$hits") == swing-* ]] || fail "the course on swing comes first" "$answer"
@@ -75,11 +75,11 @@ until_has "Ada has got 85 % of 9.99" "/db/Payout/p-$tag" '"amount" *: *8\.49\b' 
 until_mailed "$buyer@example.com" purchase-confirmation
 
 step "6. The same purchase again pays nothing, and too little is refused"
-answer=$(post "{\"type\":\"Purchase.initiated\",\"data\":$purchase}" -H 'Prefer: wait=10') || exit 1
+answer=$(post "{\"type\":\"Purchase.initiated\",\"data\":$purchase}" -H 'Prefer: wait=60') || exit 1
 has "$answer" '"state" *: *"completed"' || fail "the purchase is known" "$answer"
 until_has "it was bought once" "/db/Content/swing-$tag" '"purchases" *: *1\b'
 answer=$(post "{\"type\":\"Purchase.initiated\",\"data\":{\"id\":\"q-$tag\",\"content\":\"swing-$tag\",\"buyer\":\"$buyer\",\"amount\":1,\"licenseType\":\"subscription\"}}" \
-    -H 'Prefer: wait=10') || exit 1
+    -H 'Prefer: wait=60') || exit 1
 has "$answer" '"state" *: *"refused"' 'costs 9\.99' || fail "1.00 is too little" "$answer"
 expect 404 GET "/db/License/q-$tag" >/dev/null
 say "refused: $answer"

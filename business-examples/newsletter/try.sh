@@ -48,7 +48,7 @@ say "a later answer is refused: $answer"
 
 step "4. An article from elsewhere, of 600 characters"
 text=$(printf 'x%.0s' $(seq 500))$(printf 'y%.0s' $(seq 100))
-approve() { post "{\"id\":\"$1\",\"type\":\"Article.approved\",\"data\":{\"id\":\"a-$tag\",\"headline\":\"Extra $tag\",\"text\":\"$text\"}}" -H 'Prefer: wait=10' >/dev/null; }
+approve() { post "{\"id\":\"$1\",\"type\":\"Article.approved\",\"data\":{\"id\":\"a-$tag\",\"headline\":\"Extra $tag\",\"text\":\"$text\"}}" -H 'Prefer: wait=60' >/dev/null; }
 approve "one-$tag"
 count "Ada has all of it" 1 Delivery "{\"to\":\"ada-$tag@example.com\",\"subject\":\"Extra $tag\",\"body\":\"$text\"}"
 count "Bob has 500 characters" 1 Delivery \

@@ -10,7 +10,7 @@ set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/../try-lib.sh"
 
 json=(-H 'Content-Type: application/json')
-wait=(-H 'Prefer: wait=10')
+wait=(-H 'Prefer: wait=60')
 
 account() { printf '/db/Account/%s-%s%%40example.com' "$1" "$tag"; }
 side() { printf '{"id":"%s-%s","account":"%s-%s@example.com"}' "$1" "$tag" "$1" "$tag"; }

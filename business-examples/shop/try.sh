@@ -56,7 +56,7 @@ until_has "the purchase order is pending" /db/PurchaseOrder/count '"count" *: *1
     -G --data-urlencode "where={\"status\":\"pending\",\"items\":{\"\$contains\":{\"product\":\"$lamp\",\"quantity\":100}}}"
 
 step "5. The same cart again changes nothing"
-post "$(cart "$order" 99.70 "$items")" -H 'Prefer: wait=10' >/dev/null
+post "$(cart "$order" 99.70 "$items")" -H 'Prefer: wait=60' >/dev/null
 until_has "one order" /db/Order/count '"count" *: *1\b' -- -G --data-urlencode "where={\"cart\":\"$order\"}"
 until_has "still nine lamps" "/db/Product/$lamp" '"inventory" *: *9\b'
 
@@ -77,7 +77,7 @@ until_has "it has arrived, and 29.90 is refunded" "/db/Refund/r-$tag" '"status" 
 until_has "the return is refunded" "/db/Return/r-$tag" '"status" *: *"refunded"'
 
 step "8. Refunds never exceed the payment"
-answer=$(post "{\"type\":\"Return.requested\",\"data\":{\"id\":\"r2-$tag\",\"order\":\"$order\",\"amount\":99.70}}" -H 'Prefer: wait=10') || exit 1
+answer=$(post "{\"type\":\"Return.requested\",\"data\":{\"id\":\"r2-$tag\",\"order\":\"$order\",\"amount\":99.70}}" -H 'Prefer: wait=60') || exit 1
 has "$answer" '"state" *: *"refused"' 'only 69\.80 is left' || fail "the second return is refused" "$answer"
 say "$answer"
 

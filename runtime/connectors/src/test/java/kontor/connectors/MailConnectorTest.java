@@ -42,7 +42,7 @@ class MailConnectorTest {
                 user,
                 password,
                 "Acme <hello@acme.example>",
-                Duration.ofSeconds(2),
+                Duration.ofMinutes(3),
                 4);
     }
 

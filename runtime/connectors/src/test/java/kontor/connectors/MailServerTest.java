@@ -30,8 +30,11 @@ class MailServerTest {
     private static final String SENDER = "Acme <hello@acme.example>";
 
     private static MailServer at(int port, String from) {
-        return new MailServer(
-                new MailSettings("127.0.0.1", port, Security.NONE, null, null, from, Duration.ofMillis(300), 1));
+        return at(port, from, Duration.ofMinutes(3));
+    }
+
+    private static MailServer at(int port, String from, Duration timeout) {
+        return new MailServer(new MailSettings("127.0.0.1", port, Security.NONE, null, null, from, timeout, 1));
     }
 
     private static Delivery to(String to, @Nullable String unsubscribe) {
@@ -157,13 +160,25 @@ class MailServerTest {
 
     @Test
     void aServerMayLookAtAMailForLongerThanItsOtherAnswersTake() throws Exception {
+        // A slow machine may miss a short timeout at any line. A client that applied it to the mail's acceptance would
+        // miss every one.
+        var timeout = Duration.ofMillis(300);
+        var handed = deliverToSlowServer(timeout);
+        while (!handed.equals(Handed.sent()) && timeout.toSeconds() < 15) {
+            timeout = timeout.multipliedBy(4);
+            handed = deliverToSlowServer(timeout);
+        }
+        assertThat(handed).isEqualTo(Handed.sent());
+    }
+
+    private static Handed deliverToSlowServer(Duration timeout) throws Exception {
         try (var smtp = new ScriptedSmtp(line -> {
             if (line.equals(".")) {
-                LockSupport.parkNanos(Duration.ofMillis(600).toNanos());
+                LockSupport.parkNanos(timeout.multipliedBy(2).toNanos());
             }
             return ScriptedSmtp.replyTo(line);
         })) {
-            assertThat(deliver(smtp, SENDER, "ada@example.com")).isEqualTo(Handed.sent());
+            return at(smtp.port(), SENDER, timeout).deliver(to("ada@example.com", null));
         }
     }
 

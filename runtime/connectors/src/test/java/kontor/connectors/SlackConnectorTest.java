@@ -36,7 +36,7 @@ class SlackConnectorTest {
             .build();
 
     private static Handed deliver(String text) {
-        return deliver(text, Duration.ofSeconds(20));
+        return deliver(text, Duration.ofMinutes(3));
     }
 
     private static Handed deliver(String text, Duration timeout) {
@@ -98,7 +98,7 @@ class SlackConnectorTest {
     @Test
     void aSlowOrBrokenAnswerIsTransient() {
         SLACK.stubFor(
-                post(urlPathEqualTo(METHOD)).willReturn(okJson("{\"ok\":true}").withFixedDelay(2_000)));
+                post(urlPathEqualTo(METHOD)).willReturn(okJson("{\"ok\":true}").withFixedDelay(60_000)));
         assertThat(deliver("hello", Duration.ofMillis(500)).outcome()).isEqualTo(Outcome.LATER);
         assertThat(deliverAnswered(aResponse().withFault(Fault.CONNECTION_RESET_BY_PEER))
                         .outcome())

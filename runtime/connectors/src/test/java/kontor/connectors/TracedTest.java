@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TracedTest {
     private static final TraceContext PLACE =
             new TraceContext("0af7651916cd43dd8448eb211c80319c", "b7ad6b7169203331", true, "congo=t61rcWkgMzE");
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @RegisterExtension
     static final WireMockExtension SERVER = WireMockExtension.newInstance()

@@ -2,7 +2,6 @@ package kontor.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -29,7 +28,7 @@ class CarriersTest {
         Carriers.watch();
         int count = Runtime.getRuntime().availableProcessors() + 3;
         var begun = new CountDownLatch(count);
-        long until = System.nanoTime() + Duration.ofMinutes(1).toNanos();
+        long until = System.nanoTime() + Patience.USUAL.toNanos();
         var threads = IntStream.range(0, count)
                 .mapToObj(_ -> Thread.startVirtualThread(() -> {
                     begun.countDown();

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * A trace collector on loopback. It accepts OTLP over HTTP, and also any other request, acting as an external service.
  */
 public final class Collector implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Patience.USUAL;
 
     private final HttpServer server;
     private final List<Received> spans = new CopyOnWriteArrayList<>();

@@ -9,8 +9,11 @@ import java.util.stream.Stream;
 public final class LowPriority {
     private LowPriority() {}
 
-    /** Returns the command at a lower priority. It keeps its process id. */
+    /**
+     * Returns the command with half the usual share of a core. It keeps its process id. With the tenth that {@code nice} gives by default, it
+     * starves next to any other work, and a node misses its own limit for a start.
+     */
     public static List<String> of(List<String> command) {
-        return Stream.concat(Stream.of("nice"), command.stream()).toList();
+        return Stream.concat(Stream.of("nice", "-n", "3"), command.stream()).toList();
     }
 }

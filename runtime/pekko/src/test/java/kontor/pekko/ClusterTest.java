@@ -212,7 +212,7 @@ class ClusterTest {
                     .extracting(e -> ((KontorException) e).code())
                     .isEqualTo("KON-1207");
             assertThatThrownBy(() ->
-                            cluster.start(FreePorts.one(), port, LocalCluster.SHARDS * 2, Duration.ofSeconds(20), null))
+                            cluster.start(FreePorts.one(), port, LocalCluster.SHARDS * 2, FaultyNode.TIMEOUT, null))
                     .extracting(e -> ((KontorException) e).code())
                     .isEqualTo("KON-1206");
         }
@@ -225,7 +225,7 @@ class ClusterTest {
                 .limit(16)
                 .toList();
         messages.forEach(message -> LocalCluster.submitUntilAccepted(node.gateway(), message));
-        assertThat(node.gateway().submit(messages, Duration.ofSeconds(60)).toCompletableFuture().join().stream()
+        assertThat(node.gateway().submit(messages, FaultyNode.TIMEOUT).toCompletableFuture().join().stream()
                         .collect(Collectors.groupingBy(
                                 answer -> answer.runs().getFirst().state(), Collectors.counting())))
                 .isEqualTo(Map.of(RunState.FAILED, 8L, RunState.COMPLETED, 8L));

@@ -42,7 +42,9 @@ import org.jspecify.annotations.Nullable;
 /** Actors over a real store in a folder, with a faulty store between them. */
 final class FaultyNode implements AutoCloseable {
     private static final int SHARDS = 8;
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    /** Only ends a hang. */
+    static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("kontor.patience", 180));
+
     private static final Model MODEL = ModelBuilder.build(
             ServiceLoader.load(Index.class).stream()
                     .map(ServiceLoader.Provider::get)

@@ -117,7 +117,7 @@ class FullStoreTest {
                     .refuse(write -> write instanceof ShardRecord record
                             && record.shard() == node.shard("cup-1")
                             && records.incrementAndGet() == 2);
-            var admitted = node.answer(message, Duration.ofSeconds(60)).join();
+            var admitted = node.answer(message, FaultyNode.TIMEOUT).join();
             assertThat(admitted.duplicate()).isFalse();
             assertThat(admitted.runs()).hasSize(1);
             FaultyNode.await("the nap", () -> node.sum(List.of("cup-1"), Cup::naps) == 1);

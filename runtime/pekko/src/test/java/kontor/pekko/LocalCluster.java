@@ -1,5 +1,6 @@
 package kontor.pekko;
 
+import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,13 @@ final class LocalCluster implements AutoCloseable {
             List.of(Kitchen.class, Club.class, Pantry.class),
             _ -> "1");
 
+    static {
+        // These nodes leave in good order. One that a busy machine holds up must not count as dead.
+        System.setProperty(
+                "pekko.cluster.failure-detector.acceptable-heartbeat-pause", FaultyNode.TIMEOUT.toSeconds() + "s");
+        ConfigFactory.invalidateCaches();
+    }
+
     final SlowConnector slow = new SlowConnector();
     private final SharedStore store = new SharedStore(MODEL, SHARDS);
     private final List<PekkoNode> nodes = new ArrayList<>();
@@ -34,7 +42,7 @@ final class LocalCluster implements AutoCloseable {
 
     /** A node that joins the one at a port, or forms a cluster when that is its own. */
     PekkoNode start(int port, int first) {
-        return start(port, first, SHARDS, Duration.ofSeconds(30), null);
+        return start(port, first, SHARDS, FaultyNode.TIMEOUT, null);
     }
 
     PekkoNode start(int port, int first, int shards, Duration patience, ClusterSettings.Tls tls) {

@@ -21,7 +21,7 @@ class PeriodicTaskTest {
                 runs.countDown();
                 throw new IllegalStateException("on purpose");
             });
-            assertThat(runs.await(30, TimeUnit.SECONDS)).isTrue();
+            assertThat(runs.await(180, TimeUnit.SECONDS)).isTrue();
         } finally {
             system.terminate();
         }

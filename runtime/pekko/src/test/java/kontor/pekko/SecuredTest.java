@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Nodes that talk over TLS, with keys and certificates as {@code keytool} makes them. */
 @Tag("slow")
 class SecuredTest {
-    private static final Duration LONG = Duration.ofSeconds(30);
+    private static final Duration LONG = FaultyNode.TIMEOUT;
     private static final Duration SHORT = Duration.ofSeconds(4);
 
     @TempDir

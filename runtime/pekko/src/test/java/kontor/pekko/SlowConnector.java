@@ -22,6 +22,10 @@ final class SlowConnector implements Connector {
         hurried = true;
     }
 
+    boolean isIdle() {
+        return open.get() == 0;
+    }
+
     void startAgain() {
         hurried = false;
         together.clear();

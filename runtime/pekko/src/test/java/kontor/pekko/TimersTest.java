@@ -6,6 +6,8 @@ import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import kontor.kernel.message.Message;
 import kontor.pekko.words.Cup;
@@ -80,15 +82,19 @@ class TimersTest {
     void anEntityThatWasIdleLeavesMemoryAndComesBack() {
         var cups = List.of("cup-0");
         try (var node = FaultyNode.open(folder, Duration.ofHours(1), Duration.ofMillis(150), Duration.ofSeconds(30))) {
+            var letters = new AtomicInteger();
             for (int round = 1; round <= 5; round++) {
-                var fills = round;
                 var loads = node.store().calls("entity");
-                node.submit(List.of(FaultyNode.message("lettered", "letter-" + round, "cup-0", "nobody", 0)));
-                FaultyNode.await("the letter", () -> node.sum(cups, Cup::letters) == fills);
-                assertThat(node.store().calls("entity"))
-                        .as("loads in round %d", round)
-                        .isGreaterThan(loads);
-                FaultyNode.pass(Duration.ofMillis(400));
+                // A letter that comes before a slow machine has unloaded the entity finds it in memory. The next one
+                // comes later.
+                var pause = new AtomicReference<>(Duration.ofMillis(400));
+                FaultyNode.await("a load in round " + round, () -> {
+                    FaultyNode.pass(pause.getAndUpdate(last -> last.multipliedBy(2)));
+                    int letter = letters.incrementAndGet();
+                    node.submit(List.of(FaultyNode.message("lettered", "letter-" + letter, "cup-0", "nobody", 0)));
+                    FaultyNode.await("the letter", () -> node.sum(cups, Cup::letters) == letter);
+                    return node.store().calls("entity") > loads;
+                });
             }
         }
     }

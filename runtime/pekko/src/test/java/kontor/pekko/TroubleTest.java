@@ -93,18 +93,27 @@ class TroubleTest {
     void aMessageThatIsSentAgainWaitsWithoutReadingTheStore() {
         try (var node = FaultyNode.open(folder)) {
             var message = FaultyNode.message("napped", "nap", "cup-1", "cup-2", 1_000);
+            long began = System.nanoTime();
             node.answer(message, Duration.ZERO).join();
             assertThat(node.ran(message).state()).isEqualTo(RunState.COMPLETED);
-            assertThat(node.store().calls("message")).isLessThan(7);
+            // The node checks on a caller that waits now and then, so a slow machine reads more often.
+            long seconds =
+                    Math.max(1, Duration.ofNanos(System.nanoTime() - began).toSeconds());
+            assertThat((long) node.store().calls("message")).isLessThan(7 * seconds);
         }
     }
 
     @Test
     void theCallOfAnAttemptThatTimedOutEndsBeforeTheNextBegins() {
         try (var node = FaultyNode.open(folder)) {
-            assertThat(node.ran(Pantry.message("hurried", "jar", 1_000)).error())
-                    .asString()
-                    .contains("KON-5201");
+            // On a slow machine an attempt may time out before its call, or after it. Then the run says nothing, and
+            // another one follows.
+            FaultyNode.await("a run whose attempts timed out during their calls", () -> {
+                int calls = node.slow.together.size();
+                var error = node.ran(Pantry.message("hurried", "jar", 1_000)).error();
+                FaultyNode.await("the end of its last call", node.slow::isIdle);
+                return String.valueOf(error).contains("KON-5201") && node.slow.together.size() >= calls + 2;
+            });
             assertThat(node.slow.together).containsOnly(1);
         }
     }

@@ -45,7 +45,7 @@ final class ModelServer {
 
     /** A connector with one provider, {@code acme}, that serves {@code model} under the name {@code model-1}. */
     static AiConnector connector(WireMockExtension server, Kind kind, @Nullable String key, Structured structured) {
-        return connector(new Provider(kind, server.baseUrl(), key, structured), Duration.ofSeconds(20));
+        return connector(new Provider(kind, server.baseUrl(), key, structured), Duration.ofMinutes(3));
     }
 
     static AiConnector connector(Provider provider, Duration timeout) {

@@ -214,7 +214,7 @@ class OpenAiTest {
         var provider =
                 new Provider(Kind.OPENAI, SERVER.baseUrl(), KEY, Structured.SCHEMA, Limit.MAX_COMPLETION_TOKENS, 5000);
 
-        ModelServer.ask(connector(provider, Duration.ofSeconds(20)), null);
+        ModelServer.ask(connector(provider, Duration.ofMinutes(3)), null);
 
         SERVER.verify(1, postRequestedFor(urlEqualTo(METHOD)));
     }
@@ -362,7 +362,7 @@ class OpenAiTest {
         assertThatThrownBy(() -> ask(REVIEW)).isInstanceOf(IOException.class).hasMessageContaining("cannot be reached");
 
         var nobody = new Provider(Kind.OPENAI, "http://127.0.0.1:1", KEY, Structured.SCHEMA);
-        assertThatThrownBy(() -> ModelServer.ask(connector(nobody, Duration.ofSeconds(20)), REVIEW))
+        assertThatThrownBy(() -> ModelServer.ask(connector(nobody, Duration.ofMinutes(3)), REVIEW))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("the provider acme at http://127.0.0.1:1/v1 cannot be reached");
     }

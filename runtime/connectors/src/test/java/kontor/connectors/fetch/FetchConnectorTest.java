@@ -60,7 +60,7 @@ class FetchConnectorTest {
 
     private static FetchSettings settings(
             List<String> allow, Map<String, Credential> credentials, Map<String, String> rewrite) {
-        return new FetchSettings(Duration.ofSeconds(10), 10_000, allow, credentials, rewrite);
+        return new FetchSettings(Duration.ofMinutes(3), 10_000, allow, credentials, rewrite);
     }
 
     private static String url(String path) {
@@ -178,7 +178,7 @@ class FetchConnectorTest {
 
     @Test
     void aRecordedAnswerHasToFitIntoAStep() {
-        var wide = new FetchSettings(Duration.ofSeconds(10), 2_000_000, List.of("127.0.0.1"), Map.of(), Map.of());
+        var wide = new FetchSettings(Duration.ofMinutes(3), 2_000_000, List.of("127.0.0.1"), Map.of(), Map.of());
         SERVER.stubFor(get("/quotes").willReturn(ok("\"".repeat(700_000))));
 
         assertRefused("KON-4122", () -> fetch(wide, FetchRequest.get(url("/quotes"))), "1048576");

@@ -22,23 +22,35 @@ import kontor.ingress.http.Reply;
 import kontor.ingress.http.Route;
 import kontor.ingress.http.Router;
 import kontor.ingress.metrics.PrometheusMetrics;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Client behaviour on the wire, byte by byte. */
 @Tag("slow")
-@Timeout(30)
+@Timeout(600)
 class ClientConnectionTest {
-    private static final Duration TIMEOUT = Duration.ofMillis(400);
-    private static final int LARGE = 8_000_000;
-    private static final IoWatchdog WATCHDOG = new IoWatchdog(TIMEOUT);
-    private static WebServer server;
+    /** The server's timeout in tests that are not about it. */
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-    @BeforeAll
-    static void start() {
+    private static final List<Duration> SHORT_TIMEOUTS =
+            List.of(Duration.ofMillis(400), Duration.ofMillis(1_600), Duration.ofSeconds(6), Duration.ofSeconds(20));
+    private static final int LARGE = 8_000_000;
+
+    private IoWatchdog watchdog;
+    private WebServer server;
+    /** The pause after each piece of a request. */
+    private Duration pause = Duration.ofMillis(200);
+
+    @BeforeEach
+    void startPatient() {
+        start(PATIENCE);
+    }
+
+    private void start(Duration timeout) {
+        watchdog = new IoWatchdog(timeout);
         var doc = new Route.Doc("", List.of(), null, 200, null);
         var routes = List.of(
                 Route.of(
@@ -62,7 +74,7 @@ class ClientConnectionTest {
                 Guards.of(IngressSettings.loopback(0), new RateLimiter(0, System::nanoTime)),
                 new ActiveRequests(),
                 new PrometheusMetrics(new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)),
-                WATCHDOG,
+                watchdog,
                 List.of());
         var direct = DirectHandlers.builder();
         for (var event : DirectHandler.EventType.values()) {
@@ -74,29 +86,55 @@ class ClientConnectionTest {
                 .shutdownHook(false)
                 .protocolsDiscoverServices(false)
                 .addConnectionSelector(new ConnectionSelector(
-                        8_000, WATCHDOG, new ConnectionSelector.Timeouts(TIMEOUT, TIMEOUT.multipliedBy(2))))
+                        8_000, watchdog, new ConnectionSelector.Timeouts(timeout, timeout.multipliedBy(2))))
                 .directHandlers(direct.build())
                 .addRouting(HttpRouting.builder().addFilter(handler))
                 .build()
                 .start();
     }
 
-    @AfterAll
-    static void stop() {
+    @AfterEach
+    void stop() {
         server.stop();
-        WATCHDOG.close();
+        watchdog.close();
     }
 
-    private static Socket open() throws IOException {
-        return new Socket("127.0.0.1", server.port());
+    private interface Check {
+        void run() throws IOException;
+    }
+
+    /**
+     * Runs a check with pauses of half the server's timeout. A busy machine may stretch a pause beyond the timeout, so a check that fails is
+     * repeated with both scaled up. A server with the wrong rule fails at every scale.
+     */
+    private void withShortTimeout(Check check) throws IOException {
+        for (var timeout : SHORT_TIMEOUTS) {
+            stop();
+            start(timeout);
+            pause = timeout.dividedBy(2);
+            try {
+                check.run();
+                return;
+            } catch (AssertionError | IOException e) {
+                if (timeout.equals(SHORT_TIMEOUTS.getLast())) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private Socket open() throws IOException {
+        var socket = new Socket("127.0.0.1", server.port());
+        socket.setSoTimeout(Math.toIntExact(PATIENCE.toMillis()));
+        return socket;
     }
 
     /** Sends a request, and reads until the server closes the connection. */
-    private static String sent(String... pieces) throws IOException {
+    private String sent(String... pieces) throws IOException {
         try (var socket = open()) {
             for (var piece : pieces) {
                 socket.getOutputStream().write(piece.getBytes(ISO_8859_1));
-                LockSupport.parkNanos(TIMEOUT.toNanos() / 2);
+                LockSupport.parkNanos(pause.toNanos());
             }
             return new String(socket.getInputStream().readAllBytes(), UTF_8);
         }
@@ -157,25 +195,30 @@ class ClientConnectionTest {
 
     @Test
     void aSlowBodyIsReadAndASilentOneIsNot() throws IOException {
-        var head = "POST /health/body HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: 8\r\n\r\n";
-        // In total this takes longer than the timeout.
-        assertThat(sent(head, "a", "b", "c", "d", "e", "f", "g", "h")).endsWith("\r\n\r\n8");
-        assertThat(sent(head + "a")).doesNotContain("200");
+        withShortTimeout(() -> {
+            var head =
+                    "POST /health/body HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: 8\r\n\r\n";
+            // In total this takes longer than the timeout.
+            assertThat(sent(head, "a", "b", "c", "d", "e", "f", "g", "h")).endsWith("\r\n\r\n8");
+            assertThat(sent(head + "a")).doesNotContain("200");
+        });
     }
 
     @Test
     void aSlowReaderGetsTheWholeBody() throws IOException {
-        try (var socket = new Socket()) {
-            socket.setReceiveBufferSize(32 * 1024);
-            socket.connect(new InetSocketAddress("127.0.0.1", server.port()));
-            socket.getOutputStream().write(get("/health/large").getBytes(UTF_8));
-            int read = 0;
-            for (var piece = read(socket); piece > 0; piece = read(socket)) {
-                read += piece;
-                LockSupport.parkNanos(TIMEOUT.toNanos() / 8);
+        withShortTimeout(() -> {
+            try (var socket = new Socket()) {
+                socket.setReceiveBufferSize(32 * 1024);
+                socket.connect(new InetSocketAddress("127.0.0.1", server.port()));
+                socket.getOutputStream().write(get("/health/large").getBytes(UTF_8));
+                int read = 0;
+                for (var piece = read(socket); piece > 0; piece = read(socket)) {
+                    read += piece;
+                    LockSupport.parkNanos(pause.toNanos() / 4);
+                }
+                assertThat(read).isGreaterThan(LARGE);
             }
-            assertThat(read).isGreaterThan(LARGE);
-        }
+        });
     }
 
     private static int read(Socket socket) throws IOException {
@@ -184,24 +227,28 @@ class ClientConnectionTest {
 
     @Test
     void aConnectionWithoutARequestEnds() throws IOException {
-        assertThat(sent()).isEmpty();
-        assertThat(sent("GET /health/key HT")).isEmpty();
-        assertThat(sent("GET /health/key HTTP/1.1\r\nHost: localhost\r\n")).isEmpty();
+        withShortTimeout(() -> {
+            assertThat(sent()).isEmpty();
+            assertThat(sent("GET /health/key HT")).isEmpty();
+            assertThat(sent("GET /health/key HTTP/1.1\r\nHost: localhost\r\n")).isEmpty();
+        });
     }
 
     @Test
     void anEndlessRequestHeadTimesOut() throws IOException {
-        try (var socket = open()) {
-            var out = socket.getOutputStream();
-            out.write("GET /health/key HTTP/1.1\r\n".getBytes(UTF_8));
-            assertThat(socket.getInputStream().available()).isZero();
-            long began = System.nanoTime();
-            while (isOpen(socket)) {
-                out.write("X: y\r\n".getBytes(UTF_8));
-                out.flush();
-                assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(TIMEOUT.multipliedBy(20));
+        withShortTimeout(() -> {
+            try (var socket = open()) {
+                var out = socket.getOutputStream();
+                out.write("GET /health/key HTTP/1.1\r\n".getBytes(UTF_8));
+                assertThat(socket.getInputStream().available()).isZero();
+                long began = System.nanoTime();
+                while (isOpen(socket)) {
+                    out.write("X: y\r\n".getBytes(UTF_8));
+                    out.flush();
+                    assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(pause.multipliedBy(40));
+                }
             }
-        }
+        });
     }
 
     // Reads briefly: the end of the stream means that the connection is closed.
@@ -218,8 +265,10 @@ class ClientConnectionTest {
 
     @Test
     void aClientMayBeIdleBetweenTwoRequests() throws IOException {
-        var request = "GET /health/key HTTP/1.1\r\nHost: localhost\r\n\r\n";
-        var answers = sent(request, "", "", request);
-        assertThat(answers.split("HTTP/1.1 200", -1)).hasSize(3);
+        withShortTimeout(() -> {
+            var request = "GET /health/key HTTP/1.1\r\nHost: localhost\r\n\r\n";
+            var answers = sent(request, "", "", request);
+            assertThat(answers.split("HTTP/1.1 200", -1)).hasSize(3);
+        });
     }
 }

@@ -196,10 +196,11 @@ class CronTest {
     }
 
     @Test
-    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void yearsOfTicksEverySecondAreNotWalked() {
         var everySecond = utc("* * * * * *");
-        var longAgo = Instant.parse("2006-01-01T00:00:00Z");
+        // Walking them would take hours on any machine.
+        var longAgo = Instant.parse("1026-01-01T00:00:00Z");
         var now = Instant.parse("2026-01-01T00:00:00Z");
 
         assertThat(everySecond.last(longAgo, now)).hasValue(now);

@@ -18,13 +18,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import kontor.kernel.model.Json;
+import kontor.node.Patience;
 import kontor.node.cli.Commands;
 import picocli.CommandLine;
 
 /** A caller with a key, or without one if it is empty. JSON is written with single quotes. */
 public record Caller(String url, String key) {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Patience.USUAL;
 
     /** An HTTP status or an exit code, with the text that came with it. */
     public record Answer(int status, String text) {

@@ -84,7 +84,7 @@ public final class Office implements AutoCloseable {
                         "KONTOR_OIDC_CLIENT_SECRET",
                         IdentityProvider.SECRET),
                 AcmeAnalytics.class);
-        assertThat(root().post("/events", signup("ada"), "Prefer", "wait=30").status())
+        assertThat(root().post("/events", signup("ada"), "Prefer", "wait=60").status())
                 .isEqualTo(200);
         Caller.await(() -> root().get("/db/Delivery").each("id").size() == 2);
     }

@@ -96,7 +96,7 @@ class RoleLeaksTest {
     @Test
     void theLogShowsOnlyMessagesOfTheRolePageAfterPage() {
         var reader = office.as("read:Customer.signup");
-        root.post("/events", Office.signup(fresh("c")), "Prefer", "wait=30");
+        root.post("/events", Office.signup(fresh("c")), "Prefer", "wait=60");
         var seen = new ArrayList<String>();
         var cursor = "";
         do {
@@ -122,13 +122,13 @@ class RoleLeaksTest {
     }
 
     @Test
-    @Timeout(120)
+    @Timeout(600)
     void aStreamHasOnlyMessagesOfTheRoleAndEndsWithItsKey() {
         for (var path : List.of("/events/stream", "/events/stream?newest=500")) {
             var name = fresh("watcher");
             try (var stream = office.add(name, "read:Usage.track").lines(path)) {
                 var data = stream.filter(line -> line.startsWith("data: {\"")).iterator();
-                root.post("/events", Office.signup(fresh("c")), "Prefer", "wait=30");
+                root.post("/events", Office.signup(fresh("c")), "Prefer", "wait=60");
                 root.post("/events", USAGE.formatted("before"));
                 assertThat(data.next()).contains("\"account\":\"before\"");
                 root.post("/keys/" + name + "/revoke", "");
@@ -204,16 +204,16 @@ class RoleLeaksTest {
         var event =
                 "{'specversion':'1.0','source':'shop','id':'%s','type':'Invoice.create','data':{'account':'a','amount':9}}"
                         .formatted(fresh("invoice"));
-        var invoice = first.post("/events", event, "Prefer", "wait=30").at("/result/id");
+        var invoice = first.post("/events", event, "Prefer", "wait=60").at("/result/id");
         assertThat(invoice).isNotEmpty();
-        assertThat(first.post("/events", event, "Prefer", "wait=30").at("/result/id"))
+        assertThat(first.post("/events", event, "Prefer", "wait=60").at("/result/id"))
                 .isEqualTo(invoice);
-        var single = second.post("/events", event, "Prefer", "wait=30");
+        var single = second.post("/events", event, "Prefer", "wait=60");
         var batch = second.post(
                 "/events",
                 "[" + event + "]",
                 "Prefer",
-                "wait=30",
+                "wait=60",
                 "Content-Type",
                 "application/cloudevents-batch+json");
         assertThat(List.of(single.text(), batch.text()))

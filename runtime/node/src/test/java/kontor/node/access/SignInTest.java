@@ -49,7 +49,7 @@ class SignInTest {
 
     private String byOfSignup(Caller caller) {
         var name = fresh("c");
-        caller.post("/events", Office.signup(name), "Prefer", "wait=30");
+        caller.post("/events", Office.signup(name), "Prefer", "wait=60");
         // Two messages later in the chain.
         var history = "/db/Database/" + name + "@example.com/history";
         Caller.await(() -> office.root().get(history).status() == 200);

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import kontor.node.LowPriority;
+import kontor.node.Patience;
 import kontor.testkit.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,8 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ArchiveIT {
     /** The folder that the archive was made from; the archive is next to it. */
     private static final Path FOLDER = Path.of(System.getProperty("kontor.archive"));
-
-    private static final long MINUTES = 3;
 
     @TempDir
     Path temporary;
@@ -140,7 +138,7 @@ class ArchiveIT {
     /** Stops the node and returns its output. */
     private String stop(Process node) throws Exception {
         node.destroy();
-        assertThat(node.waitFor(MINUTES, TimeUnit.MINUTES)).isTrue();
+        assertThat(node.waitFor(Patience.LONG)).isTrue();
         assertThat(node.exitValue()).isIn(0, 143);
         return Files.readString(elsewhere.resolve("log"));
     }

@@ -20,6 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import kontor.kernel.model.Json;
+import kontor.node.Patience;
 import kontor.node.cli.Commands;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -46,7 +47,7 @@ public record Operator(String url) {
                 .header("content-type", "application/json")
                 .header("idempotency-key", UUID.randomUUID().toString())
                 .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
-                .timeout(Duration.ofMinutes(2))
+                .timeout(Patience.USUAL)
                 .build();
         return await(() -> send(request), answer -> answer.path("status").asInt() != 503);
     }
@@ -131,8 +132,7 @@ public record Operator(String url) {
     }
 
     public static <T> T await(Supplier<T> look, Predicate<T> isThere) {
-        long until = System.nanoTime()
-                + Duration.ofSeconds(Long.getLong("kontor.patience", 90)).toNanos();
+        long until = System.nanoTime() + Patience.USUAL.toNanos();
         for (var seen = look.get(); ; seen = look.get()) {
             if (isThere.test(seen)) {
                 return seen;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Following the log over connections that break. */
-@Timeout(60)
+@Timeout(600)
 @Tag("slow")
 class EventFollowerTest {
     private static final int MESSAGES = 6;

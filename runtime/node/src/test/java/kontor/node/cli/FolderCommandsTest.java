@@ -34,7 +34,7 @@ class FolderCommandsTest {
         try (var node = TestNode.start(folder, Map.of(), AcmeAnalytics.class)) {
             var data = "{\"id\":\"c-1\",\"email\":\"ada@example.com\",\"name\":\"Ada\",\"company\":\"Engines\"}";
             assertThat(new CommandRunner(node.url())
-                            .call("send", "Customer.signup", data, "--wait", "20")
+                            .call("send", "Customer.signup", data, "--wait", "60")
                             .exit())
                     .isZero();
         }

@@ -7,6 +7,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import kontor.kernel.model.Json;
 import kontor.node.cli.client.ApiPath;
 import kontor.node.cli.terminal.Text;
@@ -86,8 +87,9 @@ class FormatsTest {
         var converter = new TimeFormat.Converter();
         assertThat(converter.convert("2026-11-01T13:00:00+01:00")).isEqualTo(NOW);
         assertThat(converter.convert("2026-11-01")).isEqualTo("2026-11-01T00:00:00Z");
-        assertThat(converter.convert("2h"))
-                .isBetween(Instant.now().minusSeconds(7210), Instant.now().minusSeconds(7190));
+        var before = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        var age = converter.convert("2h");
+        assertThat(age).isBetween(before.minusSeconds(7200), Instant.now().minusSeconds(7200));
         assertThatThrownBy(() -> converter.convert("yesterday"))
                 .isInstanceOf(TypeConversionException.class)
                 .hasMessageContaining("an age such as 15m");

@@ -31,7 +31,7 @@ class NodeCommandsTest {
     static void start() {
         node = TestNode.start();
         line = new CommandRunner(node.url());
-        assertThat(line.call("send", "Customer.signup", ADA, "--id", "ada", "--wait", "20")
+        assertThat(line.call("send", "Customer.signup", ADA, "--id", "ada", "--wait", "60")
                         .exit())
                 .isZero();
     }
@@ -52,7 +52,7 @@ class NodeCommandsTest {
 
     @Test
     void sendPrintsTheIdAndTheRuns() {
-        var sent = line.call("send", "Customer.signup", ADA.replace("ada@", "bob@"), "--id", "bob", "--wait", "20");
+        var sent = line.call("send", "Customer.signup", ADA.replace("ada@", "bob@"), "--id", "bob", "--wait", "60");
         assertThat(sent.exit()).isZero();
         assertThat(sent.out()).startsWith("accepted bob\n").contains("Lifecycle.signup  completed");
         assertThat(sent.err()).isEmpty();
@@ -102,7 +102,7 @@ class NodeCommandsTest {
         var run = line.call("events", "mail", "--json").item().at("/runs/0/id").textValue();
         assertThat(line.call("cancel", run).out()).isEqualTo("run " + run + " is now cancelled\n");
         var again = line.call(
-                Stream.concat(Stream.of(mail), Stream.of("--wait", "20")).toArray(String[]::new));
+                Stream.concat(Stream.of(mail), Stream.of("--wait", "60")).toArray(String[]::new));
         assertThat(again.exit()).isEqualTo(ExitCode.REFUSED);
         assertThat(again.out()).contains("cancelled");
     }

@@ -14,12 +14,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kontor.node.Patience;
 
 /** Debian's chromium in headless mode, driven by Playwright. */
 final class Browser implements AutoCloseable {
     private static final List<String> NAMES =
             List.of("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome");
-    private static final int PATIENCE_MILLIS = 30_000;
+    private static final long PATIENCE_MILLIS = Patience.USUAL.toMillis();
     private static final Map<String, String> ENVIRONMENT = Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1");
 
     private final Playwright playwright;
@@ -30,7 +31,10 @@ final class Browser implements AutoCloseable {
         var program = find(System.getenv().getOrDefault("PATH", ""));
         PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
         playwright = Playwright.create(new Playwright.CreateOptions().setEnv(ENVIRONMENT));
-        var options = new LaunchOptions().setExecutablePath(program).setArgs(arguments());
+        var options = new LaunchOptions()
+                .setExecutablePath(program)
+                .setArgs(arguments())
+                .setTimeout(PATIENCE_MILLIS);
         browser = playwright.chromium().launch(options);
     }
 

@@ -16,7 +16,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import kontor.examples.saas.AcmeAnalytics;
 import kontor.kernel.model.Json;
+import kontor.node.Patience;
 import kontor.node.TestNode;
+import kontor.node.change.Operator;
 import kontor.node.console.Browser.Window;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -25,7 +27,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /** A node with the SaaS business and the {@link Desk}, and a browser: one of each for all tests of the console. */
 final class Console implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Patience.USUAL;
     private static final AtomicLong COUNTER = new AtomicLong();
 
     private final TestNode node = TestNode.start(null, Map.of(), AcmeAnalytics.class, Desk.class);
@@ -87,10 +89,13 @@ final class Console implements AutoCloseable {
                         .put("company", company));
     }
 
-    /** Sends an event. Returns the response once its runs have ended or the wait times out. */
+    /** Sends an event. Returns the response once its runs have ended, sleep or wait. */
     JsonNode happens(String type, ObjectNode data) {
-        var event = Json.object().put("type", type).set("data", data);
-        return call("POST", "/events", Json.text(event), "Prefer", "wait=2");
+        var event = Json.object().put("id", fresh("event")).put("type", type).set("data", data);
+        // The same id again is the same message, and tells how its runs are now.
+        return Operator.await(
+                () -> call("POST", "/events", Json.text(event), "Prefer", "wait=2"),
+                answer -> !answer.path("runs").findValuesAsText("state").contains("running"));
     }
 
     /** Returns the account of a customer who converted from a trial to a paid plan. */

@@ -32,7 +32,7 @@ class ConsoleLoadTest {
                 const late = path.startsWith("%s");
                 if (late) most = Math.max(most, ++now);
                 try {
-                  if (late) await new Promise(done => setTimeout(done, %d));
+                  if (late) await new Promise(done => { setTimeout(done, %d); how?.signal?.addEventListener("abort", done); });
                   const answer = await swift(address, how);
                   ended.push(path + " answered");
                   return answer;
@@ -98,7 +98,7 @@ class ConsoleLoadTest {
         console.await("/runs/" + failed, "/state", "failed");
         console.signup(fresh("sleeper"), "Ada", "");
         try (var window = console.open()) {
-            window.page().addInitScript(LATE.formatted("/runs?state=failed", 2500));
+            window.page().addInitScript(LATE.formatted("/runs?state=failed", 3_600_000));
             window.go("runs?state=failed");
             var page = window.go("runs?state=sleeping");
             assertThat(page.locator("tbody .state.sleeping")).not().hasCount(0);

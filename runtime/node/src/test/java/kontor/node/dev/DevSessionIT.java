@@ -18,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import kontor.kernel.model.Json;
+import kontor.node.Patience;
 import kontor.node.change.Operator;
 import kontor.node.config.NodeConfig;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A session as its user sees it: edits go in, lines come out, and the node responds. */
 class DevSessionIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration PATIENCE = Patience.LONG;
     private static final Pattern URL = Pattern.compile("runs at (http\\S+);");
 
     @RegisterExtension
@@ -80,6 +81,8 @@ class DevSessionIT {
     @Test
     void anEditIsSwappedInAndLeavesAWaitingRunItsCode() throws Exception {
         send("Purchase.placed", "{'id':'o-1','customer':'ada@example.com','item':'Brompton'}");
+        var order = Json.parse(get("/runs?rule=Bikes.order")).at("/items/0/id").asText();
+        new Operator(url).awaitState(order, "waiting");
         replace(rules, "\"Thank you\"", "\"Merci\"");
         see("Bikes.java: compiled in");
         see("swapped in");
@@ -88,12 +91,7 @@ class DevSessionIT {
         assertThat(get("/db/Purchase/o-1")).contains("Brompton");
 
         send("Purchase.shipped", "{'id':'o-1'}");
-        new Operator(url)
-                .awaitState(
-                        Json.parse(get("/runs?rule=Bikes.order"))
-                                .at("/items/0/id")
-                                .asText(),
-                        "completed");
+        new Operator(url).awaitState(order, "completed");
     }
 
     @Test
@@ -157,7 +155,6 @@ class DevSessionIT {
         var body = "{'type':'%s','data':%s}".formatted(type, data).replace('\'', '"');
         var request = HttpRequest.newBuilder(URI.create(url + "/events"))
                 .header("Content-Type", "application/json")
-                .header("Prefer", "wait=5")
                 .POST(HttpRequest.BodyPublishers.ofString(body));
         assertThat(call(request)).contains(type);
     }

@@ -12,17 +12,19 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import kontor.node.LowPriority;
+import kontor.node.Patience;
 
 /** A bash into which blocks are pasted one after another. Closing it ends it and every process that it started. */
 final class Shell implements AutoCloseable {
     private static final Pattern COLOURS = Pattern.compile("\u001b\\[[0-9;]*m");
     private static final String DONE = "-- done with the block --";
     /** Guards against a command that never ends. */
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Patience.LONG;
 
     private final Process bash;
     private final Writer in;
     private final BufferedReader out;
+    private volatile boolean overdue;
 
     private Shell(Process bash) {
         this.bash = bash;
@@ -47,6 +49,7 @@ final class Shell implements AutoCloseable {
     private void guard() {
         try {
             if (!bash.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+                overdue = true;
                 kill();
             }
         } catch (InterruptedException e) {
@@ -66,7 +69,8 @@ final class Shell implements AutoCloseable {
             }
             said.append(COLOURS.matcher(line).replaceAll("")).append('\n');
         }
-        throw new AssertionError("a command of this block failed:\n" + block + "\nIt said:\n" + said);
+        var how = overdue ? "had not ended after " + TIMEOUT.toMinutes() + " minutes" : "failed";
+        throw new AssertionError("a command of this block " + how + ":\n" + block + "\nIt said:\n" + said);
     }
 
     private void say(String line) throws IOException {

@@ -5,12 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import kontor.node.LowPriority;
+import kontor.node.Patience;
 
 /** A second terminal, in which one command keeps running while the reader continues in the first. */
 final class Terminal implements AutoCloseable {
-    private static final int STOP_TIMEOUT_SECONDS = 60;
 
     private final Process process;
     private final StringBuffer said = new StringBuffer();
@@ -48,7 +47,7 @@ final class Terminal implements AutoCloseable {
     /** As Ctrl-C does; the command must end by itself. */
     void interrupt() throws InterruptedException {
         process.destroy();
-        if (!process.waitFor(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+        if (!process.waitFor(Patience.USUAL)) {
             throw new AssertionError("the command does not stop; it said:\n" + said);
         }
         reader.join();

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
+import kontor.node.Patience;
 import kontor.node.docs.Document.Block;
 import kontor.testkit.FreePorts;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * until {@code ^C}. Port 8080 is replaced by a free one.
  */
 class TutorialIT {
-    private static final Duration LOOKING = Duration.ofSeconds(60);
+    private static final Duration LOOKING = Patience.LONG;
 
     @TempDir
     Path folder;

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kontor.node.Patience;
 import kontor.node.history.Entry.Sent;
 import kontor.node.history.Seen.Event;
 import kontor.node.history.Seen.Life;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class HistoryReader {
     private static final List<String> OPEN = List.of("running", "retrying", "waiting", "blocked", "sleeping");
     private static final Set<String> SCHEDULES = Set.of("Ledger.tick", "Ledger.pulse");
-    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Patience.USUAL;
 
     private final Nodes nodes;
 

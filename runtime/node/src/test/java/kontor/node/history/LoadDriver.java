@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import kontor.kernel.model.Json;
+import kontor.node.Patience;
 import kontor.node.history.Entry.Sent;
 import kontor.node.history.words.Purse.Errand;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ public final class LoadDriver {
     private static final int PURSES = 24;
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
     /** How long an entry is retried before its outcome is left unknown. */
-    private static final Duration GIVES_UP = Duration.ofMinutes(3);
+    private static final Duration GIVES_UP = Patience.LONG;
 
     private final Nodes nodes;
     private final String era;

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.locks.LockSupport;
 import kontor.kernel.model.Json;
+import kontor.node.Patience;
 import org.jspecify.annotations.Nullable;
 
 /** The nodes of a cluster as a client sees them: an unresponsive one is skipped for a while. */
@@ -24,7 +25,7 @@ public final class Nodes implements AutoCloseable {
     /** How long an unresponsive node is skipped. */
     private static final Duration AVOIDED = Duration.ofSeconds(2);
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Patience.LONG;
 
     private final List<URI> urls;
     private final AtomicLongArray avoidedUntil;

@@ -47,7 +47,7 @@ class ApiTest {
                 "/events",
                 "{\"type\":\"API.called\",\"data\":{\"account\":\"%s\",\"endpoint\":\"/v1/report\"}}"
                         .formatted(account),
-                "Prefer: wait=30");
+                "Prefer: wait=60");
         assertThat(answer.status()).isEqualTo(200);
         var where = Client.encoded("{\"account\":\"" + account + "\"}");
         assertThat(node.get("/db/UsageRecord/count?where=" + where)
@@ -63,7 +63,7 @@ class ApiTest {
         var made = node.post(
                 "/events",
                 "{\"type\":\"API.generateKey\",\"data\":{\"account\":\"%s\"}}".formatted(account),
-                "Prefer: wait=30");
+                "Prefer: wait=60");
         var key = made.at("/result/key");
         assertThat(key).startsWith(made.at("/result/id"));
         assertThat(node.get("/db/ApiKey/" + made.at("/result/id")).text()).doesNotContain(key);

@@ -81,7 +81,7 @@ class CallersTest {
         var made = node.post(
                 "/events",
                 "{\"type\":\"API.generateKey\",\"data\":{\"account\":\"%s\"}}".formatted(account),
-                "Prefer: wait=30");
+                "Prefer: wait=60");
         return new Key(made.at("/result/id"), made.at("/result/key"));
     }
 

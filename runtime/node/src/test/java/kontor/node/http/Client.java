@@ -17,10 +17,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import kontor.kernel.model.Json;
+import kontor.node.Patience;
 
 /** A client that knows a node only through HTTP. */
 final class Client {
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Patience.USUAL;
     private static final AtomicLong COUNTER = new AtomicLong();
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -83,7 +84,7 @@ final class Client {
     /** Any request; headers as {@code "Name: value"}, JSON where a body comes without a type. */
     Answer send(String method, String path, @org.jspecify.annotations.Nullable String body, String... headers) {
         var request = HttpRequest.newBuilder(URI.create(url + path))
-                .timeout(Duration.ofSeconds(90))
+                .timeout(TIMEOUT)
                 .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
         var typed = false;
         for (var header : headers) {
@@ -127,7 +128,7 @@ final class Client {
     String signedUp() {
         var id = fresh("c");
         var email = id + "@example.com";
-        var answer = post("/events", signup(id, email), "Prefer: wait=30");
+        var answer = post("/events", signup(id, email), "Prefer: wait=60");
         if (answer.status() != 200) {
             throw new AssertionError("the sign-up was answered " + answer);
         }

@@ -94,7 +94,7 @@ class EventsTest {
     @Test
     void aCallerThatPrefersToWaitGetsTheOutcomesOfTheRuns() {
         var id = fresh("e");
-        var answer = node.post("/events", signup(id, id + "@example.com"), "Prefer: wait=30");
+        var answer = node.post("/events", signup(id, id + "@example.com"), "Prefer: wait=60");
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.at("/id")).isEqualTo(id);
         assertThat(answer.at("/runs/0/state")).isEqualTo("completed");
@@ -105,7 +105,7 @@ class EventsTest {
         var answer = node.post(
                 "/events",
                 "{\"type\":\"Invoice.create\",\"data\":{\"account\":\"%s\",\"amount\":29.90}}".formatted(fresh("a")),
-                "Prefer: wait=30");
+                "Prefer: wait=60");
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.json().at("/result/amount").decimalValue()).isEqualByComparingTo("29.90");
         assertThat(answer.text()).contains("29.90");
@@ -116,8 +116,8 @@ class EventsTest {
         var id = fresh("i");
         var body = "{\"type\":\"Invoice.create\",\"id\":\"%s\",\"data\":{\"account\":\"%s\",\"amount\":1}}"
                 .formatted(id, id);
-        var first = node.post("/events", body, "Prefer: wait=30");
-        var second = node.post("/events", body, "Prefer: wait=30");
+        var first = node.post("/events", body, "Prefer: wait=60");
+        var second = node.post("/events", body, "Prefer: wait=60");
         assertThat(second.status()).isEqualTo(200);
         assertThat(second.at("/result/id")).isEqualTo(first.at("/result/id")).isNotEmpty();
     }
@@ -295,7 +295,7 @@ class EventsTest {
     @Test
     void aMessageIsShownWithItsRunsAndWithoutACauseWhenItCameFromOutside() {
         var id = fresh("e");
-        node.post("/events", signup(id, id + "@example.com"), "Prefer: wait=30");
+        node.post("/events", signup(id, id + "@example.com"), "Prefer: wait=60");
         var message = node.get("/events/" + id).json();
         assertThat(message.path("id").asText()).isEqualTo(id);
         assertThat(message.path("source").asText()).isEqualTo("/events");

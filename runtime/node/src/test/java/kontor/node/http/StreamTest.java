@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @UsesSharedNode
-@Timeout(60)
+@Timeout(600)
 @Tag("slow")
 class StreamTest {
     private final Client node;

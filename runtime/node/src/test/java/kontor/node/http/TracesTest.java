@@ -37,7 +37,7 @@ class TracesTest {
     @Test
     void aMessageIsInTheTraceOfItsSenderAndSoIsWhatCameOfIt() {
         var id = fresh("t");
-        var answer = node.post("/events", signup(id, id + "@example.com"), "traceparent: " + GIVEN, "Prefer: wait=30");
+        var answer = node.post("/events", signup(id, id + "@example.com"), "traceparent: " + GIVEN, "Prefer: wait=60");
         assertThat(answer.header("traceparent")).matches("00-" + TRACE + "-(?!b7ad6b7169203331)[0-9a-f]{16}-00");
         assertThat(traceOf(id)).isEqualTo(TRACE);
         assertThat(node.get("/events/" + id).json().path("cause").isNull())

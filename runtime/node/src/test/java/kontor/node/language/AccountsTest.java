@@ -4,10 +4,10 @@ import static kontor.node.language.House.eventually;
 import static kontor.node.language.House.fresh;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import kontor.node.Patience;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ class AccountsTest {
             var all = IntStream.range(0, times)
                     .mapToObj(i -> threads.submit(() -> what.accept(i)))
                     .toList();
-            all.forEach(one -> assertThat(one).succeedsWithin(Duration.ofSeconds(30)));
+            all.forEach(one -> assertThat(one).succeedsWithin(Patience.USUAL));
         }
     }
 

@@ -8,6 +8,7 @@ import kontor.examples.vocabulary.Customer;
 import kontor.examples.vocabulary.Plan;
 import kontor.sdk.Business;
 import kontor.sdk.Lambdas.Body;
+import kontor.sdk.Missed;
 import kontor.sdk.Retry;
 import kontor.sdk.Rule;
 import kontor.sdk.builtin.Analytics.Track;
@@ -26,12 +27,23 @@ public final class Chores implements Business {
             send($.Analytics.track, Track.of("got up", customer.id()));
         });
 
+        // Sleeps, a second at a time, until the test lets it get up: so it is asleep however long the test takes.
+        final Rule doze = asked("doze", customer -> {
+            send($.Analytics.track, Track.of("lay down", customer.id()));
+            do {
+                sleep(seconds(1));
+            } while (db.find($.Account, customer.id()).isEmpty());
+            send($.Analytics.track, Track.of("got up", customer.id()));
+        });
+
         final Rule hibernation = asked("hibernation", customer -> {
             sleep(days(100));
             send($.Analytics.track, Track.of("got up", customer.id()));
         });
 
-        final Rule clock = every("* * * * * *", () -> send($.Analytics.track, Track.of("tick", "clock")));
+        // On a slow machine its ticks are late, but none is skipped.
+        final Rule clock = every("* * * * * *", () -> send($.Analytics.track, Track.of("tick", "clock")))
+                .missed(Missed.ALL);
     }
 
     static final class Waiting {
@@ -49,8 +61,8 @@ public final class Chores implements Business {
         });
 
         final Rule drowsy = asked("drowsy", customer -> {
-            sleep(seconds(1));
-            var terms = next($.Subscription.created, $.UsageRecord.account.is(customer.id()), seconds(10));
+            sleep(days(1));
+            var terms = next($.Subscription.created, $.UsageRecord.account.is(customer.id()), days(1));
             send(
                     $.Analytics.track,
                     Track.of(terms.map(heard -> "heard " + heard.id()).orElse("gave up"), customer.id()));

@@ -20,13 +20,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import kontor.kernel.model.Json;
+import kontor.node.Patience;
 import kontor.node.TestNode;
 import kontor.sdk.Business;
 import org.jspecify.annotations.Nullable;
 
 /** A node that runs {@link Chores}, with helpers to drive it. */
 final class House implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Patience.USUAL;
     private static final AtomicLong COUNTER = new AtomicLong();
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -178,7 +179,7 @@ final class House implements AutoCloseable {
     /** Returns the response, even if it is a refusal. */
     HttpResponse<String> exchange(String method, String path, @Nullable String body, String... headers) {
         var request = HttpRequest.newBuilder(URI.create(node.url() + path))
-                .timeout(Duration.ofSeconds(30))
+                .timeout(TIMEOUT)
                 .header("Content-Type", "application/json")
                 .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
         for (int i = 0; i < headers.length; i += 2) {

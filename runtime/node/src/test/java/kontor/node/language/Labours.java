@@ -27,9 +27,7 @@ public final class Labours implements Business {
         final Rule parallel = on($.Lamp.met, touch -> {
                     mark(touch, "in");
                     World.sees(touch.lamp(), "in");
-                    for (int i = 0; i < 1_000 && World.seen(touch.lamp()).size() < 2; i++) {
-                        World.work(Duration.ofMillis(5));
-                    }
+                    World.workUntilSeen(touch.lamp(), 2);
                     mark(touch, World.seen(touch.lamp()).size() < 2 ? "alone" : "together");
                 })
                 .parallel();
@@ -94,7 +92,7 @@ public final class Labours implements Business {
         });
 
         final Rule hurried = on($.Lamp.hurried, touch -> {
-            var bell = next($.Bell.rung, $.Bell.hall.is(touch.lamp()), seconds(1));
+            var bell = next($.Bell.rung, $.Bell.hall.is(touch.lamp()), seconds(touch.number()));
             note(touch.lamp(), bell.map(rung -> "bell " + rung.number()).orElse("silence"));
         });
     }

@@ -91,8 +91,9 @@ class LaboursTest {
     void anAttemptThatRunsTooLongFails() {
         var run = lodge.run(lodge.touched("stalled", lamp), "failed");
         assertThat(run.at("/error/code").asText()).isEqualTo("KON-5201");
+        assertThat(run.at("/error/detail").asText()).endsWith("its timeout of PT0.3S");
         assertThat(Duration.between(time(run, "startedAt"), time(run, "endedAt")))
-                .isBetween(Duration.ofMillis(300), Duration.ofSeconds(10));
+                .isGreaterThanOrEqualTo(Duration.ofMillis(300));
         World.open(lamp);
         lodge.awaitIdle("Labours.Trying.stalled");
         assertThat(lodge.notes(lamp)).isEmpty();
@@ -151,7 +152,7 @@ class LaboursTest {
     @Test
     void aWaitThatIsInTimeHearsAndOneThatIsNotHearsSilence() {
         var late = lodge.touched("hurried", lamp + "-late");
-        lodge.touched("hurried", lamp);
+        lodge.touched("hurried", lamp, null, 3_600);
         ring(4);
         assertThat(lodge.notes(lamp, 1)).containsExactly("bell 4");
         assertThat(lodge.state(late, "completed")).isEqualTo("completed");

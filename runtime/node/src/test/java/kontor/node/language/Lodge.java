@@ -44,7 +44,7 @@ final class Lodge implements AutoCloseable {
 
     /** Sends an event and returns the response once all its runs have ended. */
     JsonNode done(String type, String data) {
-        return Json.parse(house.exchange("POST", "/events", event(type, data), "Prefer", "wait=30")
+        return Json.parse(house.exchange("POST", "/events", event(type, data), "Prefer", "wait=60")
                 .body());
     }
 

@@ -66,12 +66,12 @@ class MessagesTest {
         var body =
                 "{\"id\":\"%s\",\"type\":\"Lamp.measure\",\"data\":{\"lamp\":\"%s\",\"number\":3}}".formatted(id, lamp);
         var first = Json.parse(lodge.house()
-                .exchange("POST", "/events", body, "Prefer", "wait=20")
+                .exchange("POST", "/events", body, "Prefer", "wait=60")
                 .body());
         assertThat(first.at("/result/lumen").asInt()).isEqualTo(30);
         assertThat(first.at("/result/seal").asText()).isEqualTo("seal-of-" + lamp);
         var again = lodge.house()
-                .exchange("POST", "/events", body, "Prefer", "wait=20")
+                .exchange("POST", "/events", body, "Prefer", "wait=60")
                 .body();
         assertThat(Json.parse(again).at("/result/lumen").asInt()).isEqualTo(30);
         var run = lodge.run(first.at("/runs/0/id").asText(), "completed");

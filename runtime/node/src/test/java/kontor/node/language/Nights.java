@@ -2,17 +2,22 @@ package kontor.node.language;
 
 import static kontor.node.language.Notes.note;
 import static kontor.sdk.Do.*;
+import static kontor.sdk.Do.db;
 
 import java.time.Duration;
 import kontor.node.language.words.$;
 import kontor.node.language.words.Lamp.Touch;
 import kontor.sdk.Business;
+import kontor.sdk.Missed;
 import kontor.sdk.Rule;
 
 /** Schedules, and rules that become due while the node is down. */
 public final class Nights implements Business {
     final Rule dozed = on($.Lamp.dozed, touch -> {
-        sleep(seconds(2));
+        // Until the test creates the lamp: so the run is asleep however long the test takes.
+        do {
+            sleep(seconds(2));
+        } while (db.find($.Lamp, touch.lamp()).isEmpty());
         note(touch.lamp(), "awake");
     });
 
@@ -35,6 +40,9 @@ public final class Nights implements Business {
     });
 
     final Rule often = every("* * * * * *", () -> note("often", now().toString()));
+
+    final Rule always =
+            every("* * * * * *", () -> note("always", now().toString())).missed(Missed.ALL);
 
     final Rule rare = every("0 0 1 1 *", () -> note("rare", now().toString()));
 }

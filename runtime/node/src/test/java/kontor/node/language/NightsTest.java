@@ -18,8 +18,8 @@ class NightsTest {
     @TempDir
     Path folder;
 
-    private static List<Instant> ticks(Lodge lodge, Instant after) {
-        return lodge.notes("often").stream()
+    private static List<Instant> ticks(Lodge lodge, String rule, Instant after) {
+        return lodge.notes(rule).stream()
                 .map(Instant::parse)
                 .filter(tick -> tick.isAfter(after))
                 .sorted()
@@ -49,6 +49,7 @@ class NightsTest {
         }
         House.pass(Duration.ofSeconds(2));
         try (var lodge = Lodge.open(folder, Nights.class)) {
+            lodge.lamp(sleeper, "\"watts\":0");
             assertThat(lodge.notes(sleeper, 1)).containsExactly("awake");
             assertThat(lodge.notes(letter, 1)).containsExactly("echo");
             lodge.happens("Bell.rung", "{\"id\":\"b\",\"hall\":\"%s\",\"number\":2}".formatted(listener));
@@ -81,18 +82,26 @@ class NightsTest {
         try (var lodge = Lodge.open(folder, Nights.class)) {
             lodge.house().operate("/schedules/Nights.slow/pause");
             lodge.notes("often", 1);
+            lodge.notes("always", 1);
         }
         var down = Instant.now();
         House.pass(Duration.ofMillis(2_500));
         var up = Instant.now();
         try (var lodge = Lodge.open(folder, Nights.class)) {
-            var after = eventually(() -> ticks(lodge, down), ticks -> ticks.size() >= 3);
+            var after = eventually(() -> ticks(lodge, "often", down), ticks -> ticks.size() >= 3);
+            assertThat(after).hasSizeGreaterThanOrEqualTo(3);
             assertThat(after.getFirst()).isAfter(up.minusSeconds(1));
-            assertThat(after)
-                    .isEqualTo(IntStream.range(0, after.size())
-                            .mapToObj(after.getFirst()::plusSeconds)
+            // A slow machine may skip ticks of that rule, but none of one that wants all, not even while the node is
+            // down.
+            var all = eventually(() -> ticks(lodge, "always", Instant.EPOCH), ticks -> ticks.contains(after.getLast()));
+            assertThat(all)
+                    .containsAll(after)
+                    .isEqualTo(IntStream.range(0, all.size())
+                            .mapToObj(all.getFirst()::plusSeconds)
                             .toList());
-            assertThat(ticks(lodge, Instant.EPOCH)).doesNotHaveDuplicates().allMatch(tick -> tick.getNano() == 0);
+            assertThat(ticks(lodge, "often", Instant.EPOCH))
+                    .doesNotHaveDuplicates()
+                    .allMatch(tick -> tick.getNano() == 0);
         }
     }
 }

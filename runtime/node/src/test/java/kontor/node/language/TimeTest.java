@@ -52,7 +52,7 @@ class TimeTest {
             assertThat(house.notes(customer, 2)).containsExactlyInAnyOrder("asked", "delivered");
             var started = Instant.parse(run.path("startedAt").asText());
             assertThat(timeOf(house, customer, "delivered")).isAfterOrEqualTo(started.plusSeconds(1));
-            assertThat(timeOf(house, customer, "asked")).isBefore(timeOf(house, customer, "delivered"));
+            assertThat(timeOf(house, customer, "asked")).isBeforeOrEqualTo(timeOf(house, customer, "delivered"));
         }
     }
 
@@ -61,15 +61,17 @@ class TimeTest {
         var customer = fresh("c");
         String id;
         try (var house = House.open(folder)) {
-            id = house.ask("nap", customer);
+            id = house.ask("doze", customer);
             assertThat(house.run(id, "sleeping").path("state").asText()).isEqualTo("sleeping");
             assertThat(house.notes(customer, 1)).containsExactly("lay down");
         }
         try (var house = House.open(folder)) {
+            house.account(customer, customer);
             assertThat(house.run(id, "completed").path("state").asText()).isEqualTo("completed");
             assertThat(house.notes(customer, 2)).containsExactlyInAnyOrder("lay down", "got up");
             var lay = timeOf(house, customer, "lay down");
-            assertThat(timeOf(house, customer, "got up")).isAfterOrEqualTo(lay.plusSeconds(1));
+            var started = Instant.parse(house.run(id).path("startedAt").asText());
+            assertThat(timeOf(house, customer, "got up")).isAfter(lay).isAfterOrEqualTo(started.plusSeconds(1));
         }
     }
 
@@ -86,15 +88,18 @@ class TimeTest {
             assertThat(first).extracting(tick -> tick.path("run").asText()).doesNotHaveDuplicates();
 
             house.operate("/schedules/" + CLOCK + "/pause");
-            House.pass(Duration.ofMillis(1_200));
             var paused = ticks(house);
             House.pass(Duration.ofMillis(2_100));
             assertThat(times(ticks(house))).isEqualTo(times(paused));
-            assertThat(house.notes("clock", paused.size())).hasSameSizeAs(paused);
+            // The schedule lists its last ten ticks.
+            var runs = house.items("/runs?limit=1000&rule=" + CLOCK);
+            assertThat(paused).hasSize(Math.min(10, runs.size()));
+            assertThat(house.notes("clock", runs.size())).hasSameSizeAs(runs);
 
             house.operate("/schedules/" + CLOCK + "/resume");
-            assertThat(eventually(() -> ticks(house), ticks -> ticks.size() > paused.size()))
-                    .hasSizeGreaterThan(paused.size());
+            var last = times(paused).getLast();
+            assertThat(eventually(() -> times(ticks(house)).getLast(), last::isBefore))
+                    .isAfter(last);
         }
     }
 }

@@ -34,6 +34,7 @@ class WaitingTest {
         var run = house.ask("drowsy", customer);
         assertThat(state(run, "sleeping")).isEqualTo("sleeping");
         house.subscribe(customer, "s2", "pro");
+        house.operate("/runs/" + run + "/wake");
         assertThat(house.notes(customer, 1)).containsExactly("heard s2");
         assertThat(state(run, "completed")).isEqualTo("completed");
     }

@@ -7,10 +7,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import kontor.node.Patience;
 
 /** The outside world of the rules under test. No run records its state, so each attempt may find it changed. */
 public final class World {
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Patience.USUAL;
     private static final Map<String, List<String>> SEEN = new ConcurrentHashMap<>();
     private static final Set<String> OPEN = ConcurrentHashMap.newKeySet();
 
@@ -38,8 +40,17 @@ public final class World {
 
     /** Keeps the run busy until the gate opens. */
     static void workUntilOpen(String gate) {
+        workUntil(() -> isOpen(gate));
+    }
+
+    /** Keeps the run busy until this many attempts have seen something. */
+    static void workUntilSeen(String about, int times) {
+        workUntil(() -> seen(about).size() >= times);
+    }
+
+    private static void workUntil(BooleanSupplier done) {
         long end = System.nanoTime() + TIMEOUT.toNanos();
-        while (!isOpen(gate) && System.nanoTime() < end) {
+        while (!done.getAsBoolean() && System.nanoTime() < end) {
             work(Duration.ofMillis(5));
         }
     }

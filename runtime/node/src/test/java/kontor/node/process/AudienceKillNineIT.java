@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import kontor.kernel.model.Json;
+import kontor.node.Patience;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -149,7 +150,7 @@ class AudienceKillNineIT {
     }
 
     private static void await(NodeProcess node, BooleanSupplier condition) throws IOException {
-        var until = System.nanoTime() + Duration.ofMinutes(2).toNanos();
+        var until = System.nanoTime() + Patience.LONG.toNanos();
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime())
                     .as("what was waited for has not come; the node says:\n" + node.log())

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import kontor.kernel.model.Json;
+import kontor.node.Patience;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -118,11 +119,9 @@ class ChangedCodeIT {
     }
 
     private static void await(java.util.function.BooleanSupplier condition) {
-        var until = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+        var until = System.nanoTime() + Patience.USUAL.toNanos();
         while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime())
-                    .as("what was waited for has not come within 30 s")
-                    .isLessThan(until);
+            assertThat(System.nanoTime()).as("what was waited for has not come").isLessThan(until);
             LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
         }
     }

@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import kontor.node.Patience;
 import kontor.node.access.Caller;
 import kontor.node.history.Entry.Sent;
 import kontor.node.history.HistoryReader;
@@ -293,7 +294,7 @@ class ClusterChaosIT {
     }
 
     private void await(String what, BooleanSupplier condition) throws IOException {
-        var until = System.nanoTime() + Duration.ofSeconds(60).toNanos();
+        var until = System.nanoTime() + Patience.USUAL.toNanos();
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime()).as(what + cluster.logs()).isLessThan(until);
             LockSupport.parkNanos(Duration.ofMillis(20).toNanos());

@@ -19,6 +19,11 @@ import kontor.testkit.FreePorts;
  * test can cut.
  */
 final class ClusterProcesses implements AutoCloseable {
+    /** A node that a busy machine holds up for seconds is not dead. The long tests, which measure the failover, keep the defaults. */
+    private static final List<String> TOLERANT = List.of(
+            "-Dpekko.cluster.failure-detector.acceptable-heartbeat-pause=10s",
+            "-Dpekko.cluster.split-brain-resolver.down-all-when-unstable=60s");
+
     private final List<NodeProcess> nodes = new ArrayList<>();
     private final List<Wire> wires = new ArrayList<>();
     private final Set<Integer> apart = ConcurrentHashMap.newKeySet();
@@ -83,6 +88,7 @@ final class ClusterProcesses implements AutoCloseable {
                     "KONTOR_CLUSTER_SEEDS",
                     seeds);
             var own = new ArrayList<>(flags);
+            own.addAll(Chaos.IS_LONG ? List.of() : TOLERANT);
             own.add("-Dpekko.remote.artery.bind.port=" + binds.get(i));
             nodes.add(NodeProcess.launch(
                     Files.createDirectories(folder.resolve("node-" + i)), businesses, environment, own));

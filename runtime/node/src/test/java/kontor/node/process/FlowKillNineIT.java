@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import kontor.kernel.model.Json;
+import kontor.node.Patience;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -139,11 +140,9 @@ class FlowKillNineIT {
     }
 
     private static void await(Callable<Boolean> condition) throws Exception {
-        long until = System.nanoTime() + Duration.ofSeconds(90).toNanos();
+        long until = System.nanoTime() + Patience.USUAL.toNanos();
         while (!condition.call()) {
-            assertThat(System.nanoTime())
-                    .as("the condition was not met within 90 s")
-                    .isLessThan(until);
+            assertThat(System.nanoTime()).as("the condition was not met").isLessThan(until);
             LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
         }
     }

@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import kontor.kernel.model.Json;
+import kontor.node.Patience;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -95,7 +96,7 @@ class KillNineIT {
     }
 
     private static void everyRunEnds(NodeProcess node) throws IOException {
-        var until = System.nanoTime() + Duration.ofMinutes(3).toNanos();
+        var until = System.nanoTime() + Patience.LONG.toNanos();
         for (var state : List.of("running", "retrying", "waiting", "blocked")) {
             while (items(node.get("/runs?limit=1&state=" + state)).size() > 0) {
                 assertThat(System.nanoTime())

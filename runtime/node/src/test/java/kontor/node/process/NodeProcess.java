@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import kontor.node.LowPriority;
+import kontor.node.Patience;
 import kontor.testkit.FreePorts;
 
 /** The packaged node as a process: started on a folder and port, killed without warning, started again. */
@@ -28,8 +29,8 @@ final class NodeProcess implements AutoCloseable {
     static final List<String> FLAGS =
             List.of("-Xmx512m", "-XX:MetaspaceSize=128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
-    private static final Duration START = Duration.ofMinutes(3);
-    private static final Duration STOP = Duration.ofSeconds(60);
+    private static final Duration START = Patience.LONG;
+    private static final Duration STOP = Patience.USUAL;
 
     private final Path folder;
     private final int port;
@@ -37,7 +38,7 @@ final class NodeProcess implements AutoCloseable {
     private final Map<String, String> environment;
     private final List<String> flags;
     private final HttpClient http =
-            HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
+            HttpClient.newBuilder().connectTimeout(Patience.USUAL).build();
     private Process process;
 
     private NodeProcess(
@@ -243,7 +244,7 @@ final class NodeProcess implements AutoCloseable {
 
     private HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .timeout(Duration.ofSeconds(30));
+                .timeout(Patience.USUAL);
     }
 
     HttpResponse<String> send(HttpRequest request) throws IOException {

@@ -11,13 +11,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import kontor.node.Patience;
 
 /**
  * The JVM's cache of a node's start (JEP 514), which halves the time of the many later starts. It is specific to one
  * jar and one JVM; any other JVM starts without it.
  */
 final class StartUpCache {
-    private static final Duration RECORDING = Duration.ofMinutes(3);
+    private static final Duration RECORDING = Patience.LONG;
     private static final String SIGNUP = """
             {"type":"Customer.signup","data":{"id":"c-1","email":"ada@example.com"}}""";
     private static final Path FILE = made();

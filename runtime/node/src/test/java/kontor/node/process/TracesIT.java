@@ -14,6 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 import kontor.kernel.model.Json;
 import kontor.node.Collector;
 import kontor.node.Collector.Received;
+import kontor.node.Patience;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -133,7 +134,7 @@ class TracesIT {
     }
 
     private static String awaitRun(NodeProcess node, String rule, String state) throws IOException {
-        var until = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+        var until = System.nanoTime() + Patience.USUAL.toNanos();
         while (true) {
             var runs = Json.parse(node.get("/runs?rule=" + rule).body()).path("items");
             if (runs.path(0).path("state").asText().equals(state)) {

@@ -9,6 +9,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import kontor.node.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class WireTest {
         Thread.startVirtualThread(this::answer);
         wire = new Wire(echo.getLocalPort(), this::origin, (from, way) -> from == 7 && (way ? forth : back).get());
         client = new Socket(InetAddress.getLoopbackAddress(), wire.port());
-        client.setSoTimeout(10_000);
+        client.setSoTimeout(Math.toIntExact(Patience.USUAL.toMillis()));
     }
 
     @AfterEach
@@ -66,7 +67,7 @@ class WireTest {
             client.setSoTimeout(100);
             assertThatThrownBy(() -> echoOf(3)).isInstanceOf(SocketTimeoutException.class);
             gate.set(true);
-            client.setSoTimeout(10_000);
+            client.setSoTimeout(Math.toIntExact(Patience.USUAL.toMillis()));
             assertThat(client.getInputStream().read()).isEqualTo(3);
         }
     }

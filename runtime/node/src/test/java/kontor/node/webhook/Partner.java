@@ -24,13 +24,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import kontor.kernel.model.Json;
+import kontor.node.Patience;
 
 /** A subscriber on the loopback address. */
 public final class Partner implements AutoCloseable {
     /** The configuration that lets a node reach it. */
     public static final String ALLOWED = "kontor.shards = 8\nkontor.subscriptions.allow = [\"127.0.0.1\"]\n";
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Patience.LONG;
 
     private final HttpServer server;
     private final List<Request> taken = new CopyOnWriteArrayList<>();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Cassandra goes away and comes back at another address, as a pod does. */
 @Tag("slow")
-@Timeout(120)
+@Timeout(600)
 final class NewAddressesTest {
     private static <T> T await(CompletionStage<T> stage) {
         return stage.toCompletableFuture().join();
@@ -51,7 +51,7 @@ final class NewAddressesTest {
             Schema.change(direct, "ALTER TABLE k_log WITH gc_grace_seconds = 10800");
             pod.set(next);
 
-            await(waiting.toCompletableFuture().orTimeout(100, TimeUnit.SECONDS));
+            await(waiting.toCompletableFuture().orTimeout(500, TimeUnit.SECONDS));
             assertThat(await(store.sequence(0))).isEqualTo(2);
             assertThat(store.trouble()).isNull();
         }

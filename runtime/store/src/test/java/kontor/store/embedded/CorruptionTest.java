@@ -166,7 +166,7 @@ final class CorruptionTest {
     @Test
     void framesOfAnOlderWalAfterTheNewOneAreNoLoss() throws IOException {
         var live = folder.resolve("live");
-        var small = new Settings(1, 1 << 20, 1 << 20, 1 << 20, 0, 40, java.time.Duration.ofSeconds(5), 1 << 26, false);
+        var small = new Settings(1, 1 << 20, 1 << 20, 1 << 20, 0, 40, java.time.Duration.ofMinutes(3), 1 << 26, false);
         try (var store = EmbeddedStore.open(live, List.of(THING), SHARDS, small)) {
             for (int i = 0; i < 20; i++) {
                 write(store, i * 10, i * 10 + 10);

@@ -225,7 +225,7 @@ final class EmbeddedStoreTest {
 
     @Test
     void aReaderThatHoldsTheWalDoesNotStopTheWriter() throws SQLException {
-        var small = new Settings(1, 1 << 20, 1 << 20, 1 << 20, 0, 40, Duration.ofSeconds(5), 1 << 26, false);
+        var small = new Settings(1, 1 << 20, 1 << 20, 1 << 20, 0, 40, Duration.ofMinutes(3), 1 << 26, false);
         try (var store = EmbeddedStore.open(folder, List.of(THING), SHARDS, small)) {
             got(store.write(created("first", "{'id':'t'}", 0)));
             try (var reader = DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("kontor.db"));

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class RestoreOverTest {
     /** Restarts the WAL every few writes. */
     private static final Settings SHORT_LOG =
-            new Settings(1, 1 << 20, 1 << 20, 1 << 20, 0, 40, Duration.ofSeconds(5), 1 << 26, false);
+            new Settings(1, 1 << 20, 1 << 20, 1 << 20, 0, 40, Duration.ofMinutes(3), 1 << 26, false);
 
     @TempDir
     Path folder;

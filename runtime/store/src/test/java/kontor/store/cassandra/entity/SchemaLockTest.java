@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class SchemaLockTest {
     /** Less than the time after which the lock expires. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @Test
     void anActionThatThrowsReleasesTheLock() {

@@ -164,7 +164,7 @@ final class CassandraLogTest {
         var entry = new LogEntry(
                 SHARD, 1, 1, 1, List.of(CqlChange.insert("k_actor", List.of(cell("actor", text)), List.of())));
         assertThat(log.append(entry).toCompletableFuture())
-                .completesExceptionallyWithin(java.time.Duration.ofSeconds(10))
+                .completesExceptionallyWithin(java.time.Duration.ofMinutes(3))
                 .withThrowableThat()
                 .withMessageContaining("KON-3015");
     }

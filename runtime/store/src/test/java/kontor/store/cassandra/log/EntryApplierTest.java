@@ -146,7 +146,7 @@ final class EntryApplierTest {
     void anUnknownTableIsRefused() {
         var change = CqlChange.insert("t_none", List.of(cell("a", 1)), List.of());
         assertThat(tables.apply(new LogEntry(0, 1, 1, 1, List.of(change))).toCompletableFuture())
-                .completesExceptionallyWithin(java.time.Duration.ofSeconds(10))
+                .completesExceptionallyWithin(java.time.Duration.ofMinutes(3))
                 .withThrowableThat()
                 .withMessageContaining("KON-3501");
     }

@@ -13,8 +13,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.locks.LockSupport;
 import kontor.kernel.model.Json;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
@@ -129,9 +131,9 @@ final class VacuumTest {
     }
 
     private static void await(Condition condition) throws IOException {
-        long end = System.nanoTime() + 20_000_000_000L;
+        long end = System.nanoTime() + Duration.ofMinutes(3).toNanos();
         while (!condition.holds() && System.nanoTime() < end) {
-            Thread.onSpinWait();
+            LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
         }
         assertThat(condition.holds()).isTrue();
     }

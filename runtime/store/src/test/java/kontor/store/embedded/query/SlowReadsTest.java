@@ -60,17 +60,17 @@ final class SlowReadsTest {
                 occupy(store.forPeople(), open);
             }
             var waiting = store.forPeople().count("Thing", Filter.EVERY).toCompletableFuture();
-            assertThat(store.count("Thing", Filter.EVERY).toCompletableFuture().get(10, TimeUnit.SECONDS))
+            assertThat(store.count("Thing", Filter.EVERY).toCompletableFuture().get(3, TimeUnit.MINUTES))
                     .isEqualTo(1);
             assertThat(store.forPeople()
                             .entity("Thing", "t")
                             .toCompletableFuture()
-                            .get(10, TimeUnit.SECONDS))
+                            .get(3, TimeUnit.MINUTES))
                     .as("one entity, which people ask for by its id")
                     .isPresent();
             assertThat(waiting).isNotDone();
             open.countDown();
-            assertThat(waiting.get(10, TimeUnit.SECONDS)).isEqualTo(1);
+            assertThat(waiting.get(3, TimeUnit.MINUTES)).isEqualTo(1);
         } finally {
             open.countDown();
         }
