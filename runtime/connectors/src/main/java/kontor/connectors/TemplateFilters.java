@@ -39,6 +39,11 @@ final class TemplateFilters extends AbstractExtension {
                 "default", new Default());
     }
 
+    @Override
+    public Map<String, io.pebbletemplates.pebble.extension.Function> getFunctions() {
+        return Map.of(BoundedRange.FUNCTION_NAME, new BoundedRange());
+    }
+
     private static String day(String text) {
         return text.length() == "2026-11-01".length()
                 ? LocalDate.parse(text).format(DAY)

@@ -58,6 +58,16 @@ class TemplatesTest {
     }
 
     @Test
+    void aRangeCannotFillTheHeap(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("count.txt"), "Subject: Count\n\n{% for i in 1..last %}{{ i }}{% endfor %}");
+        var counting = new Templates(List.of(), folder);
+
+        assertThat(counting.render("count", Map.of("last", 3)).text()).isEqualTo("123\n");
+        assertThatThrownBy(() -> counting.render("count", Map.of("last", 2_000_000_000)))
+                .hasMessageContaining("has more than 1000000 numbers");
+    }
+
+    @Test
     void aMissingTemplateTellsWhereItWasLookedFor(@TempDir Path folder) {
         var both = new Templates(List.of(TemplatesTest.class.getClassLoader()), folder);
 

@@ -8,17 +8,21 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import kontor.kernel.builtin.BuiltIn;
+import kontor.kernel.guard.Guard;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.ModelBuilder;
+import kontor.pekko.PlatformWorkers;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -32,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * @param loader loads the businesses, their vocabularies and their templates
  */
 public record Businesses(List<Class<? extends Business>> classes, ClassLoader loader) {
+    private static final Duration LOADING_LIMIT = Duration.ofSeconds(60);
+
     /**
      * Loads business jars. A jar lists its businesses in {@code META-INF/services/kontor.sdk.Business}; a jar with only
      * a vocabulary lists none. All jars share one class loader, so that patterns compose over one vocabulary.
@@ -84,7 +90,7 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
 
     /** Builds the combined model of the businesses. Refused with KON-11xx if they do not fit together. */
     public Model model(Function<Object, String> fingerprint) {
-        return ModelBuilder.build(indexes(), classes, fingerprint);
+        return guarded(() -> ModelBuilder.build(indexes(), classes, fingerprint));
     }
 
     /** Returns whether any of the vocabularies declares a verb with this wire name. */
@@ -96,7 +102,23 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
 
     /** Returns the model together with the analysis of the class files. */
     public BusinessCode code() {
-        return new BusinessCode(indexes(), classes, this::classFile);
+        return guarded(() -> new BusinessCode(indexes(), classes, this::classFile));
+    }
+
+    /** Executes the businesses' constructors and static initialisers, which may throw anything, or never return. */
+    private static <T> T guarded(Supplier<T> loading) {
+        try {
+            return Guard.within(LOADING_LIMIT, PlatformWorkers.SHARED, loading);
+        } catch (Guard.Failure e) {
+            if (e.getCause() instanceof KontorException refused) {
+                throw refused;
+            }
+            throw new KontorException(
+                    Code.BUSINESS_NOT_CREATED,
+                    "a business cannot be constructed: its code " + e.getMessage()
+                            + "; constructors and static initialisers must return, and should only declare rules",
+                    e);
+        }
     }
 
     private byte @Nullable [] classFile(String internalName) {
@@ -133,10 +155,43 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
         }
 
         private final List<Path> paths;
+        private final ClassSources sources;
 
         Jars(List<Path> paths, ClassLoader parent) {
             super("businesses", paths.stream().map(Businesses::url).toArray(URL[]::new), parent);
             this.paths = List.copyOf(paths);
+            this.sources = new ClassSources(paths, getURLs());
+        }
+
+        @Override
+        protected Class<?> findClass(String name) throws ClassNotFoundException {
+            var file = name.replace('.', '/') + ".class";
+            var url = findResource(file);
+            var source = url == null ? null : sources.read(url, file);
+            var braked = source == null ? null : Brakes.added(source.bytes());
+            if (source == null || braked == null) {
+                return super.findClass(name);
+            }
+            definePackageOf(name, source);
+            return defineClass(name, braked, 0, braked.length, source.origin());
+        }
+
+        private void definePackageOf(String name, ClassSources.Source source) {
+            var pack = name.substring(0, Math.max(0, name.lastIndexOf('.')));
+            if (source.manifest() != null && !pack.isEmpty() && getDefinedPackage(pack) == null) {
+                try {
+                    definePackage(pack, source.manifest(), source.origin().getLocation());
+                } catch (IllegalArgumentException defined) {
+                    // Another thread was first.
+                }
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            try (sources) {
+                super.close();
+            }
         }
 
         // Without the JVM's cache of jar files: closing this loader would close them under other readers, the node's

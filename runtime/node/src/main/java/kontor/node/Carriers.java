@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
 import jdk.management.VirtualThreadSchedulerMXBean;
@@ -20,8 +21,14 @@ final class Carriers {
     private static final Duration INTERVAL = Duration.ofMillis(200);
     private static final Duration LATE = Duration.ofMillis(100);
 
-    /** The node stays responsive with this many long computations at a time. */
+    /** Enough while threads only start late: under overload, more carriers would not help. */
     private static final int MAX_EXTRA = 16;
+
+    /** The limit while no thread starts at all, because loops that do not end hold every carrier. */
+    private static final int MAX_SIZE = 1_024;
+
+    /** The number of consecutive probes that must not have started before the pool grows beyond {@link #MAX_EXTRA}. */
+    private static final int PROBES_BEFORE_STARVED = 10;
 
     /** The number of consecutive probes that must start on time before the pool shrinks. */
     private static final int PROBES_BEFORE_SHRINK = 25;
@@ -48,10 +55,14 @@ final class Carriers {
         var scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
         var carriers = new Carriers(scheduler.getParallelism(), scheduler::setParallelism);
         var inTime = true;
+        var unstarted = new AtomicInteger();
         try {
             while (true) {
                 var started = new CountDownLatch(1);
-                Runnable probe = () -> Thread.startVirtualThread(started::countDown);
+                Runnable probe = () -> Thread.startVirtualThread(() -> {
+                    unstarted.set(0);
+                    started.countDown();
+                });
                 if (inTime) {
                     probe.run();
                 } else {
@@ -59,7 +70,10 @@ final class Carriers {
                     Thread.ofPlatform().daemon().start(probe);
                 }
                 inTime = started.await(LATE.toMillis(), TimeUnit.MILLISECONDS);
-                carriers.probed(inTime);
+                carriers.probed(inTime, inTime ? scheduler.getMountedVirtualThreadCount() : 0);
+                if (!inTime && unstarted.incrementAndGet() % PROBES_BEFORE_STARVED == 0) {
+                    carriers.starved();
+                }
                 if (inTime) {
                     LockSupport.parkNanos(INTERVAL.toNanos());
                 }
@@ -69,11 +83,22 @@ final class Carriers {
         }
     }
 
-    void probed(boolean inTime) {
+    /** Notes a probe. The pool does not shrink by the carriers that are {@code held}: they may be held for ever. */
+    void probed(boolean inTime, int held) {
         timelyProbes = inTime ? timelyProbes + 1 : 0;
-        int wanted = !inTime
-                ? Math.min(2 * size, minSize + MAX_EXTRA)
-                : timelyProbes >= PROBES_BEFORE_SHRINK ? minSize : size;
+        if (!inTime) {
+            resize(Math.max(size, Math.min(2 * size, minSize + MAX_EXTRA)));
+        } else if (timelyProbes >= PROBES_BEFORE_SHRINK) {
+            resize(Math.min(size, minSize + held));
+        }
+    }
+
+    /** Notes that no probe has started for a long time. */
+    void starved() {
+        resize(Math.max(size, Math.min(2 * size, MAX_SIZE)));
+    }
+
+    private void resize(int wanted) {
         if (wanted != size) {
             size = wanted;
             resize.accept(wanted);

@@ -16,17 +16,26 @@ class CarriersTest {
 
     @Test
     void thePoolDoublesWhileThreadsStartLateAndShrinksAfterACalm() {
-        IntStream.range(0, 6).forEach(_ -> carriers.probed(false));
-        IntStream.range(0, 24).forEach(_ -> carriers.probed(true));
+        IntStream.range(0, 6).forEach(_ -> carriers.probed(false, 0));
+        IntStream.range(0, 24).forEach(_ -> carriers.probed(true, 0));
         assertThat(sizes).containsExactly(4, 8, 16, 18);
-        IntStream.range(0, 100).forEach(_ -> carriers.probed(true));
+        IntStream.range(0, 100).forEach(_ -> carriers.probed(true, 0));
         assertThat(sizes).containsExactly(4, 8, 16, 18, 2);
+    }
+
+    @Test
+    void thePoolOutgrowsLoopsThatNeverEndAndKeepsRoomBesideThem() {
+        IntStream.range(0, 6).forEach(_ -> carriers.probed(false, 0));
+        carriers.starved();
+        carriers.probed(false, 0);
+        IntStream.range(0, 100).forEach(_ -> carriers.probed(true, 30));
+        assertThat(sizes).containsExactly(4, 8, 16, 18, 36, 32);
     }
 
     @Test
     void moreComputationsThanCoresAllBegin() throws InterruptedException {
         Carriers.watch();
-        int count = Runtime.getRuntime().availableProcessors() + 3;
+        int count = Runtime.getRuntime().availableProcessors() + 24;
         var begun = new CountDownLatch(count);
         long until = System.nanoTime() + Patience.USUAL.toNanos();
         var threads = IntStream.range(0, count)

@@ -14,6 +14,8 @@ import kontor.kernel.entity.DirectCreate;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.EntityWrites;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.guard.Brake;
+import kontor.kernel.guard.Thrown;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
@@ -70,8 +72,41 @@ final class PekkoRunHost implements RunHost {
         this.model = node.model();
     }
 
-    /** Runs the rule's body on the calling thread, which belongs to it from now on. Never returns. */
-    void execute() {
+    /** Runs the rule's body on the calling thread, which belongs to it from now on. */
+    void executeToItsEnd() {
+        try {
+            execute();
+        } catch (Throwable e) {
+            // Thrown outside the body, as when no memory is left to record its end. Its subject must not wait for ever.
+            if (!execution.over) {
+                endNow(new End.Threw(Code.RULE_THREW, Thrown.describe(e)));
+            }
+        }
+    }
+
+    /** Ends an attempt whose body does not come to its next step. */
+    void endStalled(End end) {
+        endNow(end);
+        runs.leave(execution);
+    }
+
+    private void endNow(End end) {
+        execution.over = true;
+        traces.ended(end);
+        localShard.tell(new ShardCommand.Finish(execution.run, execution.token, NOTHING, end));
+        runs.forget(execution.run, execution.token);
+    }
+
+    /** Cancels a run whose body does not come to its next step. */
+    void cancelStalled() {
+        traces.cancelled();
+        localShard.tell(new ShardCommand.Cancelled(execution.run, execution.token, NOTHING));
+        runs.forget(execution.run, execution.token);
+        runs.leave(execution);
+    }
+
+    /** Never returns. */
+    private void execute() {
         traces.bindLogContext();
         model = node.models().ready().join();
         Resumption.execute(ticket, this);
@@ -101,6 +136,7 @@ final class PekkoRunHost implements RunHost {
                                 var end = new End.Threw(
                                         Code.TIMED_OUT, "at work for longer than its timeout of " + limit);
                                 traces.ended(end);
+                                runs.leave(execution);
                                 var _ = runs.callEnded(execution).thenRun(() -> {
                                     localShard.tell(
                                             new ShardCommand.Finish(execution.run, execution.token, NOTHING, end));
@@ -168,7 +204,11 @@ final class PekkoRunHost implements RunHost {
     }
 
     @Override
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Only this thread counts.
     public void checkpoint(Progress progress) {
+        execution.steps++;
+        // A flag that the author's code has left would close the sockets and files that the step uses.
+        Thread.interrupted();
         if (!runs.isOpen() || execution.over) {
             abandon();
         }
@@ -218,6 +258,9 @@ final class PekkoRunHost implements RunHost {
     // the author's code. Needs -Djdk.trackAllThreads=false.
     private static void abandon() {
         while (true) {
+            Brake.release();
+            // An interrupted thread would not park.
+            Thread.interrupted();
             LockSupport.park();
         }
     }

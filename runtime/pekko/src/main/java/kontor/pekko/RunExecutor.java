@@ -34,6 +34,7 @@ final class RunExecutor {
     private final Map<String, CompletableFuture<Void>> calls = new ConcurrentHashMap<>();
     // The rows of a page begin together, and share one read of their parent.
     private final Map<String, CompletableFuture<Optional<ActiveRun>>> parents = new ConcurrentHashMap<>();
+    private final StalledRuns stalled = new StalledRuns();
     private volatile boolean open = true;
     private CompletableFuture<Void> limitedCalls = CompletableFuture.completedFuture(null);
 
@@ -52,6 +53,13 @@ final class RunExecutor {
         /** Whether the run holds a concurrency permit, which must not be returned before its call has ended. */
         volatile boolean limited;
 
+        /** The number of steps that it has begun. Only its own thread counts. */
+        volatile int steps;
+
+        /** The thread that executes the body; null before it begins. */
+        volatile @Nullable Thread thread;
+
+        volatile @Nullable PekkoRunHost host;
         volatile @Nullable Cancellable timeout;
         private @Nullable CompletableFuture<Void> recording;
 
@@ -106,7 +114,22 @@ final class RunExecutor {
         if (rule != null && rule.options().timeout() != null) {
             host.limit(rule.options().timeout());
         }
-        host.execute();
+        stalled.awaitEarlier(execution);
+        execution.host = host;
+        execution.thread = Thread.currentThread();
+        if (!execution.over) {
+            host.executeToItsEnd();
+        }
+    }
+
+    /** Looks for bodies that loop or are blocked. */
+    void look() {
+        stalled.look(executions.values());
+    }
+
+    /** Notes that an attempt was ended from outside its thread, which may go on. */
+    void leave(Execution execution) {
+        stalled.leave(execution);
     }
 
     /** Registers a connector call. The caller completes the returned future when the call has ended. */
@@ -177,6 +200,7 @@ final class RunExecutor {
         open = false;
         var ending = List.copyOf(executions.values());
         ending.forEach(execution -> forget(execution.run, execution.token));
+        ending.forEach(stalled::leave);
         limitedCalls = CompletableFuture.allOf(
                 Stream.concat(Stream.of(limitedCalls), ending.stream().map(this::callEnded))
                         .toArray(CompletableFuture[]::new));

@@ -190,6 +190,7 @@ final class ShardActor {
         driver.handle(command, now);
         proceed();
         if (command instanceof ShardCommand.Nudge && !incarnation.isOver()) {
+            runs.look();
             var machine = driver.machine();
             node.status().setGauges(shard, machine.liveRuns(), machine.outgoing(), machine.backlog());
             node.status().queued(shard, machine.queued());

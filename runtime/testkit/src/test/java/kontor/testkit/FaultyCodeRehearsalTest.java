@@ -155,6 +155,20 @@ class FaultyCodeRehearsalTest {
         failsAlone(Keyed.class, "loop", "KON-5300", "key or priority .* for more than 3 s \\(FaultyCode");
     }
 
+    static final class Hurried implements Business {
+        final Rule hit = on($.Tally.hit, hit -> {
+                    act(hit);
+                    note(hit);
+                })
+                .timeout(seconds(1));
+    }
+
+    @Test
+    @Tag("slow")
+    void aBodyThatBlocksIsGivenUp() {
+        failsAlone(Hurried.class, "block", "KON-5202", "was blocked .* without a step \\(FaultyCode");
+    }
+
     @Test
     void aTestThatBlocksIsGivenUp() {
         failsAlone(Filtered.class, "block", "KON-5300", "when.* was blocked for more than 3 s \\(FaultyCode");

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One call of a business's code, which a worker executes while the caller waits. */
@@ -34,6 +33,7 @@ final class GuardedCall<T> implements Runnable {
 
     private synchronized void leave() {
         worker = null;
+        Brake.release();
         ended.countDown();
     }
 
@@ -61,8 +61,8 @@ final class GuardedCall<T> implements Runnable {
             return null;
         }
         var stack = workers.stack(thread);
-        // A static initialiser that is only slow may still end well. One that is stopped breaks its class for good.
-        if (Stream.of(stack).noneMatch(frame -> frame.getMethodName().equals("<clinit>"))) {
+        if (Brake.mayStop(stack)) {
+            Brake.apply(thread);
             workers.interrupt(thread);
         }
         return Thrown.place(stack);

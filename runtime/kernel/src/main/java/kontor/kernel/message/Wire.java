@@ -2,6 +2,7 @@ package kontor.kernel.message;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -19,6 +20,9 @@ public final class Wire {
     /** The version of this format, which is stored with the data. */
     public static final int VERSION = 1;
 
+    /** The deepest value, inside the records around it. */
+    private static final int MAX_DEPTH = Json.MAX_DEPTH + 36;
+
     private static final JsonMapper MAPPER = newMapper();
 
     private static final Map<Class<?>, ObjectWriter> WRITERS = new ConcurrentHashMap<>();
@@ -31,7 +35,10 @@ public final class Wire {
     /** Returns a new mapper for these forms. It also writes the kinds of further sealed types, whose names the caller registers. */
     public static JsonMapper newMapper(Class<?>... sealedTypes) {
         var mapper = Json.mapper();
-
+        mapper.getFactory()
+                .setStreamReadConstraints(StreamReadConstraints.builder()
+                        .maxNestingDepth(MAX_DEPTH)
+                        .build());
         mapper.addMixIn(Outcome.class, Kind.class);
         mapper.addMixIn(Envelope.class, Kind.class);
         for (var type : sealedTypes) {

@@ -217,7 +217,7 @@ public final class ModelBuilder {
         }
         var known = triggers.computeIfAbsent(noun.name(), _ -> new ArrayList<>());
         if (known.stream().noneMatch(one -> one.name().equals(trigger.name()))) {
-            known.add(trigger);
+            known.add(Threshold.fixed(trigger));
             verbs.put(
                     trigger.name(),
                     new VerbModel(trigger.name(), VerbModel.Kind.EVENT, noun.shape(), "id", null, false));

@@ -42,6 +42,28 @@ public final class Sizes {
         return sum;
     }
 
+    /** Whether a value of this size is nested more deeply than a store reads. */
+    public static boolean isTooDeep(JsonNode node, long bytes) {
+        return bytes > 2L * Json.MAX_DEPTH && isDeeperThan(node, Json.MAX_DEPTH);
+    }
+
+    private static boolean isDeeperThan(JsonNode node, int levels) {
+        if (node instanceof ContainerNode) {
+            for (var member : node) {
+                if (levels == 0 || isDeeperThan(member, levels - 1)) {
+                    return true;
+                }
+            }
+            return levels == 0;
+        }
+        return false;
+    }
+
+    /** Returns the error's text for a value that {@link #isTooDeep}. */
+    public static String tooDeep(String what) {
+        return what + " is nested more than " + Json.MAX_DEPTH + " levels deep; make it flatter, or write it as text";
+    }
+
     /** Returns the size of a string, including its quotes and escapes. */
     public static long ofText(String text) {
         long sum = text.length() + 2L;

@@ -50,6 +50,9 @@ interface AttemptBody {
 
     private static End returned(JsonNode answer) {
         long bytes = Sizes.of(answer);
+        if (Sizes.isTooDeep(answer, bytes)) {
+            return new End.Stopped(Code.ANSWER_TOO_LARGE, Sizes.tooDeep("the rule's answer"));
+        }
         return bytes <= Limits.VALUE
                 ? new End.Returned(answer)
                 : new End.Stopped(

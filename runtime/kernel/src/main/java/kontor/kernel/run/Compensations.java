@@ -3,16 +3,19 @@ package kontor.kernel.run;
 import java.util.ArrayList;
 import java.util.List;
 import kontor.sdk.Lambdas.Task;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** The compensations that an attempt has collected, and whether it is running them. */
 final class Compensations {
     private final @Nullable StepRecord marker;
     private final List<Task> registered = new ArrayList<>();
+    private final List<StepRecord> steps;
     private boolean begun;
 
     /** Looks for the marker among the run's own steps. */
     Compensations(List<StepRecord> steps) {
+        this.steps = steps;
         marker = steps.stream()
                 .filter(step -> StepKind.UNDOING.is(step))
                 .findFirst()
@@ -32,6 +35,14 @@ final class Compensations {
     /** Whether a step of the body was not done when the run failed, whatever is recorded at its index by now. */
     boolean isBeyond(int step) {
         return marker != null && !begun && step >= Undo.open(marker);
+    }
+
+    /** Whether the run has failed by stalling, and has registered no compensation from this step on. */
+    boolean areAllOfStalledBody(int next) {
+        return isReplaying()
+                && Code.STALLED.is(Undo.error(marker()).code())
+                && steps.stream()
+                        .noneMatch(step -> step.index() >= next && step.kind().equals(Undo.REGISTERED));
     }
 
     void register(Task compensation) {

@@ -259,6 +259,10 @@ final class RunJournal {
 
     private void requireFits(String part, int step, StepKind kind, String target, JsonNode value) {
         long bytes = Sizes.of(value);
+        if (Sizes.isTooDeep(value, bytes)) {
+            finish(new End.Stopped(
+                    Code.STEP_TOO_LARGE, Sizes.tooDeep(part + " of step " + step + " (" + kind + " " + target + ")")));
+        }
         if (bytes > Limits.VALUE) {
             var what = part + " of step " + step + " (" + kind + " " + target + ")";
             finish(new End.Stopped(
@@ -329,6 +333,13 @@ final class RunJournal {
 
     Compensations compensations() {
         return compensations;
+    }
+
+    /** Compensates now if the body has stalled and has no further compensation: its replay would stall again. */
+    void compensateIfStalled() {
+        if (compensations.areAllOfStalledBody(next)) {
+            compensate();
+        }
     }
 
     // Abandons the body at this point, because nothing may be thrown through the author's code. Never returns.

@@ -338,6 +338,7 @@ final class Steps {
         }
         if (levels.isOwn()) {
             compensations.register(compensation);
+            journal.compensateIfStalled();
         }
     }
 

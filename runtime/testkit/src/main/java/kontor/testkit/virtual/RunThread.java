@@ -1,8 +1,16 @@
 package kontor.testkit.virtual;
 
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import jdk.management.VirtualThreadSchedulerMXBean;
+import kontor.kernel.guard.BodyWatch;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.port.CallAttempt;
 import kontor.kernel.run.RunHost.End;
@@ -16,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * control. A thread that is never resumed stays parked, and is garbage-collected once it is unreachable.
  */
 final class RunThread {
+    /** A timeout is meant for virtual time, and a test's first run has classes to load. */
+    private static final Duration SHORTEST_LIMIT = Duration.ofSeconds(20);
+
     final String run;
     final long token;
     final Map<Integer, Outcome> replies = new HashMap<>();
@@ -27,10 +38,13 @@ final class RunThread {
 
     private final Semaphore go = new Semaphore(0);
     private final Semaphore back = new Semaphore(0);
+    private final Duration limit;
+    private @Nullable Thread thread;
     private @Nullable Request ask;
     private @Nullable Object answer;
 
-    RunThread(String run, long token) {
+    RunThread(String run, long token, @Nullable Duration timeout) {
+        this.limit = timeout == null ? BodyWatch.LIMIT : Collections.max(List.of(timeout, SHORTEST_LIMIT));
         this.run = run;
         this.token = token;
     }
@@ -59,7 +73,7 @@ final class RunThread {
     }
 
     void begin(Runnable body) {
-        Thread.ofVirtual().name("run " + run).start(() -> {
+        thread = Thread.ofVirtual().name("run " + run).start(() -> {
             go.acquireUninterruptibly();
             try {
                 body.run();
@@ -76,11 +90,35 @@ final class RunThread {
         awaited = -1;
         asked++;
         go.release();
-        back.acquireUninterruptibly();
+        var stalled = awaitRequest();
+        if (stalled != null) {
+            return new Request.Finish(Progress.NONE, stalled);
+        }
         if (ask == null) {
             throw new IllegalStateException("a run yielded without a request");
         }
         return ask;
+    }
+
+    /** Returns how a body ends that makes no request; null once it has made one. */
+    private @Nullable End awaitRequest() {
+        var body = Objects.requireNonNull(thread);
+        var watch = new BodyWatch(limit, VirtualHost.class);
+        try {
+            while (!back.tryAcquire(BodyWatch.LOOK.toMillis(), TimeUnit.MILLISECONDS)) {
+                var end = watch.after(body.getStackTrace(), body.getState() == Thread.State.RUNNABLE);
+                if (end != null && !VirtualWorkers.isDebugged()) {
+                    // A loop keeps its carrier.
+                    var carriers = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
+                    carriers.setParallelism(carriers.getParallelism() + 1);
+                    return end;
+                }
+            }
+            return null;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("the rehearsal was interrupted", e);
+        }
     }
 
     /** Called by the body: makes a request, and waits for the answer. */

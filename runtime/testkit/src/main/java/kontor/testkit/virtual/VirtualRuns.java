@@ -46,7 +46,7 @@ final class VirtualRuns {
         if (rule == null) {
             throw new IllegalStateException("a run of an unknown rule was started: " + ticket.run());
         }
-        var thread = new RunThread(ticket.run().id(), token);
+        var thread = new RunThread(ticket.run().id(), token, rule.options().timeout());
         threads.put(thread.run, thread);
         var host = new VirtualHost(context.model, context.releases, shard.incarnation(), shard::lastMoment, thread);
         thread.begin(() -> Resumption.execute(ticket, host));

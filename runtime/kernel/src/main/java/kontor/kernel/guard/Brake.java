@@ -1,0 +1,69 @@
+package kontor.kernel.guard;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Stops code that was given up, which Java cannot do from outside. A node adds a call of {@link #check} to the loops of
+ * the classes that it loads from a business's jars.
+ */
+public final class Brake {
+    private static final Set<Thread> STOPPING = ConcurrentHashMap.newKeySet();
+
+    /** All that a loop reads, as long as nothing is to be stopped. */
+    private static volatile boolean applied;
+
+    private Brake() {}
+
+    private static final class Stopped extends Error {
+        private static final long serialVersionUID = 1L;
+
+        Stopped() {
+            super("this code was given up", null, false, false);
+        }
+    }
+
+    /** Throws if the calling thread is to stop; and again at each turn of a loop that catches it. */
+    public static void check() {
+        if (applied && STOPPING.contains(Thread.currentThread())) {
+            throw new Stopped();
+        }
+    }
+
+    /** Is called in place of {@code System.exit}. */
+    @SuppressWarnings("DoNotCallSuggester") // Only rewritten classes call it.
+    public static void exit(int status) {
+        throw new UnsupportedOperationException("exit(" + status + "): a business's code cannot end the node");
+    }
+
+    /** Is called in place of {@code Runtime.exit} and {@code Runtime.halt}. */
+    public static void exit(Runtime runtime, int status) {
+        exit(status);
+    }
+
+    /** Whether code with this stack may be stopped. A static initialiser that is stopped breaks its class for good. */
+    public static boolean mayStop(StackTraceElement[] stack) {
+        for (var frame : stack) {
+            if (frame.getMethodName().equals("<clinit>")) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    public static synchronized void apply(Thread thread) {
+        STOPPING.add(thread);
+        applied = true;
+    }
+
+    /** Is called by a thread that has left the business's code. */
+    public static void release() {
+        if (applied && STOPPING.remove(Thread.currentThread())) {
+            settle();
+        }
+    }
+
+    private static synchronized void settle() {
+        applied = !STOPPING.isEmpty();
+    }
+}
