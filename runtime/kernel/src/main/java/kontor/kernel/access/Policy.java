@@ -16,7 +16,7 @@ import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.VerbModel;
 import org.jspecify.annotations.Nullable;
 
-/** Resolves roles against one release. A permission follows a renamed noun or verb, under all of its names. */
+/** Resolves roles against one release. A permission follows a renamed noun, verb or business, under all of its names. */
 public final class Policy {
     /** Tokens can combine roles in any number of ways. */
     private static final int MAX_CACHED = 10_000;
@@ -73,8 +73,22 @@ public final class Policy {
                 verbsOf(name)
                         .filter(verb -> !Rights.mustBeNamed(Permission.verb(operation, verb.name())))
                         .forEach(verb -> addVerb(operation, verb, all));
-            case BUSINESS -> model.rulesOf(name).values().forEach(rule -> addRule(operation, rule, all));
+            case BUSINESS -> {
+                var business = business(name);
+                all.add(Permission.business(operation, business));
+                model.rulesOf(business).values().forEach(rule -> addRule(operation, rule, all));
+            }
         }
+    }
+
+    /** Returns a business's name in this release. A name that a business has now always means that one. */
+    private String business(String name) {
+        return model.businesses().contains(name)
+                ? name
+                : model.lineage().namesOfBusiness(name).stream()
+                        .filter(model.businesses()::contains)
+                        .findFirst()
+                        .orElse(name);
     }
 
     private static void addNoun(Operation operation, @Nullable NounModel noun, Set<Permission> all) {
@@ -141,7 +155,9 @@ public final class Policy {
                                         .map(VerbModel::name));
             case VERBS_OF_NOUN -> verbsOf(name).findAny().isPresent() ? null : "there is no verb of '" + name + "'";
             case BUSINESS ->
-                model.businesses().contains(name) ? null : missing("business", name, model.businesses().stream());
+                model.businesses().contains(business(name))
+                        ? null
+                        : missing("business", name, model.businesses().stream());
         };
     }
 

@@ -166,7 +166,7 @@ public final class FlowControls<P> {
     }
 
     private @Nullable Function<Message, String> key(@Nullable KeyFunction<P> key) {
-        return key == null ? null : message -> text(key.of(payload.apply(message)));
+        return key == null ? null : new Key(message -> key.of(payload.apply(message)));
     }
 
     /** Returns a key as it is stored: a text as it is, any other value as JSON. */

@@ -36,7 +36,7 @@ public record RunKeys(Map<String, String> keys, int priority) {
         keys.put(GateId.TURN, turn(model, flow, message));
         for (var limit : flow.limits()) {
             if (limit.key() != null) {
-                keys.put(limit.name(), limit.key().apply(message));
+                keys.put(limit.name(), Key.of(model, limit.key(), message));
             }
         }
         keys.replaceAll((_, key) -> model.personal().mayReveal(message, key) ? GateId.concealed(key) : key);
@@ -86,7 +86,7 @@ public record RunKeys(Map<String, String> keys, int priority) {
 
     private static String turn(Model model, FlowControl flow, Message message) {
         if (flow.turnKey() != null) {
-            return flow.turnKey().apply(message);
+            return Key.of(model, flow.turnKey(), message);
         }
         var forAll =
                 flow.collect() instanceof FlowControl.Batch || (flow.collect() != null && hasNoSubject(model, message));

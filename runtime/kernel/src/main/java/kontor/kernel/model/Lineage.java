@@ -31,8 +31,9 @@ public record Lineage(List<String> names, @Nullable String backfill, List<Lineag
 
     // No Java name begins with one of these.
     private static final String VERB = ".";
-    private static final String CONSTANT = "=";
+    static final String CONSTANT = "=";
     private static final String REPLY = ">";
+    private static final String BUSINESS = ":";
 
     /** Noun, then verb or field, then the other noun of a relation, or an edge with its value. */
     private static final Pattern TYPE =
@@ -40,6 +41,14 @@ public record Lineage(List<String> names, @Nullable String backfill, List<Lineag
 
     static Lineage named(List<String> names) {
         return new Lineage(names, null, List.of());
+    }
+
+    static Lineage ofBusiness(List<String> names) {
+        return named(names.stream().map(name -> BUSINESS + name).toList());
+    }
+
+    static Lineage ofShape(Shape shape) {
+        return of(List.of(""), null, shape);
     }
 
     static Lineage ofNoun(List<String> names, Shape.Struct shape) {
@@ -109,6 +118,22 @@ public record Lineage(List<String> names, @Nullable String backfill, List<Lineag
         return named(List.of(name));
     }
 
+    /** Returns the part that has had one of these names, or null if there is none. */
+    @Nullable
+    Lineage partWithAny(List<String> wanted) {
+        return parts.stream()
+                .filter(part -> !Collections.disjoint(part.names, wanted))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns all names that a business has had. Call it on the root. */
+    public List<String> namesOfBusiness(String business) {
+        return part(BUSINESS + business).names.stream()
+                .map(name -> name.substring(BUSINESS.length()))
+                .toList();
+    }
+
     /** Returns all names that a message type may have had. Call it on the root. */
     public List<String> spellings(String type) {
         var match = parts.isEmpty() ? null : TYPE.matcher(type);
@@ -148,7 +173,7 @@ public record Lineage(List<String> names, @Nullable String backfill, List<Lineag
                 verb.name(), verb.kind(), own.applyTo(verb.shape()), verb.subject(), reply, verb.external());
     }
 
-    private Lineage partOf(VerbModel verb) {
+    Lineage partOf(VerbModel verb) {
         var words = verb.name().split("\\.", -1);
         // Messages that cannot come from outside carry their entity.
         return verb.external() ? part(words[0]).part(VERB + words[1]) : part(words[0]);

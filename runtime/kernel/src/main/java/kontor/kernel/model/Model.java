@@ -1,5 +1,7 @@
 package kontor.kernel.model;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -17,6 +19,7 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.webhook.EventPatterns;
 import kontor.kernel.webhook.ForwardRule;
 import kontor.kernel.webhook.IncomingWebhook;
+import kontor.sdk.builtin.Email;
 import kontor.sdk.words.Trigger;
 import org.jspecify.annotations.Nullable;
 
@@ -148,7 +151,26 @@ public final class Model {
     /** Translates a message of any release into the names of this one. */
     public Message translate(Message message) {
         var verb = lineage().parts().isEmpty() ? null : verb(message.type());
-        return verb == null ? message : message.as(verb.name(), Translation.value(verb.shape(), message.data()));
+        if (verb == null) {
+            return message;
+        }
+        var data = Translation.value(verb.shape(), message.data());
+        return message.as(verb.name(), verb.shape().type() == Email.Mail.class ? withAudience(data) : data);
+    }
+
+    // A mail names the field with its recipients' addresses in a text.
+    private JsonNode withAudience(JsonNode mail) {
+        var noun = noun(mail.at("/audience/noun").asText());
+        if (noun == null) {
+            return mail;
+        }
+        ObjectNode copy = mail.deepCopy();
+        copy.withObjectProperty("audience")
+                .put(
+                        "address",
+                        Translation.path(
+                                noun.shape(), mail.at("/audience/address").asText()));
+        return copy;
     }
 
     /** Returns the name that identifies a rule's turns and schedule in every release. */

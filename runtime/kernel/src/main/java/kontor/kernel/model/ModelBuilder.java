@@ -185,6 +185,9 @@ public final class ModelBuilder {
     private void business(Class<? extends Business> type) {
         var found = RuleFields.of(type);
         businesses.add(found.business().name());
+        if (found.business().name().equals(type.getSimpleName())) {
+            lineage = lineage.with(Lineage.ofBusiness(Shapes.names(type, type.getSimpleName())));
+        }
         found.names().forEach(names -> lineage = lineage.with(Lineage.named(names)));
         found.rules().forEach((name, rule) -> rule(name, found.business().name(), rule));
     }

@@ -90,6 +90,7 @@ public final class ChangeCheck {
     }
 
     private void compare(Manifest before, Manifest after) {
+        new SubscriptionsCheck(before, model, store).addTo(report);
         var lineage = model.lineage();
         names(
                 "the rule ",

@@ -84,6 +84,12 @@ public record Manifest(
         return manifest;
     }
 
+    /** Returns the fields of a declared verb, or of the noun whose write causes a type; null if it has none of this name. */
+    @Nullable
+    Map<String, String> payload(String type, boolean isDeclared) {
+        return isDeclared ? verbs.get(type) : nouns.get(type.split("\\.", 2)[0]);
+    }
+
     /** Whether a rule belongs to the node. */
     public static boolean isBuiltIn(String rule) {
         return rule.startsWith(BuiltIn.class.getSimpleName() + ".")

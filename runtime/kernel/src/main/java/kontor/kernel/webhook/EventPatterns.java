@@ -47,8 +47,12 @@ public final class EventPatterns {
     }
 
     private static String prefix(Model model, String name) {
-        var noun = model.noun(name);
-        return (noun == null ? name : noun.name()) + ".";
+        // The lineage also knows a noun that has only verbs.
+        return model.lineage().part(name).names().stream()
+                .map(noun -> noun + ".")
+                .filter(prefix -> model.types().stream().anyMatch(type -> type.startsWith(prefix)))
+                .findFirst()
+                .orElse(name + ".");
     }
 
     // Excludes triggers, which exist only while a rule listens to them.

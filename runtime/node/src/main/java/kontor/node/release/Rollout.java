@@ -10,6 +10,7 @@ import kontor.kernel.release.Catalog;
 import kontor.kernel.release.ChangeReport;
 import kontor.kernel.release.Inventory;
 import kontor.node.config.NodeConfig;
+import kontor.node.webhook.SubscriptionNames;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -65,6 +66,7 @@ final class Rollout {
             var model = releases.model(candidate.id, candidate.code, catalog);
             refuseLosses(model, report);
             var release = releases.upload(candidate, catalog);
+            new SubscriptionNames(store.plain()).keep(inventory, model);
             pause.run();
             store.adopt(model);
             check.data()

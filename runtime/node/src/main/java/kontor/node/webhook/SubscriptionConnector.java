@@ -41,6 +41,7 @@ final class SubscriptionConnector implements Connector, Subscribers {
     private final SubscriptionIndex index;
     private final Sender sender;
     private final SubscriptionSecrets secrets;
+    private final SubscriptionNames names;
     private final InstantSource clock;
 
     SubscriptionConnector(
@@ -50,6 +51,7 @@ final class SubscriptionConnector implements Connector, Subscribers {
         this.index = index;
         this.sender = sender;
         this.secrets = new SubscriptionSecrets(store.plain());
+        this.names = new SubscriptionNames(store.plain());
         this.clock = clock;
     }
 
@@ -81,7 +83,10 @@ final class SubscriptionConnector implements Connector, Subscribers {
                     var wanted = as(request, NewSecret.class);
                     secrets.renew(wanted.subscription(), wanted.overlap(), key, clock.instant());
                 }
-                case Outgoing.DELETE_SECRETS -> secrets.delete(request.asText());
+                case Outgoing.DELETE_SECRETS -> {
+                    secrets.delete(request.asText());
+                    names.delete(request.asText());
+                }
                 case Outgoing.ANNOUNCE -> index.announce();
                 case Outgoing.WARN -> LOG.warn("{}", request.asText());
                 default -> throw Connector.unknownOperation(name(), operation, "those of the built-in rules");
@@ -105,10 +110,19 @@ final class SubscriptionConnector implements Connector, Subscribers {
         if (keys.isEmpty()) {
             return Attempt.failed("the subscription has no secret; rotate it");
         }
-        var message = models.get().translate(logged.get().message());
+        var message = spelt(post.subscription(), logged.get().message());
         var id = WebhookIds.of(models.get(), logged.get().message());
         var now = clock.instant();
         return sender.post(post.url(), id, payload(message), keys.get().valid(now), now, said -> quote(message, said));
+    }
+
+    /** Returns a message in the names that a subscription knows. */
+    private Message spelt(String subscription, Message stored) {
+        var model = models.get();
+        var message = model.translate(stored);
+        return model.lineage().parts().isEmpty()
+                ? message
+                : names.of(subscription).spell(model, index.patterns(subscription), message);
     }
 
     private String quote(Message answered, String text) {

@@ -83,6 +83,15 @@ final class SubscriptionIndex implements AutoCloseable {
         return known.byType().getOrDefault(verb == null ? type : verb.name(), List.of());
     }
 
+    /** Returns the patterns of a subscription; none if it is gone. */
+    List<String> patterns(String subscription) {
+        return index.all().stream()
+                .filter(one -> one.id().equals(subscription))
+                .findFirst()
+                .map(WebhookSubscription::events)
+                .orElse(List.of());
+    }
+
     private synchronized Index followModel() {
         index = Index.of(index.all(), models.get());
         return index;

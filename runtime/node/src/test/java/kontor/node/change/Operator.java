@@ -43,8 +43,9 @@ public record Operator(String url) {
 
     /** Returns the response or the problem. If the node is temporarily unavailable, retries under the same key. */
     public JsonNode call(String method, String path, String body) {
+        var isBatch = path.equals("/events") && body.startsWith("[");
         var request = HttpRequest.newBuilder(URI.create(url + path))
-                .header("content-type", "application/json")
+                .header("content-type", isBatch ? "application/cloudevents-batch+json" : "application/json")
                 .header("idempotency-key", UUID.randomUUID().toString())
                 .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
                 .timeout(Patience.USUAL)
@@ -115,6 +116,18 @@ public record Operator(String url) {
 
     private static String encoded(String json) {
         return URLEncoder.encode(json.replace('\'', '"'), StandardCharsets.UTF_8);
+    }
+
+    /** Returns one field of the first server-sent events of a stream. */
+    public List<String> stream(String query, String field, int count) throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(URI.create(url + "/events/stream?" + query))
+                .build();
+        try (var lines = HTTP.send(request, HttpResponse.BodyHandlers.ofLines()).body()) {
+            return lines.filter(line -> line.startsWith(field + ":"))
+                    .limit(count)
+                    .map(line -> line.substring(field.length() + 1).strip())
+                    .toList();
+        }
     }
 
     public Printed check(Path jar) {

@@ -4,14 +4,11 @@ import static kontor.node.change.Operator.kontor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import kontor.node.change.Operator;
 import kontor.node.change.Sources;
@@ -20,6 +17,7 @@ import kontor.node.webhook.Partner;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a partner and an operator see of a restore. */
@@ -119,6 +117,7 @@ final class RestoreTest {
     }
 
     @Test
+    @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void aStreamThatResumesFromALostPositionGetsAllThatFollowedTheRestore() throws Exception {
         var jar = DEPOT.jar(folder);
         String lost;
@@ -141,17 +140,7 @@ final class RestoreTest {
     }
 
     private static List<String> streamedIds(Stage stage, String after, int count) throws Exception {
-        var address = URI.create(stage.node().url() + "/events/stream?type=Parcel.created&lastEventId=" + after);
-        var http = HttpClient.newHttpClient();
-        try (var lines = http.send(HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofLines())
-                .body()) {
-            return lines.filter(line -> line.startsWith("id:"))
-                    .limit(count)
-                    .map(line -> line.substring(3).strip())
-                    .toList();
-        } finally {
-            http.shutdownNow();
-        }
+        return stage.operator().stream("type=Parcel.created&lastEventId=" + after, "id", count);
     }
 
     @Test

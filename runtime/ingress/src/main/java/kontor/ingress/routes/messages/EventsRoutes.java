@@ -140,7 +140,9 @@ public final class EventsRoutes {
             var message = messages.get(i);
             refusals.collect(i, () -> {
                 var before = Futures.await(context.store().message(message.source(), message.id()));
-                if (before.isPresent() && !SameContent.test(before.get().message(), message)) {
+                if (before.isPresent()
+                        && !SameContent.test(
+                                message, context.model().translate(before.get().message()))) {
                     throw Refusal.at(
                             Code.ID_REUSED,
                             "/id",

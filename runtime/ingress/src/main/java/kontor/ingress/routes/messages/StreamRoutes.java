@@ -101,6 +101,7 @@ public final class StreamRoutes {
      */
     private void follow(Call call, EventStream stream, long from, @Nullable String type) throws IOException {
         var filter = new RoleFilter(context, call);
+        var types = type == null ? List.<String>of() : context.model().lineage().spellings(type);
         listening(stream, () -> {
             long position = from;
             while (stream.open()) {
@@ -111,7 +112,7 @@ public final class StreamRoutes {
                 }
                 for (var logged : page) {
                     position = logged.position();
-                    if ((type == null || type.equals(logged.message().type())) && filter.sees(logged)) {
+                    if ((type == null || types.contains(logged.message().type())) && filter.sees(logged)) {
                         stream.send(StreamEventIds.of(logged, timeline()), Views.message(logged));
                     }
                 }
