@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes values in the first names of a {@link Lineage}: the opposite of {@link Translation}, for whoever must not
+ * Writes values in the first names of a {@link Lineage}: the opposite of {@link Translation}, for readers that must not
  * notice a rename.
  */
 public final class FirstNames {
     private FirstNames() {}
 
-    /** Rewrites a value of a shape. What the lineage does not name stays as it is, and so does the order of members. */
+    /** Rewrites a value of a shape. A part that the lineage does not name stays as it is, and so does the order of members. */
     public static JsonNode value(Lineage lineage, Shape shape, JsonNode value) {
         if (lineage.parts().isEmpty()) {
             return value;

@@ -38,7 +38,7 @@ public record Timeline(Instant since, List<Restore> restores) {
         return marked(id, Long.MAX_VALUE);
     }
 
-    /** Marks the id of something at a log position. What was in the backup keeps the id that it had. */
+    /** Marks the id of a message at a log position. A message of the backup keeps the id that it had. */
     public String marked(String id, long position) {
         for (var restore : restores.reversed()) {
             if (restore.position() < position) {

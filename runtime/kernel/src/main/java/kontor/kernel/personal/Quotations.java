@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What others have said about a person, inside a text of the node. A quotation is encrypted before a run sees it, so
+ * Another party's words about a person, inside a text of the node. A quotation is encrypted before a run sees it, so
  * the run may copy it anywhere, and is replayed the same after the person is forgotten. Only reads for people decrypt it.
  */
 public final class Quotations {

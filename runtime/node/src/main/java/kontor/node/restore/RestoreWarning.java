@@ -32,8 +32,9 @@ final class RestoreWarning {
     }
 
     List<String> lines(String evidence) {
-        lines.add("the store was restored, " + evidence + ". New ids differ from those that were given out since. What"
-                + " was withdrawn since is in force again; see docs/backup.md#after-a-restore");
+        lines.add("the store was restored, " + evidence
+                + ". New ids differ from those that were given out since. Everything"
+                + " that was withdrawn since is in force again; see docs/backup.md#after-a-restore");
         access();
         work();
         lines.add(

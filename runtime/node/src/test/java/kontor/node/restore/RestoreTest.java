@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a partner and an operator see of a restore. */
+/** A restore, as a partner and an operator see it. */
 @Tag("slow")
 final class RestoreTest {
     private static final Sources DEPOT =
