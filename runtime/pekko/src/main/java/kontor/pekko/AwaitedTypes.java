@@ -1,20 +1,42 @@
 package kontor.pekko;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import kontor.kernel.message.Message;
+import kontor.kernel.port.Store.Waiting;
 
 /**
- * The message types that runs of this node wait for, and the messages for which the store has not yet been searched for waits. At
- * most one query per type is in flight; it covers all messages that were queued before it.
+ * The message types that runs of this node wait for, and the work of the {@link MessageMatcher} that has not begun. At most one
+ * query per queue is in flight; it covers everything that was queued before it.
  */
 final class AwaitedTypes {
+    /** The messages for which no waits have been looked up, by type. */
+    final Batches<String, Message> messages = new Batches<>(ArrayList::new);
+
+    /** The waits for which no earlier messages have been searched. */
+    final Batches<Reach, Waiting> waits = new Batches<>(LinkedHashSet::new);
+
+    /** The types whose waits are all to be searched again. */
+    final Batches<String, String> again = new Batches<>(LinkedHashSet::new);
+
     private final Set<String> types = ConcurrentHashMap.newKeySet();
-    private final ConcurrentHashMap<String, List<Message>> queued = new ConcurrentHashMap<>();
     private final AtomicBoolean searchPending = new AtomicBoolean();
+
+    /**
+     * Waits that are searched together: those for a type that look about equally far back. A new wait is thus never held up by a
+     * search through the messages of weeks.
+     */
+    record Reach(String type, int digitsOfSeconds) {
+        static Reach of(Waiting wait, Instant now) {
+            long seconds = Math.max(1, Duration.between(wait.since(), now).toSeconds());
+            return new Reach(wait.type(), Long.toString(seconds).length());
+        }
+    }
 
     void add(String type) {
         types.add(type);
@@ -26,28 +48,6 @@ final class AwaitedTypes {
 
     boolean contains(String type) {
         return types.contains(type);
-    }
-
-    /** Adds a message to the queue of its type. Returns true if the queue was idle, in which case the caller must drain it. */
-    boolean queue(Message message) {
-        var first = new boolean[1];
-        queued.compute(message.type(), (_, before) -> {
-            first[0] = before == null;
-            var list = before == null ? new ArrayList<Message>() : before;
-            list.add(message);
-            return list;
-        });
-        return first[0];
-    }
-
-    /** Removes and returns the queued messages of a type. An empty result makes the queue idle again. */
-    List<Message> take(String type) {
-        var taken = new ArrayList<Message>();
-        queued.computeIfPresent(type, (_, list) -> {
-            taken.addAll(list);
-            return list.isEmpty() ? null : new ArrayList<>();
-        });
-        return taken;
     }
 
     /** Requests a search for all waits. Returns true if none was pending, in which case the caller must schedule it. */

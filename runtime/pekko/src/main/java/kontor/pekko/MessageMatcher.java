@@ -3,11 +3,14 @@ package kontor.pekko;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.where.WaitQueries;
 import kontor.kernel.where.Wanted;
+import kontor.pekko.AwaitedTypes.Reach;
+import org.apache.pekko.cluster.typed.Cluster;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
@@ -17,6 +20,9 @@ import org.slf4j.MDC;
  * message and then reads the waits, so no interleaving misses a match. A match that is reported twice counts once.
  */
 final class MessageMatcher {
+    /** The cluster role of the nodes that give waits their addresses. Those of earlier versions lack it. */
+    static final String ROLE = "files-waits";
+
     private static final Logger LOG = LoggerFactory.getLogger(MessageMatcher.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -26,34 +32,43 @@ final class MessageMatcher {
     static void announce(NodeContext node, Message message) {
         var known = node.settings().clustered()
                 || node.model().lineage().spellings(message.type()).stream().anyMatch(node.awaited()::contains);
-        if (known && node.awaited().queue(message)) {
+        if (known && node.awaited().messages.add(message.type(), message)) {
             findWaits(node, message.type());
         }
     }
 
     private static void findWaits(NodeContext node, String type) {
-        var messages = node.awaited().take(type);
+        var messages = node.awaited().messages.take(type);
         if (!messages.isEmpty()) {
             findWaits(node, type, messages);
         }
     }
 
     private static void findWaits(NodeContext node, String type, List<Message> messages) {
-        var model = node.model();
-        new WaitQueries(model, node.store()).waiting(type).whenComplete((waits, failure) -> {
-            if (failure != null) {
-                LOG.warn("waits for {} could not be read; retrying", type, failure);
-                later(node, () -> findWaits(node, type, messages));
-                return;
+        var queries = new WaitQueries(node.model(), node.store());
+        var waits = hasEarlierVersions(node) ? queries.waiting(type) : queries.candidates(type, messages);
+        waits.thenApply(found -> queries.matches(found, messages, (wait, message) -> matches(node, wait, message)))
+                .whenComplete((matches, failure) -> {
+                    if (failure != null) {
+                        LOG.warn("waits for {} could not be read; retrying", type, failure);
+                        later(node, () -> findWaits(node, type, messages));
+                    } else {
+                        matches.forEach(match -> matched(node, match));
+                        findWaits(node, type);
+                    }
+                });
+    }
+
+    // Once such a node has left, the next owners of its shards give its waits addresses, and then search for them.
+    private static boolean hasEarlierVersions(NodeContext node) {
+        if (node.settings().clustered()) {
+            for (var member : Cluster.get(node.system()).state().getMembers()) {
+                if (!member.hasRole(ROLE)) {
+                    return true;
+                }
             }
-            for (var message : messages) {
-                var translated = model.translate(message);
-                waits.stream()
-                        .filter(wait -> matches(node, wait, translated))
-                        .forEach(wait -> matched(node, wait, message));
-            }
-            findWaits(node, type);
-        });
+        }
+        return false;
     }
 
     // The stamps of two nodes differ as their clocks do, so it is enough that the wait existed when the message
@@ -66,17 +81,38 @@ final class MessageMatcher {
     /** Searches for a message that arrived before a wait was written. */
     static void search(NodeContext node, Waiting wait) {
         node.awaited().add(wait.type());
-        var arrived = new WaitQueries(node.model(), node.store()).arrived(wait);
-        arrived.whenComplete((found, failure) -> {
-            if (failure != null) {
-                try (var _ = MDC.putCloseable("run", wait.run())) {
-                    LOG.warn("messages for run {} could not be read; retrying", wait.run(), failure);
-                }
-                later(node, () -> search(node, wait));
-            } else {
-                found.ifPresent(message -> matched(node, wait, message));
-            }
-        });
+        var reach = Reach.of(wait, node.clock().instant());
+        if (node.awaited().waits.add(reach, wait)) {
+            findMessages(node, reach);
+        }
+    }
+
+    private static void findMessages(NodeContext node, Reach reach) {
+        var waits = node.awaited().waits.take(reach);
+        if (waits.isEmpty()) {
+            return;
+        }
+        // Not on the caller's thread: after a start, this is the work for all waits of a shard.
+        CompletableFuture.completedStage(new WaitQueries(node.model(), node.store()))
+                .thenComposeAsync(
+                        queries -> queries.arrived(reach.type(), waits),
+                        node.system().executionContext())
+                .whenComplete((matches, failure) -> {
+                    if (failure != null) {
+                        searchLater(node, waits, failure);
+                    } else {
+                        matches.forEach(match -> matched(node, match));
+                    }
+                    findMessages(node, reach);
+                });
+    }
+
+    private static void searchLater(NodeContext node, List<Waiting> waits, Throwable failure) {
+        var run = waits.getFirst().run();
+        try (var _ = MDC.putCloseable("run", run)) {
+            LOG.warn("messages for run {} and {} others could not be read; retrying", run, waits.size() - 1, failure);
+        }
+        later(node, () -> waits.forEach(wait -> search(node, wait)));
     }
 
     /**
@@ -103,6 +139,15 @@ final class MessageMatcher {
     }
 
     private static void searchAll(NodeContext node, String type) {
+        if (node.awaited().again.add(type, type)) {
+            readAll(node, type);
+        }
+    }
+
+    private static void readAll(NodeContext node, String type) {
+        if (node.awaited().again.take(type).isEmpty()) {
+            return;
+        }
         new WaitQueries(node.model(), node.store()).waiting(type).whenComplete((waits, failure) -> {
             if (failure != null) {
                 LOG.warn("waits for {} could not be read; retrying", type, failure);
@@ -110,6 +155,7 @@ final class MessageMatcher {
             } else {
                 waits.forEach(wait -> search(node, wait));
             }
+            readAll(node, type);
         });
     }
 
@@ -117,8 +163,9 @@ final class MessageMatcher {
         node.system().scheduler().scheduleOnce(PAUSE, again, node.system().executionContext());
     }
 
-    private static void matched(NodeContext node, Waiting wait, Message message) {
-        var matched = new ShardCommand.Matched(wait.run(), wait.step(), message);
+    private static void matched(NodeContext node, WaitQueries.Match match) {
+        var wait = match.waiting();
+        var matched = new ShardCommand.Matched(wait.run(), wait.step(), match.message());
         node.region().tell(new Routed.Command(wait.shard(), matched));
     }
 }

@@ -3,6 +3,7 @@ package kontor.pekko;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ final class SystemConfig {
         own.put("pekko.remote.artery.canonical.port", cluster.port());
         own.put("pekko.remote.artery.bind.hostname", cluster.bind());
         own.put("pekko.cluster.app-version", cluster.version());
+        own.put("pekko.cluster.roles", List.of(MessageMatcher.ROLE));
         own.put(SameCluster.SHARDS, settings.shards());
         own.put(SameCluster.STORE, cluster.store());
         if (cluster.tls() != null) {

@@ -96,7 +96,17 @@ class CrashTest {
             node.submitUntilAccepted(messages("napped", 40));
             node.submitUntilAccepted(messages("listened", 20));
             FaultyNode.await("every wait", () -> node.runs(RunState.WAITING) == 20);
-            node.store().fail("entity", "applied", "parked", "waiting", "arrived", "ids", "due");
+            node.store()
+                    .fail(
+                            "entity",
+                            "applied",
+                            "parked",
+                            "waiting",
+                            "waitingAt",
+                            "arrived",
+                            "arrivedSince",
+                            "ids",
+                            "due");
             node.submit(messages("filled", MESSAGES));
             node.submit(IntStream.range(0, 20)
                     .mapToObj(i -> FaultyNode.message("rung", "rung-" + i, CUPS.get(i), CUPS.get(i), 0))

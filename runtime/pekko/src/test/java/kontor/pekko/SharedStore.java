@@ -4,6 +4,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -12,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Write;
+import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.sdk.KontorException;
 import kontor.store.journal.JournalStore;
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class SharedStore {
     private final MemoryStore memory;
     private volatile CompletableFuture<Void> hold = CompletableFuture.completedFuture(null);
+    private volatile boolean withoutAddresses;
     private final AtomicLong fenced = new AtomicLong();
 
     SharedStore(Model model, int shards) {
@@ -31,6 +34,23 @@ final class SharedStore {
     /** Every write from now on takes effect only when this completes. */
     void holdUntil(CompletableFuture<Void> released) {
         hold = released;
+    }
+
+    /** From now on waits are stored without their addresses, and no search for earlier messages finds one. */
+    void beLikeAnEarlierVersion() {
+        withoutAddresses = true;
+    }
+
+    private static Write withoutAddresses(Write write) {
+        if (!(write instanceof ShardRecord record)) {
+            return write;
+        }
+        var events = record.events().stream()
+                .map(event -> event instanceof ShardEvent.Awaiting wait
+                        ? new ShardEvent.Awaiting(wait.run(), wait.step(), wait.type(), wait.equals(), wait.since())
+                        : event)
+                .toList();
+        return new ShardRecord(record.shard(), record.sequence(), record.epoch(), events);
     }
 
     MemoryStore memory() {
@@ -53,6 +73,9 @@ final class SharedStore {
 
     private @Nullable Object called(Map<Integer, Long> owned, Method method, Object @Nullable [] arguments)
             throws Throwable {
+        if (withoutAddresses && method.getName().equals("arrived")) {
+            return CompletableFuture.completedStage(List.of());
+        }
         return switch (method.getName()) {
             case "own" ->
                 memory.own((int) arguments[0]).thenApply(epoch -> {
@@ -69,7 +92,8 @@ final class SharedStore {
                 });
             case "settled" -> CompletableFuture.completedStage(null);
             case "sequence" -> memory.shard((int) arguments[0], Instant.MAX).thenApply(shard -> shard.sequence());
-            case "write" -> written(owned, (Write) arguments[0]);
+            case "write" ->
+                written(owned, withoutAddresses ? withoutAddresses((Write) arguments[0]) : (Write) arguments[0]);
             case "plain", "entities", "shards" -> throw new UnsupportedOperationException(method.getName());
             default -> {
                 try {

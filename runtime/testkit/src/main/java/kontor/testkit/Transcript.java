@@ -133,6 +133,7 @@ public final class Transcript implements Witness {
                     ShardEvent.Posted _,
                     ShardEvent.Delivered _,
                     ShardEvent.Awaiting _,
+                    ShardEvent.WaitFiled _,
                     ShardEvent.AwaitingOver _,
                     ShardEvent.EachMoved _,
                     ShardEvent.FlowMoved _,

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.message.Message;
@@ -11,6 +12,7 @@ import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.where.WaitAddress;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
@@ -62,12 +64,30 @@ public interface ShardStore {
     /** Returns the suspended runs and delayed messages of a shard that are due in (after, until]. */
     CompletionStage<List<Due>> due(int shard, Instant after, Instant until);
 
-    /** Returns the stored waits for a message type. The caller compares their field values. */
+    /** Returns all stored waits for a message type. The caller compares their field values. */
     CompletionStage<List<Waiting>> waiting(String type);
+
+    /**
+     * Returns the forms of the addresses of a type's waits, and maybe some that are out of use. Its cost does not
+     * depend on the number of waits. A store that keeps no addresses overrides neither this nor {@link #waitingAt}.
+     */
+    default CompletionStage<List<String>> waitForms(String type) {
+        return CompletableFuture.completedStage(List.of(WaitAddress.ANY));
+    }
+
+    /** Returns the waits for a message type at these addresses, without reading others. The caller compares their field values. */
+    default CompletionStage<List<Waiting>> waitingAt(String type, Set<WaitAddress> addresses) {
+        return waiting(type);
+    }
 
     /**
      * Returns the first messages of a type since an instant whose data has these field values (JSON text), oldest
      * first.
      */
     CompletionStage<List<Message>> arrived(String type, Map<String, String> equals, Instant since, int limit);
+
+    /** Returns a page of all messages of a type since an instant, oldest first. */
+    default CompletionStage<Store.Page<Message>> arrivedSince(String type, Instant since, @Nullable String cursor) {
+        return arrived(type, Map.of(), since, Integer.MAX_VALUE).thenApply(all -> new Store.Page<>(all, null));
+    }
 }

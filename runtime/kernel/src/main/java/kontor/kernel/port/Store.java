@@ -12,6 +12,7 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.schedule.ScheduleChange;
+import kontor.kernel.where.WaitAddress;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -110,8 +111,25 @@ public interface Store extends ShardStore, EntityStore, Queries, Maintenance {
     /** A run or a delayed message that is due; exactly one of the two is set. */
     record Due(Instant at, @Nullable String run, @Nullable Message message) {}
 
-    /** A run that waits for a message. */
-    record Waiting(String run, int step, int shard, Map<String, String> equals, Instant since, String type) {}
+    /** A run that waits for a message. A wait that an earlier version stored has no address until its shard starts. */
+    record Waiting(
+            String run,
+            int step,
+            int shard,
+            Map<String, String> equals,
+            Instant since,
+            String type,
+            @Nullable WaitAddress address) {
+        /** Creates a wait without an address. */
+        public Waiting(String run, int step, int shard, Map<String, String> equals, Instant since, String type) {
+            this(run, step, shard, equals, since, type, null);
+        }
+
+        /** Returns this wait at an address. */
+        public Waiting at(WaitAddress other) {
+            return new Waiting(run, step, shard, equals, since, type, other);
+        }
+    }
 
     /**
      * A message in the log.

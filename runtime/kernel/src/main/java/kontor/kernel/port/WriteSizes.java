@@ -1,6 +1,7 @@
 package kontor.kernel.port;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToLongFunction;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Envelope;
@@ -19,6 +20,7 @@ public final class WriteSizes {
     private static final int RUN = 400;
     private static final int STEP = 200;
     private static final int ENTITY = 500;
+    private static final int WAIT = 300;
     private static final int EVENT = 60;
     private static final int FLOW_ROW = 800;
 
@@ -55,11 +57,12 @@ public final class WriteSizes {
                     case ShardEvent.Moved(var run) -> run(run);
                     case ShardEvent.FlowMoved(var _, var row) -> row == null ? 0 : FLOW_ROW;
                     case ShardEvent.EachMoved(var _, int _, var state) -> state == null ? 0 : Sizes.of(state.where());
+                    case ShardEvent.Awaiting wait -> waitFor(wait.equals());
+                    case ShardEvent.WaitFiled filed -> filed.bytes();
                     case ShardEvent.Taken _,
                             ShardEvent.Delivered _,
                             ShardEvent.Undelayed _,
                             ShardEvent.Cancelling _,
-                            ShardEvent.Awaiting _,
                             ShardEvent.AwaitingOver _,
                             ShardEvent.Ticked _,
                             ShardEvent.Scheduled _,
@@ -81,6 +84,14 @@ public final class WriteSizes {
     /** The bytes of a message. */
     public static long message(Message message) {
         return MESSAGE + Sizes.ofText(message.id()) + Sizes.ofText(message.subject()) + Sizes.of(message.data());
+    }
+
+    /** The bytes of a wait with these entries. */
+    public static long waitFor(Map<String, String> wanted) {
+        return WAIT
+                + wanted.entrySet().stream()
+                        .mapToLong(entry -> Sizes.ofText(entry.getKey()) + Sizes.ofText(entry.getValue()))
+                        .sum();
     }
 
     private static long runs(List<RunRecord> runs) {

@@ -10,6 +10,7 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.EachState;
 import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.where.WaitAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,6 +83,9 @@ public interface RowAccess<X extends Exception> {
     void deleteDelayed(String message) throws X;
 
     void putWait(ShardEvent.Awaiting wait) throws X;
+
+    /** Gives a wait that has none an address. A store that keeps no addresses does nothing. */
+    default void fileWait(String run, int step, WaitAddress address) throws X {}
 
     void deleteWait(String run, int step) throws X;
 

@@ -102,6 +102,8 @@ public final class RowChanges<X extends Exception> {
                 requireRun(wait.run());
                 changes.add(() -> rows.putWait(wait));
             }
+            case ShardEvent.WaitFiled(var run, var step, var address, long _) ->
+                changes.add(() -> rows.fileWait(run, step, address));
             case ShardEvent.AwaitingOver(var run, var step) -> changes.add(() -> rows.deleteWait(run, step));
             case ShardEvent.EachMoved(var run, var step, var state) ->
                 changes.add(state == null ? () -> rows.deleteEach(run, step) : () -> rows.putEach(run, step, state));

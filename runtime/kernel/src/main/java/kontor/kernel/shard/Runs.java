@@ -18,7 +18,6 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Gateway.Operation;
-import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Progress;
@@ -28,6 +27,7 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.run.WaitKey;
 import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.shard.ShardMachine.Settings;
+import kontor.kernel.where.WaitAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -237,9 +237,10 @@ final class Runs {
         for (int i = 0; i < waits.size(); i++) {
             var next = waits.get(i);
             int key = new WaitKey(next.step(), i, waits.size()).number();
-            out.event(new ShardEvent.Awaiting(loaded.run.id(), key, next.type(), next.equals(), next.since()));
-            out.effect(new Effect.Search(
-                    new Waiting(loaded.run.id(), key, settings.shard(), next.equals(), next.since(), next.type())));
+            var address = WaitAddress.of(next.type(), next.equals());
+            var wait = new ShardEvent.Awaiting(loaded.run.id(), key, next.type(), next.equals(), next.since(), address);
+            out.event(wait);
+            out.effect(new Effect.Search(wait.in(settings.shard())));
         }
     }
 

@@ -8,10 +8,12 @@ import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
+import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.schedule.ScheduleChange;
+import kontor.kernel.where.WaitAddress;
 import org.jspecify.annotations.Nullable;
 
 /** A fact that a shard records. Each event is a small change of the store's tables, and several make one {@link ShardRecord}. */
@@ -61,9 +63,32 @@ public sealed interface ShardEvent {
      * @param type the message's type
      * @param equals fields of the payload and the JSON text each must equal
      * @param since messages from this time on count
+     * @param address where messages find the wait
      */
-    record Awaiting(String run, int step, String type, Map<String, String> equals, Instant since)
-            implements ShardEvent {}
+    record Awaiting(
+            String run,
+            int step,
+            String type,
+            Map<String, String> equals,
+            Instant since,
+            @Nullable WaitAddress address) implements ShardEvent {
+        /** Creates a wait without an address. */
+        public Awaiting(String run, int step, String type, Map<String, String> equals, Instant since) {
+            this(run, step, type, equals, since, null);
+        }
+
+        /** Returns the wait as a shard stores it. */
+        public Waiting in(int shard) {
+            return new Waiting(run, step, shard, Map.copyOf(equals), since, type, address);
+        }
+    }
+
+    /**
+     * A wait without an address gets one, if it still exists. Its values stay as they are stored.
+     *
+     * @param bytes the size of the wait, which a store may have to copy
+     */
+    record WaitFiled(String run, int step, WaitAddress address, long bytes) implements ShardEvent {}
 
     /** A run does not wait any longer. */
     record AwaitingOver(String run, int step) implements ShardEvent {}

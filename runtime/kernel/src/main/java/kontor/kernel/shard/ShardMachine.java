@@ -10,9 +10,12 @@ import kontor.kernel.message.Envelope;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Store.Due;
+import kontor.kernel.port.Store.Waiting;
+import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.OperationRecord;
 import kontor.kernel.schedule.ScheduleChange;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.where.WaitAddress;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -110,9 +113,19 @@ public final class ShardMachine {
         snapshot.delayed().forEach(delayed -> outbox.recoverDelayed(delayed, out));
         outbox.resend(out);
         each.recover(snapshot.each(), now, out);
-        snapshot.waiting().forEach(waiting -> out.effect(new Effect.Search(waiting)));
+        snapshot.waiting().forEach(waiting -> recover(waiting, out));
         ticks.recover(now, out);
         beginDue(now, out);
+    }
+
+    // The search follows the write of the address, so it finds the messages that could not find the wait before.
+    private static void recover(Waiting wait, Out out) {
+        if (wait.address() == null) {
+            var address = WaitAddress.of(wait.type(), wait.equals());
+            out.event(new ShardEvent.WaitFiled(wait.run(), wait.step(), address, WriteSizes.waitFor(wait.equals())));
+            out.boundary();
+        }
+        out.effect(new Effect.Search(wait));
     }
 
     /** The release whose rules it starts. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import kontor.kernel.entity.Triggers;
@@ -18,6 +19,7 @@ import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.model.Translation;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.port.Store.Waiting;
+import kontor.sdk.KontorException;
 import kontor.sdk.words.Condition;
 import kontor.sdk.words.Trigger;
 import org.jspecify.annotations.Nullable;
@@ -94,6 +96,36 @@ public final class Wanted {
         var fields = new TreeMap<>(wait.equals());
         fields.keySet().removeIf(key -> key.equals(SEEN) || key.startsWith(EDGE));
         return fields;
+    }
+
+    /** Returns the values that a message must have to end a wait, by the names of their entries. */
+    static SortedMap<String, JsonNode> values(Map<String, String> wanted) {
+        var values = new TreeMap<String, JsonNode>();
+        wanted.forEach((key, text) -> {
+            if (key.startsWith(EDGE)) {
+                var edge = parsed(text);
+                if (edge.path("edge").asText().equals(Trigger.Edge.BECOMES.name())) {
+                    values.put(key, Matching.at(edge, "value"));
+                }
+            } else if (!key.equals(SEEN)) {
+                values.put(key, parsed(text));
+            }
+        });
+        return values;
+    }
+
+    // A rule may wait for a value beyond the limits of JSON. No message has it, and it must not stop the shard.
+    private static JsonNode parsed(String text) {
+        try {
+            return Json.parse(text);
+        } catch (KontorException e) {
+            return Json.of(text);
+        }
+    }
+
+    /** Returns the field that an entry is about. */
+    static String field(String key) {
+        return key.startsWith(EDGE) ? key.substring(EDGE.length()) : key;
     }
 
     private static Set<String> seen(Waiting wait) {

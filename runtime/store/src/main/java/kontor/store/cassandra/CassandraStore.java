@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -29,6 +30,7 @@ import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.where.Filter;
+import kontor.kernel.where.WaitAddress;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Sort;
@@ -289,6 +291,21 @@ public final class CassandraStore implements JournalStore {
     @Override
     public CompletionStage<List<Waiting>> waiting(String type) {
         return read(() -> shardReads.waiting(type));
+    }
+
+    @Override
+    public CompletionStage<List<String>> waitForms(String type) {
+        return read(() -> shardReads.waitForms(type));
+    }
+
+    @Override
+    public CompletionStage<List<Waiting>> waitingAt(String type, Set<WaitAddress> addresses) {
+        return read(() -> shardReads.waitingAt(type, addresses));
+    }
+
+    @Override
+    public CompletionStage<Page<Message>> arrivedSince(String type, Instant since, @Nullable String cursor) {
+        return read(() -> messageReads.arrivedSince(type, since, cursor));
     }
 
     @Override

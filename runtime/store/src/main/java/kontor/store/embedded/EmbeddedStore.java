@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -35,6 +36,7 @@ import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.where.Filter;
+import kontor.kernel.where.WaitAddress;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Sort;
@@ -50,6 +52,7 @@ import kontor.store.embedded.query.MessageAndRunQueries;
 import kontor.store.embedded.query.RawRows;
 import kontor.store.embedded.query.ReaderPool;
 import kontor.store.embedded.query.RecoveryQueries;
+import kontor.store.embedded.query.WaitReads;
 import kontor.store.embedded.schema.NounCatalog;
 import kontor.store.embedded.schema.SqliteNounTable;
 import kontor.store.embedded.schema.SqliteSchema;
@@ -277,7 +280,22 @@ public final class EmbeddedStore implements JournalStore {
 
     @Override
     public CompletionStage<List<Waiting>> waiting(String type) {
-        return readers.readById(TableLag.WAITS, db -> RecoveryQueries.waiting(db, type));
+        return readers.readById(TableLag.WAITS, db -> WaitReads.ofType(db, type));
+    }
+
+    @Override
+    public CompletionStage<List<String>> waitForms(String type) {
+        return readers.readById(TableLag.WAITS, db -> WaitReads.forms(db, type));
+    }
+
+    @Override
+    public CompletionStage<List<Waiting>> waitingAt(String type, Set<WaitAddress> addresses) {
+        return readers.readById(TableLag.WAITS, db -> WaitReads.at(db, type, addresses));
+    }
+
+    @Override
+    public CompletionStage<Page<Message>> arrivedSince(String type, Instant since, @Nullable String cursor) {
+        return readers.read(db -> MessageAndRunQueries.arrivedSince(db, type, since, cursor));
     }
 
     @Override

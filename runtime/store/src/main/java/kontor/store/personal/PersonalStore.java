@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -33,6 +34,7 @@ import kontor.kernel.shard.EachState;
 import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.where.Filter;
+import kontor.kernel.where.WaitAddress;
 import kontor.sdk.KontorException;
 import kontor.sdk.builtin.WebhookDelivery;
 import kontor.sdk.spi.Code;
@@ -230,6 +232,31 @@ public final class PersonalStore extends ForwardingStore {
     @Override
     public CompletionStage<List<Waiting>> waiting(String type) {
         return list(inner.waiting(type), Unsealer::waiting);
+    }
+
+    @Override
+    public CompletionStage<List<String>> waitForms(String type) {
+        return inner.waitForms(type).thenApply(SecretAddresses::plain);
+    }
+
+    @Override
+    public CompletionStage<List<Waiting>> waitingAt(String type, Set<WaitAddress> addresses) {
+        if (encryption.seals() == null) {
+            return inner.waitingAt(type, addresses);
+        }
+        var read = inner.waitForms(type)
+                .thenComposeAsync(
+                        forms -> inner.waitingAt(
+                                type,
+                                SecretAddresses.stored(
+                                        addresses, forms, encryption.keys().folder())),
+                        Blocking.THREADS);
+        return list(read, Unsealer::waiting);
+    }
+
+    @Override
+    public CompletionStage<Page<Message>> arrivedSince(String type, Instant since, @Nullable String cursor) {
+        return page(inner.arrivedSince(type, since, cursor), Unsealer::message);
     }
 
     /** Compares only the subject, because any other member may be encrypted. {@link kontor.kernel.where.WaitQueries} tests the rest. */

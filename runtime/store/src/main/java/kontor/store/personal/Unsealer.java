@@ -219,7 +219,8 @@ final class Unsealer {
     Waiting waiting(Waiting stored) {
         var equals = new LinkedHashMap<>(stored.equals());
         equals.replaceAll((_, value) -> text(value, Json.text(Json.of(Erasure.TEXT))));
-        return new Waiting(stored.run(), stored.step(), stored.shard(), equals, stored.since(), stored.type());
+        return new Waiting(
+                stored.run(), stored.step(), stored.shard(), equals, stored.since(), stored.type(), stored.address());
     }
 
     /** An {@code each} whose condition is erased visits no more rows. */

@@ -30,6 +30,7 @@ import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.where.WaitAddress;
 import org.jspecify.annotations.Nullable;
 
 /** Encrypts one write. It reads the store as the previous writes have left it. */
@@ -87,8 +88,9 @@ final class WriteSealer {
                         run, steps.stream().map(step -> step(run, step)).toList());
             case ShardEvent.Answered answered -> answer(answered);
             case ShardEvent.Moved(var run) -> new ShardEvent.Moved(move(run));
-            case ShardEvent.Awaiting(var run, var step, var type, var equals, var since) ->
-                new ShardEvent.Awaiting(run, step, type, sealerOf(run).equalities(equals, entities), since);
+            case ShardEvent.Awaiting wait -> awaiting(wait);
+            case ShardEvent.WaitFiled(var run, var step, var address, var bytes) ->
+                new ShardEvent.WaitFiled(run, step, secret(address), bytes);
             case ShardEvent.EachMoved(var run, var step, var state) ->
                 state == null || state.where().isEmpty()
                         ? event
@@ -114,6 +116,23 @@ final class WriteSealer {
     private Stored entity(Stored stored) {
         stored.pending().forEach(message -> caused.put(message.identity(), message));
         return entities.seal(stored, this::message);
+    }
+
+    // --- waits
+
+    private ShardEvent awaiting(ShardEvent.Awaiting wait) {
+        var address = wait.address();
+        return new ShardEvent.Awaiting(
+                wait.run(),
+                wait.step(),
+                wait.type(),
+                sealerOf(wait.run()).equalities(wait.equals(), entities),
+                wait.since(),
+                address == null ? null : secret(address));
+    }
+
+    private WaitAddress secret(WaitAddress address) {
+        return SecretAddresses.of(address, seals.keys().folder());
     }
 
     // --- messages

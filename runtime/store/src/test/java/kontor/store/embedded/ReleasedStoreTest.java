@@ -53,7 +53,7 @@ final class ReleasedStoreTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {2, 3, 4, 5})
+    @ValueSource(ints = {2, 3, 4, 5, 6})
     void itOpensRepeatedlyWithAllItsData(int format) throws IOException {
         unpack(format);
         for (int start = 0; start < 2; start++) {

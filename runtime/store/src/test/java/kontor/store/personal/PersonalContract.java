@@ -12,6 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +33,9 @@ import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
+import kontor.kernel.where.WaitAddress;
+import kontor.kernel.where.WaitQueries;
+import kontor.kernel.where.Wanted;
 import kontor.sdk.Personal;
 import kontor.sdk.Searchable;
 import kontor.sdk.Unique;
@@ -139,6 +143,60 @@ public abstract class PersonalContract {
             }
         }
         return false;
+    }
+
+    private static void record(JournalStore store, String guest, ShardEvent... events) {
+        int shard = Ids.shard(guest, StoreFixtures.SHARDS);
+        long epoch = await(store.own(shard));
+        await(store.write(new ShardRecord(shard, await(store.sequence(shard)) + 1, epoch, List.of(events))));
+    }
+
+    private static ShardEvent.Awaiting waitFor(int step, String field, String value) {
+        var wanted = Map.of(field, Json.text(Json.of(value)));
+        return new ShardEvent.Awaiting(
+                "r-a", step, "Guest.arrives", wanted, StoreFixtures.at(0), WaitAddress.of("Guest.arrives", wanted));
+    }
+
+    private static List<Integer> woken(PersonalStore store, Arrival arrival) {
+        var queries = new WaitQueries(MODEL, store);
+        var messages = List.of(StoreFixtures.message("m", "Guest.arrives", arrival.id(), Json.of(arrival), 5));
+        return queries.matches(await(queries.candidates("Guest.arrives", messages)), messages, Wanted::matches).stream()
+                .map(match -> match.waiting().step())
+                .toList();
+    }
+
+    @Test
+    void aWaitForAPersonalValueIsFoundAtAnAddressThatNoGuessLeadsTo() throws IOException {
+        var ada = "Ada-" + UUID.randomUUID();
+        var wait = waitFor(1, "name", ada);
+        try (var store = node(empty())) {
+            arrive(store, "a", ada, "attic");
+            record(store, "a", wait, waitFor(2, "name", "Bob"));
+
+            assertThat(woken(store, new Arrival("x", ada))).containsExactly(1);
+            assertThat(await(store.inner().waiting("Guest.arrives")))
+                    .extracting(stored -> stored.address().digest())
+                    .doesNotContain(wait.address().digest());
+            assertThat(anyFileHas(files(), ada)).isFalse();
+
+            await(store.forget("Guest", "a"));
+            assertThat(woken(store, new Arrival("x", ada))).isEmpty();
+        }
+    }
+
+    @Test
+    void waitsFromBeforeEncryptionOrBeforeAddressesOutliveAPersonWhomTheyDoNotName() {
+        var old = waitFor(2, "id", "z");
+        try (var store = node(empty())) {
+            arrive(store, "a", "Ada", "attic");
+            record(store.inner(), "a", waitFor(1, "id", "z"));
+            record(store, "a", new ShardEvent.Awaiting(old.run(), old.step(), old.type(), old.equals(), old.since()));
+            await(store.forget("Guest", "a"));
+
+            record(store, "a", new ShardEvent.WaitFiled(old.run(), old.step(), old.address(), 0));
+
+            assertThat(woken(store, new Arrival("z", "Zoe"))).containsExactlyInAnyOrder(1, 2);
+        }
     }
 
     @Test

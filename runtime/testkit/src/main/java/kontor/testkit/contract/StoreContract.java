@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>The parts: {@link EntityContract}, {@link RowContract}, {@link AggregateContract}, {@link UniqueContract},
  * {@link MeaningContract}, {@link ShardContract}, {@link OperationContract}, {@link LogContract}, {@link FoldingContract},
- * {@link PageContract}, {@link RetentionContract}, {@link FlowContract}.
+ * {@link PageContract}, {@link RetentionContract}, {@link FlowContract}, {@link WaitContract}.
  */
 public abstract class StoreContract
         implements EntityContract,
@@ -26,6 +26,7 @@ public abstract class StoreContract
                 ShardContract,
                 FoldingContract,
                 FlowContract,
+                WaitContract,
                 OperationContract,
                 LogContract,
                 PageContract,

@@ -3,13 +3,11 @@ package kontor.testkit.memory;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
-import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.rows.RowAccess;
 import kontor.kernel.rows.StoredSchedule;
 import kontor.kernel.run.RunRecord;
@@ -18,6 +16,7 @@ import kontor.kernel.shard.EachState;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardSnapshot.DelayedMessage;
 import kontor.kernel.shard.ShardSnapshot.OpenEach;
+import kontor.kernel.where.WaitAddress;
 import org.jspecify.annotations.Nullable;
 
 /** A shard's rows in the tables in memory. */
@@ -145,9 +144,12 @@ final class MemoryRows implements RowAccess<RuntimeException> {
 
     @Override
     public void putWait(ShardEvent.Awaiting wait) {
-        tables.waits.put(
-                wait.run() + "." + wait.step(),
-                new Waiting(wait.run(), wait.step(), shard, Map.copyOf(wait.equals()), wait.since(), wait.type()));
+        tables.waits.put(wait.run() + "." + wait.step(), wait.in(shard));
+    }
+
+    @Override
+    public void fileWait(String run, int step, WaitAddress address) {
+        tables.waits.computeIfPresent(run + "." + step, (_, wait) -> wait.address() == null ? wait.at(address) : wait);
     }
 
     @Override

@@ -6,7 +6,9 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
@@ -34,6 +36,7 @@ import kontor.kernel.where.Filter;
 import kontor.kernel.where.Matching;
 import kontor.kernel.where.RowOrder;
 import kontor.kernel.where.Tally;
+import kontor.kernel.where.WaitAddress;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Sort;
@@ -136,6 +139,25 @@ public final class MemoryStore implements Store {
         return now(() -> tables.waits.values().stream()
                 .filter(wait -> wait.type().equals(type))
                 .toList());
+    }
+
+    @Override
+    public CompletionStage<List<String>> waitForms(String type) {
+        return waiting(type)
+                .thenApply(waits -> waits.stream()
+                        .map(Waiting::address)
+                        .filter(Objects::nonNull)
+                        .map(WaitAddress::form)
+                        .distinct()
+                        .toList());
+    }
+
+    @Override
+    public CompletionStage<List<Waiting>> waitingAt(String type, Set<WaitAddress> addresses) {
+        return waiting(type)
+                .thenApply(waits -> waits.stream()
+                        .filter(wait -> wait.address() != null && addresses.contains(wait.address()))
+                        .toList());
     }
 
     @Override

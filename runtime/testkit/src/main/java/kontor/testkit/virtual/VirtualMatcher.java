@@ -1,5 +1,6 @@
 package kontor.testkit.virtual;
 
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import kontor.kernel.message.Message;
@@ -25,16 +26,18 @@ final class VirtualMatcher {
     }
 
     void announce(Message message) {
-        for (var wait : context.join(queries().waiting(message.type()))) {
-            if (Wanted.matches(wait, context.model.translate(message))) {
-                matched(wait, message);
-            }
-        }
+        var queries = queries();
+        var waits = context.join(queries.candidates(message.type(), List.of(message)));
+        queries.matches(waits, List.of(message), Wanted::matches).forEach(this::matched);
     }
 
     void search(Waiting wait) {
         awaited.add(wait.type());
-        context.join(queries().arrived(wait)).ifPresent(message -> matched(wait, message));
+        search(wait.type(), List.of(wait));
+    }
+
+    private void search(String type, List<Waiting> waits) {
+        context.join(queries().arrived(type, waits)).forEach(this::matched);
     }
 
     /**
@@ -43,12 +46,16 @@ final class VirtualMatcher {
      */
     void searchAll() {
         for (var type : awaited) {
-            context.join(queries().waiting(type)).forEach(wait -> context.task(() -> search(wait)));
+            var waits = context.join(queries().waiting(type));
+            if (!waits.isEmpty()) {
+                context.task(() -> search(type, waits));
+            }
         }
     }
 
-    private void matched(Waiting wait, Message message) {
-        node.shard(wait.shard()).tell(new ShardCommand.Matched(wait.run(), wait.step(), message));
+    private void matched(WaitQueries.Match match) {
+        var wait = match.waiting();
+        node.shard(wait.shard()).tell(new ShardCommand.Matched(wait.run(), wait.step(), match.message()));
     }
 
     private WaitQueries queries() {

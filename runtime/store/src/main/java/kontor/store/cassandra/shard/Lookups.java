@@ -140,7 +140,7 @@ final class Lookups {
             }
             case ShardEvent.Stepped(var run, var _) -> need(run);
             case ShardEvent.Cancelling(var run, var _) -> need(run);
-            case ShardEvent.Awaiting(var run, var _, var _, var _, var _) -> need(run);
+            case ShardEvent.Awaiting wait -> need(wait.run());
             case ShardEvent.Answered(var run, var step, var _, var _) -> {
                 need(run);
                 if (!started.contains(run) && runs.needsRead(run, step)) {
@@ -158,6 +158,7 @@ final class Lookups {
                     ShardEvent.Posted _,
                     ShardEvent.Delivered _,
                     ShardEvent.Delayed _,
+                    ShardEvent.WaitFiled _,
                     ShardEvent.AwaitingOver _,
                     ShardEvent.EachMoved _,
                     ShardEvent.FlowMoved _,

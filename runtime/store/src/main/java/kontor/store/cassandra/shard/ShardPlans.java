@@ -24,6 +24,7 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.EachState;
 import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.where.WaitAddress;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.entity.EntityPlans;
 import kontor.store.cassandra.log.CqlChange;
@@ -105,7 +106,7 @@ public final class ShardPlans implements WritePlanner, RowAccess<RuntimeExceptio
             case PENDING -> messages.load(name, ShardTables.text(body));
             case SCHEDULE -> schedules.put(name, Wire.read(body, StoredSchedule.class));
             case OUTBOX -> outbox.load((int) read.n(), read.m());
-            case WAIT -> waits.load(Wire.read(body, Waiting.class), (int) read.n());
+            case WAIT -> waits.load(Wire.read(body, Waiting.class), (int) read.n(), (int) read.m());
             case OPEN -> runs.load(name, body);
             case HEAD, LANE, DUE, RUN, EACH, PAGE, FLOW -> {
                 // The slots hold all that is needed of these kinds.
@@ -237,7 +238,12 @@ public final class ShardPlans implements WritePlanner, RowAccess<RuntimeExceptio
 
     @Override
     public void putWait(ShardEvent.Awaiting wait) {
-        waits.begin(wait);
+        waits.begin(wait.in(shard));
+    }
+
+    @Override
+    public void fileWait(String run, int step, WaitAddress address) {
+        waits.file(run, step, address);
     }
 
     @Override

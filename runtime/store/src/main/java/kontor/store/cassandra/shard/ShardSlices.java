@@ -40,6 +40,16 @@ public final class ShardSlices {
                 .all();
     }
 
+    /** Reads the waits of all shards at an address. */
+    public static CompletionStage<List<Row>> waitsAt(Cql cql, long digest, int shards) {
+        return waits(cql, WaitAddresses.partition(digest), shards);
+    }
+
+    /** Reads the forms of a message type's waits, which are never deleted. */
+    public static CompletionStage<List<Row>> waitForms(Cql cql, String type) {
+        return cql.all(WAITS, WaitAddresses.formsOf(type));
+    }
+
     /** Reads a bucket's timers, from the whole second of one time to the whole second of another. */
     public static CompletionStage<List<Row>> due(
             Cql cql, String columns, int shard, long bucket, Instant from, Instant to) {

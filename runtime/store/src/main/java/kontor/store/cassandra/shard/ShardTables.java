@@ -103,6 +103,10 @@ public final class ShardTables {
                 CqlChange.cell("position", position));
     }
 
+    static List<Cell> waitKey(String partition, int shard, int slot) {
+        return List.of(CqlChange.cell("type", partition), CqlChange.cell("shard", shard), CqlChange.cell("slot", slot));
+    }
+
     static List<Cell> runKey(String run, int step) {
         return List.of(CqlChange.cell("id", run), CqlChange.cell("step", step));
     }

@@ -22,7 +22,7 @@ public enum SlotKind {
     RUN(7, false),
     /** An open {@code each}. */
     EACH(8, true),
-    /** A wait for a message, and its slot (n) in {@code k_wait}. */
+    /** A wait for a message, and its slots in {@code k_wait}: among those for its type (n), and at its address (m). */
     WAIT(9, true),
     /** A page of an {@code each}: its open runs (n), its completed and failed runs (m), and the type of its message. */
     PAGE(10, true),

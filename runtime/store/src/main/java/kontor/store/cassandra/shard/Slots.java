@@ -176,7 +176,7 @@ final class Slots {
 
     private static CqlChange emptied(Key place, Group group, List<Cell> key) {
         // A slot far beyond the number in use is really deleted.
-        if (place.slot() > 2 * group.taken.cardinality() + SPARE) {
+        if (place.slot() > 2 * group.byName.size() + SPARE) {
             group.inTable.clear(place.slot());
             return CqlChange.delete(ShardTables.SHARD, key);
         }

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 import kontor.kernel.message.Wire;
 import kontor.kernel.port.Store.Waiting;
-import kontor.kernel.shard.ShardEvent.Awaiting;
+import kontor.kernel.where.WaitAddress;
 import kontor.store.cassandra.log.CqlChange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans the changes of waits for messages. A wait is stored by type, for the node that accepts a message, and by shard,
- * for recovery.
+ * Plans the changes of waits for messages. A wait is stored by address, for the node that accepts a message; by shard,
+ * for recovery; and by type, for the search after a crash and for nodes that know no addresses.
  */
 public final class WaitPlans {
     private static final int SPARE = 64;
@@ -21,16 +21,34 @@ public final class WaitPlans {
 
     private final int shard;
     private final Slots slots;
+    private final WaitAddresses addresses;
     private final Map<String, Wait> waits = new HashMap<>();
-    private final Map<String, BitSet> taken = new HashMap<>();
-    private final Map<Wait, byte @Nullable []> pending = new LinkedHashMap<>();
+    private final Map<String, OfType> types = new HashMap<>();
+    private final Map<Place, byte @Nullable []> pending = new LinkedHashMap<>();
 
-    /** The location of a wait: its slot among this shard's waits for a type. */
-    private record Wait(String type, int slot) {}
+    /** The waits without an address, which are written again when they get one. */
+    private final Map<String, Waiting> unfiled = new HashMap<>();
+
+    /** The slots of this shard's waits for a type. */
+    private static final class OfType {
+        final String type;
+        final BitSet taken = new BitSet();
+        int count;
+
+        OfType(String type) {
+            this.type = type;
+        }
+    }
+
+    private record Place(OfType among, int slot) {}
+
+    /** The rows of a wait. The digest and its slot mean nothing for a wait without an address. */
+    private record Wait(Place place, long digest, int addressSlot) {}
 
     WaitPlans(int shard, Slots slots) {
         this.shard = shard;
         this.slots = slots;
+        this.addresses = new WaitAddresses(shard);
     }
 
     static String name(String run, int step) {
@@ -44,47 +62,60 @@ public final class WaitPlans {
     }
 
     /** Loads a wait that is in the tables. */
-    void load(Waiting wait, int slot) {
-        waits.put(name(wait.run(), wait.step()), new Wait(wait.type(), slot));
-        slots(wait.type()).set(slot);
+    void load(Waiting wait, int slot, int addressSlot) {
+        var name = name(wait.run(), wait.step());
+        var place = new Place(types.computeIfAbsent(wait.type(), OfType::new), slot);
+        place.among().taken.set(slot);
+        place.among().count++;
+        var address = wait.address();
+        waits.put(name, new Wait(place, address == null ? 0 : address.digest(), addressSlot));
+        if (address == null) {
+            unfiled.put(name, wait);
+        } else {
+            addresses.load(address.digest(), addressSlot);
+        }
     }
 
-    private BitSet slots(String type) {
-        return taken.computeIfAbsent(type, _ -> new BitSet());
+    void begin(Waiting wait) {
+        end(wait.run(), wait.step());
+        var among = types.computeIfAbsent(wait.type(), OfType::new);
+        int slot = among.taken.nextClearBit(0);
+        var body = Wire.write(wait, Waiting.class);
+        var address = wait.address();
+        int addressSlot = address == null ? 0 : addresses.add(wait.type(), address, body);
+        load(wait, slot, addressSlot);
+        pending.put(new Place(among, slot), body);
+        slots.put(SlotKind.WAIT, name(wait.run(), wait.step()), slot, addressSlot, body);
     }
 
-    void begin(Awaiting event) {
-        end(event.run(), event.step());
-        var name = name(event.run(), event.step());
-        var free = slots(event.type()).nextClearBit(0);
-        var wait = new Wait(event.type(), free);
-        slots(event.type()).set(free);
-        waits.put(name, wait);
-        var body = Wire.write(
-                new Waiting(event.run(), event.step(), shard, event.equals(), event.since(), event.type()),
-                Waiting.class);
-        pending.put(wait, body);
-        slots.put(SlotKind.WAIT, name, free, 0, body);
+    void file(String run, int step, WaitAddress address) {
+        var wait = unfiled.get(name(run, step));
+        if (wait != null) {
+            begin(wait.at(address));
+        }
     }
 
     void end(String run, int step) {
-        var wait = waits.remove(name(run, step));
+        var name = name(run, step);
+        var wait = waits.remove(name);
         if (wait == null) {
             return;
         }
-        var left = slots(wait.type());
-        left.clear(wait.slot());
+        var place = wait.place();
+        place.among().taken.clear(place.slot());
+        place.among().count--;
         // As in Slots: emptied for reuse, or deleted if far beyond the number in use.
-        pending.put(wait, wait.slot() > 2 * left.cardinality() + SPARE ? null : EMPTY);
-        slots.remove(SlotKind.WAIT, name(run, step));
+        pending.put(place, place.slot() > 2 * place.among().count + SPARE ? null : EMPTY);
+        slots.remove(SlotKind.WAIT, name);
+        if (unfiled.remove(name) == null) {
+            addresses.remove(wait.digest(), wait.addressSlot());
+        }
     }
 
     void flush(List<CqlChange> changes) {
-        pending.forEach((wait, body) -> {
-            var key = List.of(
-                    CqlChange.cell("type", wait.type()),
-                    CqlChange.cell("shard", shard),
-                    CqlChange.cell("slot", wait.slot()));
+        addresses.flush(changes);
+        pending.forEach((place, body) -> {
+            var key = ShardTables.waitKey(place.among().type, shard, place.slot());
             changes.add(
                     body == null
                             ? CqlChange.delete(ShardTables.WAIT, key)

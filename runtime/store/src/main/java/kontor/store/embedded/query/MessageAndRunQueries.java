@@ -137,13 +137,7 @@ public final class MessageAndRunQueries {
         var result = new ArrayList<Message>();
         long position = firstPositionSince(db, since) - 1;
         while (true) {
-            var page = db.list(
-                    MESSAGES + "WHERE m.type = ? AND m.position > ? AND m.accepted >= ? ORDER BY m.position LIMIT ?",
-                    MessageAndRunQueries::messageRow,
-                    type,
-                    position,
-                    TimeColumns.of(since),
-                    PAGE);
+            var page = ofType(db, type, since, position);
             for (var one : page) {
                 if (wanted.stream()
                         .allMatch(entry -> Matching.equal(
@@ -159,6 +153,26 @@ public final class MessageAndRunQueries {
             }
             position = page.getLast().position();
         }
+    }
+
+    public static Page<Message> arrivedSince(SqlConnection db, String type, Instant since, @Nullable String cursor)
+            throws SQLException {
+        long after = cursor == null ? firstPositionSince(db, since) - 1 : PageCursor.position(cursor);
+        var page = ofType(db, type, since, after);
+        return new Page<>(
+                page.stream().map(MessageRow::message).toList(),
+                page.size() < PAGE ? null : PageCursor.of(page.getLast().position()));
+    }
+
+    private static List<MessageRow> ofType(SqlConnection db, String type, Instant since, long after)
+            throws SQLException {
+        return db.list(
+                MESSAGES + "WHERE m.type = ? AND m.position > ? AND m.accepted >= ? ORDER BY m.position LIMIT ?",
+                MessageAndRunQueries::messageRow,
+                type,
+                after,
+                TimeColumns.of(since),
+                PAGE);
     }
 
     public static Page<RunRecord> runs(

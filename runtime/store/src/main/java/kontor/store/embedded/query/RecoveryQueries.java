@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import kontor.kernel.port.Store.Due;
-import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
@@ -72,7 +71,7 @@ public final class RecoveryQueries {
                 delayed(db, shard, horizon),
                 each(db, shard),
                 schedules(db, shard),
-                db.list(WAITING + "WHERE w.shard = ? ORDER BY w.run, w.step", RecoveryQueries::waiting, shard),
+                WaitReads.ofShard(db, shard),
                 pages(db, shard),
                 FlowTable.read(db, shard),
                 db.list(
@@ -171,23 +170,6 @@ public final class RecoveryQueries {
                         + " GROUP BY m.position ORDER BY m.position",
                 row -> new OpenPage(RowMappers.message(row, 1), row.getInt(12), row.getInt(13), row.getInt(14)),
                 shard);
-    }
-
-    private static final String WAITING =
-            "SELECT r.id, w.step, w.shard, w.equals, w.since, w.type FROM k_wait w JOIN k_run r ON r.run = w.run ";
-
-    private static Waiting waiting(ResultSet row) throws SQLException {
-        return new Waiting(
-                row.getString(1),
-                row.getInt(2),
-                row.getInt(3),
-                JsonColumns.equalities(row.getString(4)),
-                TimeColumns.readRequired(row, 5),
-                row.getString(6));
-    }
-
-    public static List<Waiting> waiting(SqlConnection db, String type) throws SQLException {
-        return db.list(WAITING + "WHERE w.type = ? ORDER BY w.run, w.step", RecoveryQueries::waiting, type);
     }
 
     public static List<Due> due(SqlConnection db, int shard, Instant after, Instant until) throws SQLException {

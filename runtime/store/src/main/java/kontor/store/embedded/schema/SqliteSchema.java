@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 public final class SqliteSchema {
     private static final Logger LOG = LoggerFactory.getLogger(SqliteSchema.class);
     /** The version of the tables' format. A store in a newer format is not opened. */
-    static final int FORMAT = 6;
+    static final int FORMAT = 7;
     /** How many positions one row of {@code k_block} covers. */
     public static final int BLOCK_SIZE = 4096;
     /** The number of versions between two rows of {@code k_mark}, the sparse index of an entity's history. */
@@ -77,7 +77,6 @@ public final class SqliteSchema {
             """
             CREATE TABLE k_wait(run INTEGER NOT NULL, step INTEGER NOT NULL, shard INTEGER NOT NULL, type TEXT NOT NULL,
               equals TEXT NOT NULL, since INTEGER NOT NULL, PRIMARY KEY(run, step)) WITHOUT ROWID""",
-            "CREATE INDEX k_wait_type ON k_wait(type)",
             "CREATE INDEX k_wait_shard ON k_wait(shard)",
             """
             CREATE TABLE k_each(run INTEGER NOT NULL, step INTEGER NOT NULL, shard INTEGER NOT NULL,
@@ -126,6 +125,7 @@ public final class SqliteSchema {
             since4(db);
             since5(db);
             since6(db);
+            since7(db);
             putMeta(db, "format", Integer.toString(FORMAT));
             putMeta(db, "shards", Integer.toString(shards));
             return;
@@ -155,6 +155,7 @@ public final class SqliteSchema {
                 since5(db);
             }
             since6(db);
+            since7(db);
             putMeta(db, "format", Integer.toString(FORMAT));
         }
     }
@@ -188,6 +189,14 @@ public final class SqliteSchema {
     private static void since6(SqlConnection db) throws SQLException {
         db.exec(
                 "CREATE TABLE IF NOT EXISTS k_flow(shard INTEGER NOT NULL, name TEXT NOT NULL, row TEXT NOT NULL, PRIMARY KEY(shard, name))");
+    }
+
+    /** Format 7 adds the addresses of waits, which each shard fills in when it starts. Statements in an older log still apply. */
+    private static void since7(SqlConnection db) throws SQLException {
+        addColumn(db, "k_wait", "form", "TEXT");
+        addColumn(db, "k_wait", "digest", "INTEGER");
+        db.exec("DROP INDEX IF EXISTS k_wait_type");
+        db.exec("CREATE INDEX IF NOT EXISTS k_wait_address ON k_wait(type, form, digest)");
     }
 
     // For an IN with more than two values, SQLite would build a table at each write of a row.

@@ -13,6 +13,7 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.EachState;
 import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.where.WaitAddress;
 import kontor.store.embedded.schema.JsonColumns;
 import kontor.store.embedded.schema.NounCatalog;
 import kontor.store.embedded.schema.RowMappers;
@@ -204,15 +205,32 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
 
     @Override
     public void putWait(ShardEvent.Awaiting wait) throws SQLException {
+        var address = wait.address();
         db.update(
-                "INSERT OR REPLACE INTO k_wait(run, step, shard, type, equals, since) VALUES(?, ?, ?, ?, ?, ?)",
+                "INSERT OR REPLACE INTO k_wait(run, step, shard, type, equals, since, form, digest)"
+                        + " VALUES(?, ?, ?, ?, ?, ?, ?, ?)",
                 tables.runs.row(wait.run()),
                 wait.step(),
                 shard,
                 wait.type(),
                 JsonColumns.equalities(wait.equals()),
-                TimeColumns.of(wait.since()));
+                TimeColumns.of(wait.since()),
+                address == null ? null : address.form(),
+                address == null ? null : address.digest());
         tables.lag.touch(TableLag.WAITS);
+    }
+
+    @Override
+    public void fileWait(String run, int step, WaitAddress address) throws SQLException {
+        if (hasRun(run)) {
+            db.update(
+                    "UPDATE k_wait SET form = ?, digest = ? WHERE run = ? AND step = ? AND form IS NULL",
+                    address.form(),
+                    address.digest(),
+                    tables.runs.row(run),
+                    step);
+            tables.lag.touch(TableLag.WAITS);
+        }
     }
 
     @Override

@@ -220,16 +220,7 @@ public final class MessageReads {
 
     private CompletionStage<List<Message>> arrived(
             String type, Predicate<Message> matches, long after, int limit, List<Message> found) {
-        var search = new BucketedLists.Search<>(
-                ShardTables.type(type),
-                false,
-                Position.bucket(Math.max(0, after)),
-                Position.bucket(Long.MAX_VALUE),
-                (partition, max) -> ShardSlices.ofType(cql, type, partition, after + 1, Long.MAX_VALUE)
-                        .lowest(max),
-                MessageReads::found,
-                Comparator.comparingLong(PositionedMessage::position));
-        return lists.read(search, ARRIVED_PAGE).thenCompose(read -> {
+        return ofTypeAfter(type, after).thenCompose(read -> {
             read.stream()
                     .map(PositionedMessage::message)
                     .filter(matches)
@@ -239,6 +230,31 @@ public final class MessageReads {
                     ? CompletableFuture.completedStage(found)
                     : arrived(type, matches, read.getLast().position(), limit, found);
         });
+    }
+
+    public CompletionStage<Page<Message>> arrivedSince(String type, Instant since, @Nullable String cursor) {
+        return ofTypeAfter(type, cursor == null ? Position.first(since) - 1 : Long.parseLong(cursor))
+                .thenApply(read -> new Page<>(
+                        read.stream()
+                                .map(PositionedMessage::message)
+                                .filter(message -> !message.accepted().isBefore(since))
+                                .toList(),
+                        read.size() < ARRIVED_PAGE
+                                ? null
+                                : Long.toString(read.getLast().position())));
+    }
+
+    private CompletionStage<List<PositionedMessage>> ofTypeAfter(String type, long after) {
+        var search = new BucketedLists.Search<>(
+                ShardTables.type(type),
+                false,
+                Position.bucket(Math.max(0, after)),
+                Position.bucket(Long.MAX_VALUE),
+                (partition, max) -> ShardSlices.ofType(cql, type, partition, after + 1, Long.MAX_VALUE)
+                        .lowest(max),
+                MessageReads::found,
+                Comparator.comparingLong(PositionedMessage::position));
+        return lists.read(search, ARRIVED_PAGE);
     }
 
     // --- following the log

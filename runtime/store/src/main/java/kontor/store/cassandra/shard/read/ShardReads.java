@@ -10,8 +10,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
@@ -27,6 +29,7 @@ import kontor.kernel.shard.ShardSnapshot.OpenEach;
 import kontor.kernel.shard.ShardSnapshot.OpenPage;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
 import kontor.kernel.shard.ShardSnapshot.ScheduleState;
+import kontor.kernel.where.WaitAddress;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.cql.Parallel;
 import kontor.store.cassandra.shard.DuePlans;
@@ -258,13 +261,28 @@ public final class ShardReads {
     // --- across all shards
 
     public CompletionStage<List<Waiting>> waiting(String type) {
-        return ShardSlices.waits(cql, type, shards)
+        return ShardSlices.waits(cql, type, shards).thenApply(rows -> waits(type, rows.stream()));
+    }
+
+    public CompletionStage<List<String>> waitForms(String type) {
+        return ShardSlices.waitForms(cql, type)
                 .thenApply(rows -> rows.stream()
-                        .map(row -> ShardTables.bytes(row, "body"))
-                        .filter(body -> body.length > 0)
-                        .map(body -> Wire.read(body, Waiting.class))
-                        .sorted(BY_RUN)
+                        .map(row -> ShardTables.text(ShardTables.bytes(row, "body")))
                         .toList());
+    }
+
+    public CompletionStage<List<Waiting>> waitingAt(String type, Set<WaitAddress> addresses) {
+        return Parallel.all(addresses, address -> ShardSlices.waitsAt(cql, address.digest(), shards))
+                .thenApply(found -> waits(type, found.stream().flatMap(List::stream)));
+    }
+
+    private static List<Waiting> waits(String type, Stream<Row> rows) {
+        return rows.map(row -> ShardTables.bytes(row, "body"))
+                .filter(body -> body.length > 0)
+                .map(body -> Wire.read(body, Waiting.class))
+                .filter(wait -> wait.type().equals(type))
+                .sorted(BY_RUN)
+                .toList();
     }
 
     /** Returns the sequence of a shard's last record, or 0 if it has none. */

@@ -1,0 +1,155 @@
+package kontor.pekko;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.zip.ZipInputStream;
+import kontor.kernel.message.Message;
+import kontor.kernel.port.Futures;
+import kontor.kernel.run.RunState;
+import kontor.pekko.words.Cup;
+import kontor.testkit.FreePorts;
+import org.apache.pekko.actor.BootstrapSetup;
+import org.apache.pekko.actor.setup.ActorSystemSetup;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a node asks its store while many runs wait for messages. */
+@Tag("slow")
+final class ManyWaitsTest {
+    private static final int WAITS = 300;
+    private static final List<String> HALL = List.of("hall");
+
+    @TempDir
+    Path folder;
+
+    private static List<Message> messages(String verb, int from, int to) {
+        return IntStream.range(from, to)
+                .mapToObj(i -> FaultyNode.message(verb, verb + "-" + i, "cup-" + i, "hall", 0))
+                .toList();
+    }
+
+    private static void listen(FaultyNode node) {
+        node.submitUntilAccepted(messages("listened", 0, WAITS));
+        FaultyNode.await("every wait", () -> node.runs(RunState.WAITING) == WAITS);
+    }
+
+    private static void awaitBells(FaultyNode node, int count) {
+        FaultyNode.await(count + " bells", () -> node.sum(HALL, Cup::bells) == count);
+    }
+
+    @Test
+    void neitherAWakeNorAMessageForNobodyReadsAllWaits() {
+        try (var node = FaultyNode.open(folder)) {
+            listen(node);
+            node.store().fail("arrived", "arrivedSince");
+
+            node.submitUntilAccepted(messages("rung", WAITS - 10, WAITS + 10));
+
+            awaitBells(node, 10);
+            assertThat(node.store().calls("waiting")).isZero();
+        }
+    }
+
+    @Test
+    void afterARestartTheWaitsShareTheirSearchAndFindWhatWasNotAnnounced() {
+        try (var node = FaultyNode.open(folder)) {
+            listen(node);
+            node.store().fail("waitForms", "arrived", "arrivedSince");
+            node.submitUntilAccepted(messages("rung", 0, 10));
+            node.restart();
+            int before = searches(node);
+            // A slow answer lets the other waits gather, on any machine.
+            node.store().delay(Duration.ofMillis(200), "arrived", "arrivedSince");
+            node.store().fail();
+
+            awaitBells(node, 10);
+            assertThat(searches(node) - before).isLessThan(WAITS / 3);
+        }
+    }
+
+    private static int searches(FaultyNode node) {
+        return node.store().calls("arrived") + node.store().calls("arrivedSince");
+    }
+
+    /** That store was killed while six runs waited. The last wait is in its log alone. */
+    @Test
+    void theWaitsOfAStoreWithoutAddressesWakeBeforeAndAfterARestart() throws IOException {
+        var released = Objects.requireNonNull(getClass().getResourceAsStream("/released/waits-of-format-6.zip"));
+        try (var zip = new ZipInputStream(released)) {
+            for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                Files.copy(zip, folder.resolve(entry.getName()));
+            }
+        }
+        try (var node = FaultyNode.open(folder)) {
+            node.submitUntilAccepted(messages("rung", 0, 2));
+            awaitBells(node, 2);
+            // From here on only their addresses can lead to the waits.
+            node.store().fail("arrived", "arrivedSince");
+            node.restart();
+
+            node.submitUntilAccepted(messages("rung", 2, 6));
+
+            awaitBells(node, 6);
+        }
+    }
+
+    @Test
+    void whileAnEarlierVersionIsAMemberItsWaitsAreFoundWithoutAddresses() {
+        try (var cluster = new LocalCluster()) {
+            int port = FreePorts.one();
+            var node = cluster.start(port, port);
+            LocalCluster.awaitReady(node);
+            var earlier = earlierVersion(port);
+            try {
+                FaultyNode.await("two members", () -> node.gateway().members().size() == 2);
+                cluster.store().beLikeAnEarlierVersion();
+                LocalCluster.submitUntilAccepted(
+                        node.gateway(), messages("listened", 0, 1).getFirst());
+                FaultyNode.await(
+                        "the wait",
+                        () -> !Futures.await(cluster.store().memory().waiting("Cup.rung"))
+                                .isEmpty());
+
+                LocalCluster.submitUntilAccepted(
+                        node.gateway(), messages("rung", 0, 1).getFirst());
+
+                FaultyNode.await("the bell", () -> cluster.sum(HALL, Cup::bells) == 1);
+            } finally {
+                earlier.terminate();
+                earlier.getWhenTerminated().toCompletableFuture().join();
+            }
+        }
+    }
+
+    /** A member without roles, which hosts no shards. */
+    private static ActorSystem<Void> earlierVersion(int seed) {
+        var patience = Duration.ofMinutes(1);
+        var settings = new NodeSettings(LocalCluster.SHARDS, 100, 100, 4, patience, patience, patience, true);
+        var cluster = new ClusterSettings(
+                "127.0.0.1",
+                FreePorts.one(),
+                "127.0.0.1",
+                List.of("127.0.0.1:" + seed),
+                null,
+                "0.9.0",
+                "memory",
+                patience);
+        var config =
+                ConfigFactory.parseString("pekko.cluster.roles = []").withFallback(SystemConfig.of(settings, cluster));
+        var setup = ActorSystemSetup.create(BootstrapSetup.create(config), new LiveModel(LocalCluster.MODEL));
+        ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "kontor", setup);
+        new Membership(system, cluster).join();
+        return system;
+    }
+}
