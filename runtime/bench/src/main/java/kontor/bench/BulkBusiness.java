@@ -1,7 +1,10 @@
 package kontor.bench;
 
+import static kontor.sdk.Do.about;
+import static kontor.sdk.Do.days;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.each;
+import static kontor.sdk.Do.next;
 import static kontor.sdk.Do.on;
 import static kontor.sdk.Do.sleepUntil;
 
@@ -9,11 +12,16 @@ import kontor.bench.words.$;
 import kontor.sdk.Business;
 import kontor.sdk.Rule;
 
-/** The rules of the workloads with a million runs or rows. Both add one, so that work that is done twice shows. */
+/** The rules of the workloads with a million runs or rows. All add one, so that work that is done twice shows. */
 public final class BulkBusiness implements Business {
     final Rule sleep = on($.Sleeper.sleep, sleeper -> {
         sleepUntil(sleeper.until());
         db.upsert($.Sleeper, sleeper.id(), $.Sleeper.fired.plus(1));
+    });
+
+    final Rule await = on($.Waiter.queued, waiter -> {
+        next($.Waiter.called, about(waiter.id()), days(14));
+        db.upsert($.Waiter, waiter.id(), $.Waiter.woken.plus(1));
     });
 
     final Rule sweep = on($.Reading.sweep, sweep -> {

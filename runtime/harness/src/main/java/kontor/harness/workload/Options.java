@@ -82,7 +82,7 @@ public final class Options {
             names = "--size",
             paramLabel = "N",
             converter = Count.class,
-            description = "rows or sleeping runs: 1m; of search and growth: 100k")
+            description = "rows, or sleeping or waiting runs: 1m; of wake: 500k; of search and growth: 100k")
     @Nullable
     Long size;
 

@@ -13,6 +13,7 @@ public enum Workload {
     SMALL_SIGNUP(Requests::smallSignup),
     API(Requests::api),
     SLEEP_1M(Sleepers::run),
+    WAKE(Waiters::run),
     EACH_1M(Sweep::run),
     QUERY(Readings::query),
     SEARCH(Search::run),
