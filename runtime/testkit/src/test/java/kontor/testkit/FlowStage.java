@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Gateway.Operation;
@@ -118,6 +119,10 @@ final class FlowStage {
             node.awaitIdle();
             assertThat(operated.refused()).isNull();
         }
+    }
+
+    void forget(String guest) {
+        assertThat(join(store.forget("Guest", guest))).isInstanceOf(Outcome.Done.class);
     }
 
     void after(Duration duration) {

@@ -1,15 +1,11 @@
 package kontor.kernel.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
 import kontor.kernel.flow.GateSignal.Member;
-import kontor.kernel.message.Message;
-import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.model.Json;
-import kontor.kernel.model.Translation;
-import kontor.kernel.personal.Erasure;
 import kontor.kernel.personal.RunPersons;
 import kontor.sdk.spi.Code;
 
@@ -40,47 +36,32 @@ public final class BatchSteps {
                 1);
     }
 
-    private static JsonNode identity(String source, String id) {
+    static ObjectNode identity(String source, String id) {
         return Json.object().put("source", source).put("id", id);
     }
 
-    /** Returns the run's message with the list of all payloads as its data. A run that passed no gate is a batch of one. */
-    static Message load(Steps steps, RunHost host) {
-        var own = steps.message();
-        var members = Values.done(steps.read(
-                StepKind.BATCH, "", Json.object(), _ -> new Done(Json.list().add(identity(own.source(), own.id())))));
-        // Recorded, because retention may delete the other messages while this run sleeps.
-        var recorded = Values.done(steps.read(StepKind.PAYLOADS, own.type(), Json.object(), _ -> read(members, host)));
-        var verb = steps.code().verb(own.type());
-        var payloads = Json.list();
-        for (var member : recorded) {
-            var data = member.get("data");
-            payloads.add(verb == null ? data : Translation.value(verb.shape(), data));
-        }
-        return own.as(own.type(), payloads);
+    /** Returns the steps that count for a replay: those of a batch since it last lost a message. */
+    public static List<StepRecord> current(List<StepRecord> steps) {
+        return Lineup.current(steps);
     }
 
-    private static Outcome read(JsonNode members, RunHost host) {
-        var store = host.store();
-        var reads = members.valueStream()
-                .map(one ->
-                        store.message(one.get("source").asText(), one.get("id").asText()))
-                .toList();
-        var payloads = Json.list();
-        for (int i = 0; i < reads.size(); i++) {
-            var found = host.await(reads.get(i));
-            if (found.isEmpty()) {
-                return new Outcome.Refused(
-                        Code.BATCH_MESSAGE_DELETED,
-                        "the message '" + members.get(i).get("id").asText() + "' of this batch was deleted by retention"
-                                + " before the batch ran; send the messages of its first step again, and dismiss this run");
-            }
-            var message = found.get().message();
-            // Skips a message whose person was forgotten while it was queued. The others must still run.
-            if (!message.hash().equals(Erasure.HASH)) {
-                payloads.add(RunPersons.member(message));
-            }
+    /** Returns the replacement of a step, if a manual retry allows a batch to repeat what it may have done. */
+    public static List<StepRecord> allowRepeats(RunRecord run, List<StepRecord> steps) {
+        if (run.error() == null || !Code.BATCH_MAY_REPEAT.is(run.error().code())) {
+            return List.of();
         }
-        return new Done(payloads);
+        return current(steps).stream()
+                .limit(1)
+                .filter(StepKind.BATCH::is)
+                .map(step -> Lineup.of(step).repeating().in(step))
+                .toList();
+    }
+
+    /** Whether a run is a batch that can go on without some of its messages. */
+    static boolean canLineUpAgain(Ticket ticket) {
+        var steps = current(ticket.steps());
+        return ticket.run().row() == null
+                && steps.stream().anyMatch(StepKind.BATCH::is)
+                && steps.stream().noneMatch(step -> StepKind.UNDOING.is(step) || StepKind.FORGET.is(step));
     }
 }

@@ -47,6 +47,11 @@ public final class DryRun {
         return replay(model, new Ticket(run, open.message(), open.steps(), false), threads);
     }
 
+    /** Whether a host belongs to a dry run, and so has no store. */
+    static boolean isDry(RunHost host) {
+        return host instanceof Host;
+    }
+
     private static CompletableFuture<Optional<String>> replay(Model model, Ticket ticket, Executor threads) {
         var host = new Host(model, ticket.run().startedAt(), new CompletableFuture<>());
         threads.execute(() -> {

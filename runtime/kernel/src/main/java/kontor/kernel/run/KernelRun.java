@@ -61,6 +61,7 @@ public final class KernelRun implements Run {
     /** The maximum length of a chain of sends in which each causes the next. */
     public static final int MAX_DEPTH = 64;
 
+    private final Ticket ticket;
     private final RuleModel rule;
     private final RunHost host;
     private final Steps steps;
@@ -71,6 +72,7 @@ public final class KernelRun implements Run {
     private final QuerySteps queries;
 
     private KernelRun(Ticket ticket, RuleModel rule, Model code, RunHost host, @Nullable Trial trial) {
+        this.ticket = ticket;
         this.rule = rule;
         this.host = host;
         this.steps = new Steps(ticket, rule, code, host, trial);
@@ -108,7 +110,7 @@ public final class KernelRun implements Run {
 
     private Message input() {
         return rule.flow().collect() instanceof FlowControl.Batch
-                ? BatchSteps.load(steps, host)
+                ? BatchInput.load(ticket, steps, host)
                 : steps.code().translate(steps.message());
     }
 

@@ -1,9 +1,11 @@
 package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.stream.Stream;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.message.Cause;
+import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
@@ -11,6 +13,7 @@ import kontor.kernel.personal.Erasure;
 import kontor.kernel.personal.Layout;
 import kontor.kernel.personal.PersonalData;
 import kontor.kernel.personal.RunPersons;
+import kontor.kernel.webhook.ForwardRule;
 import org.jspecify.annotations.Nullable;
 
 /** Follows personal data through one attempt. It does nothing if no vocabulary has any. */
@@ -31,10 +34,29 @@ final class PersonalSteps {
         var steps =
                 Stream.concat(levels.prefix().stream(), ticket.steps().stream()).toList();
         var seen = new RunPersons(data);
-        seen.see(levels.message());
+        var readsMessage = ForwardRule.readsData(ticket.run());
+        if (readsMessage) {
+            seen.see(levels.message());
+        }
         steps.forEach(seen::see);
         this.persons = seen;
-        this.erasure = Erasure.ofRun(levels.message(), steps, seen);
+        this.erasure = BatchSteps.canLineUpAgain(ticket)
+                ? null
+                : erasure(
+                        ticket,
+                        readsMessage ? levels.message() : levels.message().identifiedBy(""),
+                        steps,
+                        seen);
+    }
+
+    private Outcome.@Nullable Refused erasure(Ticket ticket, Message message, List<StepRecord> steps, RunPersons seen) {
+        var current = BatchSteps.current(steps);
+        var error = Erasure.ofRun(message, current, seen);
+        var own = ticket.steps();
+        var hasLostRow = own.stream()
+                .anyMatch(step -> StepKind.ROW.is(step) && step.hash().equals(Erasure.HASH));
+        // The persons that its parent has seen are no work of this row.
+        return error != null && hasLostRow ? Erasure.ofRun(message, own, new RunPersons(data)) : error;
     }
 
     /** Ends a run whose record has lost a person's data. In that case it never returns. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +20,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.WriteSizes;
+import kontor.kernel.run.EarlierWork.Verdict;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Outgoing;
 import kontor.kernel.run.RunHost.Progress;
@@ -49,6 +51,12 @@ final class RunJournal {
     private final boolean hasOwnCode;
     /** Null once it is known that the code fits. */
     private @Nullable Trial trial;
+
+    /** Null unless the run is a batch that has lost a message. */
+    private @Nullable EarlierWork earlier;
+
+    private Lineup lineup = Lineup.FIRST;
+    private Verdict.@Nullable Again repeatedCall;
 
     private boolean observed;
     private long unrecordedBytes;
@@ -93,6 +101,32 @@ final class RunJournal {
                     next = Undo.next(marker);
                     chance += CHANCES;
                 });
+        // So does a batch that has lost a message, at its last line-up.
+        recorded.values().stream()
+                .filter(step -> step.index() >= from && Lineup.of(step).again())
+                .forEach(step -> skipTo(step.index()));
+    }
+
+    private void skipTo(int step) {
+        skipped += Math.max(0, step - next);
+        next = Math.max(next, step);
+        chance += CHANCES;
+    }
+
+    /** Starts the body of a batch again, behind all recorded steps. */
+    void restart() {
+        skipTo(Collections.max(recorded.keySet()) + 1);
+    }
+
+    /** From now on, a step that the batch has done before its current line-up is not done again. */
+    void follow(EarlierWork work, Lineup current) {
+        earlier = work;
+        lineup = current;
+    }
+
+    @Nullable
+    StepRecord recordedAt(int step) {
+        return recorded.get(step);
     }
 
     PersonalSteps personal() {
@@ -126,7 +160,59 @@ final class RunJournal {
         this.target = target;
         this.request = request;
         this.hash = hash(kind, target, request);
-        return replay(index, kind, target, request);
+        var before = replay(index, kind, target, request);
+        repeatedCall = null;
+        return earlier == null || compensations.isCompensating() ? before : withEarlier(earlier, before);
+    }
+
+    // Replayed steps are judged too, so that each earlier step is matched once in all attempts together.
+    private @Nullable StepRecord withEarlier(EarlierWork work, @Nullable StepRecord before) {
+        var verdict = work.take(kind, target, request, hash, chance % CHANCES != 0);
+        repeatedCall = verdict instanceof Verdict.Again again ? again : null;
+        if (before != null) {
+            return before;
+        }
+        return switch (verdict) {
+            case Verdict.Done(var done) -> {
+                var copy = new StepRecord(
+                        index,
+                        done.kind(),
+                        target,
+                        hash,
+                        request,
+                        done.outcome(),
+                        done.startedAt(),
+                        done.endedAt(),
+                        done.attempts());
+                add(copy);
+                observed = true;
+                yield copy;
+            }
+            case Verdict.Again again -> again.step().reopened(index, hash, request);
+            case Verdict.New _ when !(lineup.cutOff() && writesEntity()) -> null;
+            case Verdict.New _, Verdict.Unsure _ -> {
+                requireConsent();
+                yield null;
+            }
+        };
+    }
+
+    private boolean writesEntity() {
+        return kind != StepKind.CALL && kind.repeated() == StepKind.Repeated.IF_REFUSED;
+    }
+
+    private void requireConsent() {
+        if (!lineup.repeats()) {
+            finish(new End.Stopped(
+                    Code.BATCH_MAY_REPEAT,
+                    "the batch has lost a message, and may have done its next step (" + kind + " " + target
+                            + ") before that. Look at its steps; retry the run to do it regardless"));
+        }
+    }
+
+    /** The call of an earlier line-up that the current step repeats; null for any other step. */
+    Verdict.@Nullable Again repeatedCall() {
+        return repeatedCall;
     }
 
     /** The index of the current step. */

@@ -274,4 +274,9 @@ public record RunRecord(
                 && !state.ended()
                 && operations.stream().anyMatch(one -> one.operation() == Operation.CANCEL);
     }
+
+    /** Whether the run has ended because its person was forgotten. That is no failure, of it or of its parent. */
+    public boolean endedWithItsPerson() {
+        return state == RunState.REFUSED && error != null && Code.PERSON_FORGOTTEN.is(error.code());
+    }
 }

@@ -42,7 +42,7 @@ public enum StepKind {
     /** Looks for a message that ends a sleep whose time was already over. */
     ARRIVED("arrived", Request.VALUE, Answer.MESSAGE, Repeated.NEVER, Shown.AS_TARGET),
     /** Lists the messages of a batch. */
-    BATCH("batch", Request.VALUE, Answer.OWN, Repeated.NEVER, Shown.AS_TARGET),
+    BATCH("batch", Request.OWN, Answer.OWN, Repeated.NEVER, Shown.AS_TARGET),
     /** Reads the data of a batch's messages. */
     PAYLOADS("payloads", Request.VALUE, Answer.PAYLOADS, Repeated.NEVER, Shown.AS_TARGET),
 

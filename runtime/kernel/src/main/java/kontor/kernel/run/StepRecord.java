@@ -38,4 +38,9 @@ public record StepRecord(
     public StepRecord ended(Outcome known, Instant at) {
         return new StepRecord(index, kind, target, hash, request, known, startedAt, at, attempts);
     }
+
+    /** Returns this step as one that is under way again, in another place. */
+    StepRecord reopened(int place, String newHash, JsonNode newRequest) {
+        return open(place, kind, target, newHash, newRequest, startedAt, attempts);
+    }
 }

@@ -116,6 +116,10 @@ final class Steps {
         return new IllegalStateException("a blocked run continued");
     }
 
+    RunJournal journal() {
+        return journal;
+    }
+
     PersonalSteps personal() {
         return journal.personal();
     }
@@ -375,7 +379,10 @@ final class Steps {
 
     private Outcome called(
             int step, String connector, String operation, JsonNode request, CallAttempts.@Nullable Begun attempt) {
-        var key = Ids.ofStep(runId(), step, connector + "." + operation);
+        var again = journal.repeatedCall();
+        var key = again == null
+                ? Ids.ofStep(runId(), step, connector + "." + operation)
+                : Ids.ofStep(again.run(), again.index(), connector + "." + operation);
         Callable<JsonNode> call = () -> host.connector(connector, operation, request, key);
         try {
             return new Done(attempt == null ? call.call() : attempt.make(call));

@@ -29,7 +29,9 @@ public final class Undo {
 
     /** Whether a run that failed permanently with this error is compensated. */
     public static boolean follows(Refused error) {
-        return !CODE_CHANGED.contains(error.code()) && !error.code().equals(Erasure.RUN_FAILED);
+        return !CODE_CHANGED.contains(error.code())
+                && !error.code().equals(Erasure.RUN_FAILED)
+                && !Code.BATCH_MAY_REPEAT.is(error.code());
     }
 
     /**

@@ -56,7 +56,7 @@ final class LoadedRun {
         switch (StepKind.of(step)) {
             case UNDO -> undos = true;
             case UNDOING -> compensationMarker = step;
-            case UNDONE -> {
+            case UNDONE, BATCH -> {
                 // All earlier steps are closed, whether or not their outcome is known.
                 open.clear();
                 undos = false;

@@ -61,7 +61,7 @@ final class OpenPages {
         page.open--;
         if (run.state() == RunState.COMPLETED) {
             page.completed++;
-        } else {
+        } else if (!run.endedWithItsPerson()) {
             page.failed++;
             page.failures = RowFailures.joined(page.failures, failures(run));
         }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Gateway.Operation;
+import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.Doubts;
 import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.Rereading;
@@ -148,6 +149,7 @@ final class Operations {
         }
         var changed = new ArrayList<>(Doubts.waive(active.steps()));
         changed.addAll(Rereading.forget(active.steps(), now));
+        changed.addAll(BatchSteps.allowRepeats(run, active.steps()));
         if (!changed.isEmpty()) {
             out.event(new ShardEvent.Stepped(run.id(), changed));
         }

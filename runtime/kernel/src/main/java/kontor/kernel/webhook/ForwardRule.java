@@ -5,6 +5,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.RuleModel.Listens;
+import kontor.kernel.run.RunRecord;
 import kontor.kernel.webhook.Outgoing.EventRef;
 import kontor.kernel.webhook.Outgoing.Targets;
 import kontor.sdk.spi.Run;
@@ -19,6 +20,14 @@ public final class ForwardRule {
     public static final String NAME = SubscriptionRules.PREFIX + "forward";
 
     private ForwardRule() {}
+
+    /**
+     * Whether a run may read the data of its message. This rule's runs do not, so they are nobody's: one that ended with
+     * a forgotten person would leave a gap in a queue, and the events of all others would wait behind it.
+     */
+    public static boolean readsData(RunRecord run) {
+        return !run.rule().equals(NAME);
+    }
 
     public static RuleModel model() {
         return new RuleModel(

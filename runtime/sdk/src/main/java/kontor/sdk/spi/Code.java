@@ -257,7 +257,8 @@ public enum Code {
     TIMED_OUT(5201, 500, Fate.RETRIED),
     STALLED(5202, 500, Fate.FINAL),
     FLOW_KEY_FAILED(5300, 500, Fate.FINAL),
-    BATCH_MESSAGE_DELETED(5301, 500, Fate.FINAL);
+    BATCH_MESSAGE_DELETED(5301, 500, Fate.FINAL),
+    BATCH_MAY_REPEAT(5302, 500, Fate.FINAL);
 
     /** The consequence for a run that meets a code and does not catch it. */
     public enum Fate {

@@ -37,6 +37,10 @@ final class RunSealer {
     /** An answer or an error may quote its request in a form in which no word is recognized: cut off, escaped or encoded. */
     private JsonNode lastRequest = Json.of(null);
 
+    // The error of an earlier attempt keeps its keys, also when a batch has gone on without their persons.
+    private Outcome.@Nullable Refused plainError;
+    private Outcome.@Nullable Refused sealedError;
+
     RunSealer(Seals seals, PersonalData data) {
         this.seals = seals;
         this.persons = new RunPersons(data);
@@ -47,6 +51,10 @@ final class RunSealer {
     }
 
     void see(StepRecord step) {
+        if (StepKind.PAYLOADS.is(step)) {
+            // A batch starts from these values, and holds no earlier ones.
+            destroyed.clear();
+        }
         persons.see(step);
         if (StepKind.of(step).request() != StepKind.Request.OWN) {
             lastRequest = step.request();
@@ -176,7 +184,11 @@ final class RunSealer {
     }
 
     RunRecord run(RunRecord run, EntitySealer entities) {
-        var error = run.error() == null ? null : (Outcome.Refused) outcome(run.error(), entities);
+        if (run.error() != null && !run.error().equals(plainError)) {
+            plainError = run.error();
+            sealedError = (Outcome.Refused) outcome(plainError, entities);
+        }
+        var error = run.error() == null ? null : sealedError;
         var result = run.result() == null ? null : result(run, run.result(), entities);
         return run.with(run.state(), run.endedAt(), run.wakeAt(), error, result);
     }

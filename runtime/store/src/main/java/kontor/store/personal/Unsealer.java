@@ -179,7 +179,7 @@ final class Unsealer {
         return new RunWithSteps(run(stored.run()), steps(stored.steps()), stored.cause());
     }
 
-    private List<StepRecord> steps(List<StepRecord> stored) {
+    List<StepRecord> steps(List<StepRecord> stored) {
         return stored.stream().map(this::step).toList();
     }
 

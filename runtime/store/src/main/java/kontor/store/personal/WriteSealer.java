@@ -23,6 +23,7 @@ import kontor.kernel.personal.Erasure;
 import kontor.kernel.personal.PersonalData;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
+import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
@@ -30,6 +31,7 @@ import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.webhook.ForwardRule;
 import kontor.kernel.where.WaitAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -196,8 +198,10 @@ final class WriteSealer {
     private void begin(List<RunRecord> started, Message message, Set<String> destroyed) {
         for (var run : started) {
             var sealer = new RunSealer(seals, data);
-            sealer.seeDestroyed(destroyed);
-            show(sealer, message);
+            if (ForwardRule.readsData(run)) {
+                sealer.seeDestroyed(destroyed);
+                show(sealer, message);
+            }
             runs.put(run.id(), sealer);
         }
     }
@@ -230,12 +234,11 @@ final class WriteSealer {
 
     private void showRecord(RunSealer sealer, String run) {
         var stored = read.computeIfAbsent(run, id -> await(store.parked(id))).orElse(null);
-        if (stored == null) {
+        if (stored == null || !ForwardRule.readsData(stored.run())) {
             return;
         }
         var unsealer = new Unsealer(seals);
         var opened = unsealer.active(stored);
-        sealer.seeDestroyed(unsealer.destroyed());
         show(sealer, opened.message());
         for (int i = 0; i < opened.steps().size(); i++) {
             var step = opened.steps().get(i);
@@ -244,6 +247,18 @@ final class WriteSealer {
                 sealer.see(keysIn(stored.steps().get(i).outcome()), step.outcome());
             }
         }
+        sealer.seeDestroyed(destroyedInUse(stored, unsealer.destroyed()));
+    }
+
+    // The body of a batch has only the values of its current line-up. Its later steps must stay readable.
+    private Set<String> destroyedInUse(ActiveRun stored, Set<String> all) {
+        var current = BatchSteps.current(stored.steps());
+        if (all.isEmpty() || current.stream().noneMatch(StepKind.PAYLOADS::is)) {
+            return all;
+        }
+        var unsealer = new Unsealer(seals);
+        unsealer.steps(current);
+        return unsealer.destroyed();
     }
 
     private RunSealer sealerOf(String run) {

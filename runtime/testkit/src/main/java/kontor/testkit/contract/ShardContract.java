@@ -354,9 +354,12 @@ public interface ShardContract extends StoreUnderTest {
                 new ShardEvent.Moved(
                         runs.get(1).with(RunState.FAILED, at(2), null, new Outcome.Refused("a", "b"), null)));
         assertThat(shard().pages()).containsExactly(new ShardSnapshot.OpenPage(message, 2, 1, 1));
+        var forgotten = new Outcome.Refused("KON-3601", "no failure");
+        record(3, 3, new ShardEvent.Moved(runs.get(2).ended(RunState.REFUSED, at(2), forgotten, null)));
+        assertThat(shard().pages()).containsExactly(new ShardSnapshot.OpenPage(message, 1, 1, 1));
         record(
                 3,
-                3,
+                4,
                 new ShardEvent.Moved(runs.get(2).ended(RunState.COMPLETED, at(2), null, null)),
                 new ShardEvent.Moved(runs.get(3).ended(RunState.CANCELLED, at(2), null, null)));
         assertThat(shard().pages()).isEmpty();

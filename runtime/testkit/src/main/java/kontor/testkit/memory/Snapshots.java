@@ -86,7 +86,7 @@ final class Snapshots {
     private List<OpenPage> pages(int shard) {
         var pages = new LinkedHashMap<MessageLog.Row, int[]>();
         for (var row : tables.runs.all()) {
-            if (row.run.shard() == shard && row.run.row() != null) {
+            if (row.run.shard() == shard && row.run.row() != null && !row.run.endedWithItsPerson()) {
                 var counts = pages.computeIfAbsent(row.message, _ -> new int[3]);
                 counts[row.run.state().ended() ? row.run.state() == RunState.COMPLETED ? 1 : 2 : 0]++;
             }

@@ -260,7 +260,7 @@ final class Lookups {
                 .thenApply(stored -> {
                     var counts = Counts.NONE;
                     for (var one : stored) {
-                        counts = counts.plus(one.run().state(), 1);
+                        counts = counts.plus(one.run(), 1);
                     }
                     return Map.of(position, counts);
                 });

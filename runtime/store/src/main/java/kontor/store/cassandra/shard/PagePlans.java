@@ -2,6 +2,7 @@ package kontor.store.cassandra.shard;
 
 import java.util.HashMap;
 import java.util.Map;
+import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 
 /** Plans the counts of open, completed and failed runs for the pages of {@code each} steps. */
@@ -19,7 +20,11 @@ public final class PagePlans {
     public record Counts(int open, int completed, int failed) {
         static final Counts NONE = new Counts(0, 0, 0);
 
-        Counts plus(RunState state, int change) {
+        Counts plus(RunRecord run, int change) {
+            var state = run.state();
+            if (run.endedWithItsPerson()) {
+                return this;
+            }
             if (!state.ended()) {
                 return new Counts(open + change, completed, failed);
             }
@@ -53,11 +58,11 @@ public final class PagePlans {
     }
 
     void started(CachedRun run) {
-        put(run, of(run).plus(run.run.state(), 1));
+        put(run, of(run).plus(run.run, 1));
     }
 
-    void moved(CachedRun run, RunState before) {
-        put(run, of(run).plus(before, -1).plus(run.run.state(), 1));
+    void moved(CachedRun run, RunRecord before) {
+        put(run, of(run).plus(before, -1).plus(run.run, 1));
     }
 
     private Counts of(CachedRun run) {

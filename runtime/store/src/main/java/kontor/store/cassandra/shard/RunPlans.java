@@ -105,7 +105,8 @@ final class RunPlans {
 
     void move(RunRecord next) {
         var one = of(next.id());
-        var before = one.run.state();
+        var previous = one.run;
+        var before = previous.state();
         one.run = next;
         one.changed = true;
         dirty.add(one);
@@ -114,7 +115,7 @@ final class RunPlans {
             count(next.rule(), next.state(), 1);
         }
         if (next.row() != null && before != next.state()) {
-            pages.moved(one, before);
+            pages.moved(one, previous);
         }
         noteEnd(next);
     }

@@ -18,6 +18,7 @@ import kontor.kernel.shard.ShardSnapshot.OpenEach;
 import kontor.kernel.shard.ShardSnapshot.OpenPage;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
 import kontor.kernel.shard.ShardSnapshot.ScheduleState;
+import kontor.sdk.spi.Code;
 import kontor.store.embedded.schema.JsonColumns;
 import kontor.store.embedded.schema.RowMappers;
 import kontor.store.embedded.schema.SqliteSchema;
@@ -163,7 +164,8 @@ public final class RecoveryQueries {
     private static List<OpenPage> pages(SqlConnection db, int shard) throws SQLException {
         return db.list(
                 "SELECT " + RowMappers.MESSAGE + ", sum(r.ended IS NULL), sum(r.state = 'completed'),"
-                        + " sum(r.state IN ('failed', 'refused', 'cancelled'))"
+                        + " sum(r.state IN ('failed', 'cancelled') OR (r.state = 'refused'"
+                        + " AND json_extract(r.error, '$.code') IS NOT '" + Code.PERSON_FORGOTTEN.id() + "'))"
                         + " FROM (SELECT DISTINCT message FROM k_run WHERE shard = ? AND row IS NOT NULL AND ended IS NULL) p"
                         + " JOIN k_message m ON m.position = p.message"
                         + " JOIN k_run r ON r.run BETWEEN m.first_run AND m.first_run + m.runs - 1"

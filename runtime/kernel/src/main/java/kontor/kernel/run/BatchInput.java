@@ -1,0 +1,119 @@
+package kontor.kernel.run;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.message.Outcome.Done;
+import kontor.kernel.message.Wire;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Translation;
+import kontor.kernel.personal.Erasure;
+import kontor.kernel.personal.RunPersons;
+import kontor.kernel.run.RunHost.End;
+import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the list for the body of a batch, and lines the batch up anew if it has lost a message since its last attempt. */
+final class BatchInput {
+    private final Ticket ticket;
+    private final Steps steps;
+    private final RunJournal journal;
+    private final RunHost host;
+    private final JsonNode members;
+    private @Nullable Roster roster;
+
+    private BatchInput(Ticket ticket, Steps steps, RunHost host) {
+        this.ticket = ticket;
+        this.steps = steps;
+        this.journal = steps.journal();
+        this.host = host;
+        var first = journal.recordedAt(0);
+        var own = steps.message();
+        this.members = first != null && StepKind.BATCH.is(first) && first.outcome() instanceof Done(var listed)
+                ? listed
+                : Json.list().add(BatchSteps.identity(own.source(), own.id()));
+    }
+
+    /** Returns the run's message with the list of all payloads as its data. A run that passed no gate is a batch of one. */
+    static Message load(Ticket ticket, Steps steps, RunHost host) {
+        return new BatchInput(ticket, steps, host).load();
+    }
+
+    private Message load() {
+        var own = steps.message();
+        var isLive = BatchSteps.canLineUpAgain(ticket) && !DryRun.isDry(host);
+        var lineup = Lineup.of(journal.recordedAt(journal.next()));
+        if (hasLostData() || (isLive && hasLostMessage())) {
+            lineup = lineup.next(ticket.interrupted() && !endsWithOpenStep());
+            journal.restart();
+        }
+        int start = journal.next();
+        steps.read(StepKind.BATCH, "", Wire.tree(lineup), _ -> new Done(members));
+        // Recorded, because retention may delete the other messages while this run sleeps.
+        var recorded = Values.done(steps.read(StepKind.PAYLOADS, own.type(), Json.object(), _ -> payloads()));
+        if (isLive && lineup.again()) {
+            journal.follow(earlierWork(start), lineup);
+        }
+        var verb = steps.code().verb(own.type());
+        var payloads = Json.list();
+        for (var member : recorded) {
+            var data = member.get("data");
+            payloads.add(verb == null ? data : Translation.value(verb.shape(), data));
+        }
+        if (payloads.isEmpty()) {
+            journal.finish(new End.Stopped(
+                    Code.PERSON_FORGOTTEN,
+                    "the persons of all messages in this batch were forgotten, so it ends here"));
+        }
+        return own.as(own.type(), payloads);
+    }
+
+    private boolean hasLostData() {
+        return BatchSteps.canLineUpAgain(ticket)
+                && ticket.steps().stream()
+                        .anyMatch(step ->
+                                step.index() >= journal.next() && step.hash().equals(Erasure.HASH));
+    }
+
+    private boolean hasLostMessage() {
+        var recorded = journal.recordedAt(journal.next() + 1);
+        return recorded != null
+                && StepKind.PAYLOADS.is(recorded)
+                && recorded.outcome() instanceof Done(var payloads)
+                && roster().present().size() + roster().deleted().size() < payloads.size();
+    }
+
+    private boolean endsWithOpenStep() {
+        return ticket.steps().getLast().outcome() == null;
+    }
+
+    private Roster roster() {
+        if (roster == null) {
+            roster = Roster.read(members, host);
+        }
+        return roster;
+    }
+
+    private Outcome payloads() {
+        if (!roster().deleted().isEmpty()) {
+            return new Outcome.Refused(
+                    Code.BATCH_MESSAGE_DELETED,
+                    "the message '" + roster().deleted().getFirst() + "' of this batch was deleted by retention"
+                            + " before the batch ran; send the messages of its first step again, and dismiss this run");
+        }
+        var payloads = Json.list();
+        roster().present().forEach(message -> payloads.add(RunPersons.member(message)));
+        return new Done(payloads);
+    }
+
+    private EarlierWork earlierWork(int start) {
+        List<Message> departed = roster().departed();
+        var work = new EarlierWork(
+                new Mentions(roster().present(), departed), departed.stream().anyMatch(Roster::isForgotten));
+        work.add(
+                ticket.run().id(),
+                ticket.steps().stream().filter(step -> step.index() < start).toList());
+        return work;
+    }
+}
