@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import kontor.node.change.Operator;
 import kontor.node.personal.Practice;
 import kontor.node.personal.Practice.Person;
 import kontor.testkit.FreePorts;
+import kontor.testkit.cassandra.CassandraServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,13 +24,39 @@ class ReadJournalIT {
 
     @Test
     void oneProgramFollowsAnEntityInItsNodeAndAnotherReadsAllNextToIt() throws IOException {
+        followAndRead(Map.of());
+    }
+
+    @Test
+    @Tag("cluster")
+    void theSameProgramsReadCassandra() throws IOException {
+        try (var cassandra = CassandraServer.create(folder.resolve("cassandra"))) {
+            cassandra.start();
+            int port = FreePorts.one();
+            followAndRead(Map.of(
+                    "KONTOR_STORE",
+                    "cassandra",
+                    "KONTOR_CASSANDRA_CONTACT_POINTS",
+                    "127.0.0.1:" + cassandra.address().getPort(),
+                    "KONTOR_CASSANDRA_DATACENTER",
+                    CassandraServer.DATACENTER,
+                    "KONTOR_PERSONAL_KEYS",
+                    folder.resolve("keys").toString(),
+                    "KONTOR_CLUSTER_HOST",
+                    "127.0.0.1",
+                    "KONTOR_CLUSTER_PORT",
+                    Integer.toString(port),
+                    "KONTOR_CLUSTER_SEEDS",
+                    "127.0.0.1:" + port));
+        }
+    }
+
+    private void followAndRead(Map<String, String> store) throws IOException {
         var commands = install();
         var desk = new Operator("http://127.0.0.1:" + configure());
-        var variables = Map.of(
-                "PATH",
-                Path.of(System.getProperty("java.home"), "bin") + ":" + System.getenv("PATH"),
-                "JDK_JAVA_OPTIONS",
-                "-XX:TieredStopAtLevel=1");
+        var variables = new HashMap<>(store);
+        variables.put("PATH", Path.of(System.getProperty("java.home"), "bin") + ":" + System.getenv("PATH"));
+        variables.put("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1");
         try (var shell = Shell.start(folder, variables)) {
             shell.run(commands.getLast()
                             .replace("Account ada@example.com 1", "Client bob 2")
@@ -61,8 +90,10 @@ class ReadJournalIT {
                 Files.writeString(folder.resolve(block.mark()), block.text());
             }
         }
+        var lib = Files.createDirectory(folder.resolve("lib"));
         Files.createSymbolicLink(
-                folder.resolve("lib"), Archive.folder(folder.resolve("archive")).resolve("lib"));
+                lib.resolve("kontor-node.jar"), Document.root().resolve("runtime/node/target/kontor-node.jar"));
+        Files.copy(Document.root().resolve("runtime/dist/src/lib/java.options"), lib.resolve("java.options"));
         return blocks.stream()
                 .filter(block -> block.language().equals("sh"))
                 .map(Document.Block::text)
