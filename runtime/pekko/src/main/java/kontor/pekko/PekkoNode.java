@@ -16,6 +16,7 @@ import kontor.kernel.guard.Guard;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Connector;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Meters;
 import kontor.kernel.port.Store;
@@ -170,7 +171,7 @@ public final class PekkoNode implements AutoCloseable {
             NodeSettings settings,
             Meters meters) {
         var stamps = new LogicalClock();
-        stamps.resume(store).toCompletableFuture().join();
+        Futures.await(stamps.resume(store));
         // The region and the context refer to each other. No actor is created before the first message.
         var context = new CompletableFuture<NodeContext>();
         var entity = Entity.of(KEY, entityContext -> ActorFactory.create(entityContext, context.join()))

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kontor.node.LowPriority;
 import kontor.node.Patience;
@@ -30,6 +31,10 @@ final class NodeProcess implements AutoCloseable {
             List.of("-Xmx512m", "-XX:MetaspaceSize=128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
     private static final Duration START = Patience.LONG;
+    private static final int RESTARTS = 3;
+    /** The shards were not ready in time, the other nodes did not answer, or Cassandra did not: as the last words, not as a warning. */
+    private static final Pattern START_TIMED_OUT = Pattern.compile("(?m)^(?!\\d{4}-).*KON-(1034|1205|3502)");
+
     private static final Duration STOP = Patience.USUAL;
 
     private final Path folder;
@@ -40,6 +45,8 @@ final class NodeProcess implements AutoCloseable {
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(Patience.USUAL).build();
     private Process process;
+    /** The length of the log before the last launch. */
+    private int earlierLog;
 
     private NodeProcess(
             Path folder, int port, List<Path> businesses, Map<String, String> environment, List<String> flags)
@@ -135,12 +142,23 @@ final class NodeProcess implements AutoCloseable {
 
     void awaitReady() throws IOException {
         var until = System.nanoTime() + START.toNanos();
+        int restarts = 0;
         while (!isReady()) {
+            if (!process.isAlive() && wasHeldUp() && restarts++ < RESTARTS) {
+                System.err.println("NodeProcess: the start in " + folder + " timed out, and is repeated");
+                relaunch();
+            }
             if (!process.isAlive() || System.nanoTime() > until) {
                 throw new IllegalStateException("the node is not ready; its log:\n" + log());
             }
             LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
         }
+    }
+
+    /** Whether a node of a cluster gave up its start at one of its own timeouts. Its supervisor would start it again. */
+    private boolean wasHeldUp() throws IOException {
+        return environment.containsKey("KONTOR_CLUSTER_SEEDS")
+                && START_TIMED_OUT.matcher(log().substring(earlierLog)).find();
     }
 
     private boolean isReady() {
@@ -192,6 +210,7 @@ final class NodeProcess implements AutoCloseable {
 
     /** Starts the process again on the same folder and port, and does not wait for it. */
     void relaunch() throws IOException {
+        earlierLog = log().length();
         process = launch();
     }
 
