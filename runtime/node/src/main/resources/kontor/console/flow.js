@@ -40,3 +40,12 @@ export async function queuedRuns(signal) {
 
 /** The gate at which a run waits. */
 export const queuedAt = (place) => [h("a", { href: "#/rules" }, place.option), place.key === null ? null : [" for ", h("code", null, place.key)]];
+
+/** Whether a run executes a batch, or is a member of one. */
+export const isInBatch = (run) => run.steps[0]?.kind === "batch";
+
+/** A link to the run that executes in this one's place; null if there is none. */
+export function inItsPlace(run, member) {
+  const id = run.result?.[member];
+  return typeof id === "string" ? h("a", { href: link.run(id) }, h("code", null, id)) : null;
+}

@@ -1,6 +1,6 @@
 import { useState } from "./lib/hooks.js";
 import { encode, get } from "./api.js";
-import { queuedAt } from "./flow.js";
+import { inItsPlace, isInBatch, queuedAt } from "./flow.js";
 import { Action, Failure, Json, Page, State, Table, Time, h, link, options, short, span, useLoad, usePages } from "./ui.js";
 import { Bulk, allowed, operate } from "./bulk.js";
 import { Cause } from "./events.js";
@@ -123,6 +123,8 @@ export function RunPage({ id }) {
     ["Started", h(Time, { at: run.startedAt })],
     ["Ended", run.endedAt ? [h(Time, { at: run.endedAt }), ` after ${span(new Date(run.endedAt) - new Date(run.startedAt))}`] : null],
     ["Queued at", run.queuedAt ? queuedAt(run.queuedAt) : null],
+    ["Batch", inItsPlace(run, "batchedInto")],
+    ["Superseded by", inItsPlace(run, "supersededBy")],
     ["Resumes", run.wakeAt ? h(Time, { at: run.wakeAt }) : null],
     ["Attempts", run.attempts],
     ["Release", h(Release, { id: run.release })],
@@ -143,7 +145,7 @@ export function RunPage({ id }) {
         releases && run.release !== releases.running && !["running", "completed", "cancelled"].includes(run.state)
           ? h(Action, { label: "Move to newest", ask: "Continue with the newest code, although the recorded steps had different values?", run: may("retry?newest=true") })
           : null,
-        run.state === "failed" ? h(Action, { label: "Dismiss", run: may("cancel") }) : null,
+        run.state === "failed" || (run.state === "refused" && isInBatch(run)) ? h(Action, { label: isInBatch(run) ? "Take out of batch" : "Dismiss", run: may("cancel") }) : null,
         ["completed", "failed", "refused", "cancelled"].includes(run.state) ? null : h(Action, { label: "Cancel", kind: "danger", ask: "Cancel this run at its next step?", run: may("cancel") }),
       ],
     },

@@ -70,6 +70,7 @@ class FlowForgettingTest {
             stage.after(minutes(6));
             assertThat(stage.accepted).containsExactly(without(guest).toString());
             assertThat(stage.states("ann", "cyd")).containsOnly(COMPLETED);
+            assertThat(stage.run("bob").endedWithItsPerson()).isEqualTo(guest.equals("bob"));
         });
     }
 

@@ -254,9 +254,12 @@ class FlowSimulationTest {
                     .map(found -> Json.as(Json.of(found.state()), Tally.class).seen())
                     .orElse(List.of());
             var done = of("batched")
-                    .filter(run -> executor(run).state() == RunState.COMPLETED)
+                    .filter(run -> run.state() == RunState.COMPLETED)
                     .map(run -> hit(run).number());
             assertThat(seen).as("messages in batches").doesNotHaveDuplicates().containsAll(done.toList());
+            assertThat(of("batched").filter(run -> run.state() != RunState.CANCELLED))
+                    .as("members, which end as their batch does")
+                    .allMatch(run -> run.state() == executor(run).state());
         }
 
         private RunRecord executor(RunRecord run) {

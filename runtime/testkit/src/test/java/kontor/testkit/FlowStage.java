@@ -121,6 +121,11 @@ final class FlowStage {
         }
     }
 
+    /** Operates the run of a message, and lets nothing happen yet. */
+    void begin(String message, Operation operation) {
+        node.operate(run(message).id(), operation);
+    }
+
     void forget(String guest) {
         assertThat(join(store.forget("Guest", guest))).isInstanceOf(Outcome.Done.class);
     }

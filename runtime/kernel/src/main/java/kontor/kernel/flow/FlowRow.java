@@ -7,9 +7,10 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 @JsonSubTypes({
     @JsonSubTypes.Type(value = Pass.class, name = "pass"),
-    @JsonSubTypes.Type(value = GateEntry.class, name = "entry")
+    @JsonSubTypes.Type(value = GateEntry.class, name = "entry"),
+    @JsonSubTypes.Type(value = Notice.class, name = "notice")
 })
-public sealed interface FlowRow permits Pass, GateEntry {
+public sealed interface FlowRow permits Pass, GateEntry, Notice {
     /** Unique in its shard. */
     String name();
 }

@@ -3,6 +3,11 @@ package kontor.kernel.flow;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
+import kontor.kernel.port.WriteSizes;
+import kontor.kernel.run.OperationRecord;
+import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepRecord;
+import org.jspecify.annotations.Nullable;
 
 /** A signal between the shard of a run and the shard of a gate. The outbox delivers it exactly once and in order. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
@@ -12,7 +17,10 @@ import java.util.List;
     @JsonSubTypes.Type(value = GateSignal.Admit.class, name = "admit"),
     @JsonSubTypes.Type(value = GateSignal.Absorb.class, name = "absorb"),
     @JsonSubTypes.Type(value = GateSignal.Requeue.class, name = "requeue"),
-    @JsonSubTypes.Type(value = GateSignal.Yield.class, name = "yield")
+    @JsonSubTypes.Type(value = GateSignal.Yield.class, name = "yield"),
+    @JsonSubTypes.Type(value = GateSignal.Follow.class, name = "follow"),
+    @JsonSubTypes.Type(value = GateSignal.Inherit.class, name = "inherit"),
+    @JsonSubTypes.Type(value = GateSignal.Relay.class, name = "relay")
 })
 public sealed interface GateSignal {
     /** To a gate: a run requests a permit. */
@@ -24,7 +32,7 @@ public sealed interface GateSignal {
     /** To a run: it has the permit. {@code batch} is empty, or begins with the run itself. */
     record Admit(GateId gate, String run, List<Member> batch) implements GateSignal {}
 
-    /** To a run: the run {@code by} executes in its place, with a newer message or with a batch. */
+    /** To a run: the run {@code by} executes in its place, with a newer message. Earlier releases sent it for batches, too. */
     record Absorb(String run, String by, boolean batched) implements GateSignal {}
 
     /** To a run: the first run of its batch was cancelled, so it queues again. */
@@ -32,6 +40,44 @@ public sealed interface GateSignal {
 
     /** To a run: the command of this step, or one that it has led to, waits for a permit. */
     record Yield(String run, int step) implements GateSignal {}
+
+    /** A signal between the runs of a batch. It waits as a {@link Notice} until its run has been read. */
+    sealed interface InBatch extends GateSignal {
+        /** The run that it is for. */
+        String run();
+    }
+
+    /** To a member: its batch is in this state, for the reason with this code. */
+    record Follow(
+            String run,
+            Leader leader,
+            RunState state,
+            @Nullable String code) implements InBatch {}
+
+    /**
+     * To the first of {@code heirs}: the run that executed the batch was cancelled, so this one does, or else the next.
+     *
+     * @param state {@code RUNNING}, or the state in which the batch had ended
+     * @param turn releases the turn of the cancelled run, once its heir is next in the queue
+     */
+    record Inherit(
+            List<Member> heirs,
+            StepRecord step,
+            RunState state,
+            @Nullable String code,
+            @Nullable Leave turn) implements InBatch {
+        @Override
+        public String run() {
+            return heirs.getFirst().run();
+        }
+    }
+
+    /** To a batch's run: an operator has operated its member {@code asker}. If it has no batch any more, {@code heirs} are asked. */
+    record Relay(String run, List<Member> heirs, OperationRecord operation, String asker, int shard)
+            implements InBatch {}
+
+    /** The run that executes a batch. {@code generation} is its place in the list, which rises when the batch is handed on. */
+    record Leader(String run, int shard, int generation) {}
 
     /** A run of a batch, and its message. */
     record Member(String run, int shard, String source, String message) {}
@@ -44,15 +90,18 @@ public sealed interface GateSignal {
                         + 3L
                                 * (request.stage().gate().key().length()
                                         + request.lane().length());
-            case Admit admit ->
-                200
-                        + admit.batch().stream()
-                                .mapToLong(one -> 80
-                                        + 3L
-                                                * (one.source().length()
-                                                        + one.message().length()))
-                                .sum();
-            case Leave _, Absorb _, Requeue _, Yield _ -> 200;
+            case Admit admit -> bytes(admit.batch());
+            case Inherit inherit -> bytes(inherit.heirs()) + WriteSizes.step(inherit.step());
+            case Relay relay -> bytes(relay.heirs());
+            case Leave _, Absorb _, Requeue _, Yield _, Follow _ -> 200;
         };
+    }
+
+    private static long bytes(List<Member> members) {
+        return 200
+                + members.stream()
+                        .mapToLong(one ->
+                                80 + 3L * (one.source().length() + one.message().length()))
+                        .sum();
     }
 }

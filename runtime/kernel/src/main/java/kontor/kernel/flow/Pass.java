@@ -105,6 +105,11 @@ public record Pass(
         return new Pass(run, rule, stages, stages.size(), next, terms, end);
     }
 
+    /** Returns a copy without the turn that it holds. */
+    public Pass withoutTurn() {
+        return new Pass(run, rule, route.subList(1, route.size()), held - 1, status, terms, end);
+    }
+
     /** Returns the pass of a run that holds no permit, and is to end with this outcome. */
     public Pass ending(Outcome outcome) {
         return new Pass(run, rule, List.of(), 0, Status.ENDING, terms, outcome);

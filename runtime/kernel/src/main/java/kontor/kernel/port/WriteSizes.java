@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.flow.Notice;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
@@ -55,7 +56,8 @@ public final class WriteSizes {
                     case ShardEvent.Stepped(var _, var steps) -> sum(steps, WriteSizes::step);
                     case ShardEvent.Answered(var _, int _, var outcome, var _) -> outcome(outcome);
                     case ShardEvent.Moved(var run) -> run(run);
-                    case ShardEvent.FlowMoved(var _, var row) -> row == null ? 0 : FLOW_ROW;
+                    case ShardEvent.FlowMoved(var _, var row) ->
+                        row instanceof Notice notice ? EVENT + notice.signal().bytes() : row == null ? 0 : FLOW_ROW;
                     case ShardEvent.EachMoved(var _, int _, var state) -> state == null ? 0 : Sizes.of(state.where());
                     case ShardEvent.Awaiting wait -> waitFor(wait.equals());
                     case ShardEvent.WaitFiled filed -> filed.bytes();

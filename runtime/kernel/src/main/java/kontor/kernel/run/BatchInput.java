@@ -1,7 +1,6 @@
 package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
@@ -9,7 +8,6 @@ import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Translation;
 import kontor.kernel.personal.Erasure;
-import kontor.kernel.personal.RunPersons;
 import kontor.kernel.run.RunHost.End;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -52,8 +50,8 @@ final class BatchInput {
         steps.read(StepKind.BATCH, "", Wire.tree(lineup), _ -> new Done(members));
         // Recorded, because retention may delete the other messages while this run sleeps.
         var recorded = Values.done(steps.read(StepKind.PAYLOADS, own.type(), Json.object(), _ -> payloads()));
-        if (isLive && lineup.again()) {
-            journal.follow(earlierWork(start), lineup);
+        if (isLive && (lineup.again() || !lineup.after().isEmpty())) {
+            journal.follow(earlierWork(start, lineup), lineup);
         }
         var verb = steps.code().verb(own.type());
         var payloads = Json.list();
@@ -103,14 +101,18 @@ final class BatchInput {
                             + " before the batch ran; send the messages of its first step again, and dismiss this run");
         }
         var payloads = Json.list();
-        roster().present().forEach(message -> payloads.add(RunPersons.member(message)));
+        roster().present().forEach(message -> payloads.add(BatchSteps.payload(message)));
         return new Done(payloads);
     }
 
-    private EarlierWork earlierWork(int start) {
-        List<Message> departed = roster().departed();
-        var work = new EarlierWork(
-                new Mentions(roster().present(), departed), departed.stream().anyMatch(Roster::isForgotten));
+    private EarlierWork earlierWork(int start, Lineup lineup) {
+        var departed = roster().departed();
+        var mayQuote = departed.stream().anyMatch(Roster::isForgotten)
+                || !(lineup.after().isEmpty() || host.model().personal().isEmpty());
+        var work = new EarlierWork(new Mentions(roster().present(), departed), mayQuote);
+        for (var run : lineup.after()) {
+            host.await(host.store().parked(run)).ifPresentOrElse(found -> work.add(run, found.steps()), work::doubtAll);
+        }
         work.add(
                 ticket.run().id(),
                 ticket.steps().stream().filter(step -> step.index() < start).toList());

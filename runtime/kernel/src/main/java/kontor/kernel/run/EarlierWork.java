@@ -23,6 +23,7 @@ final class EarlierWork {
     private final Set<String> doneForSome = new HashSet<>();
     private int count;
     private int passed;
+    private boolean isUnknown;
 
     /** The verdict on a step of the body. */
     sealed interface Verdict {
@@ -86,6 +87,13 @@ final class EarlierWork {
         this.distrustsAnswers = distrustsAnswers;
     }
 
+    /** Whether a batch may have had an effect with this step, or would wait again without it. */
+    static boolean counts(StepRecord step) {
+        var role = role(StepKind.of(step));
+        return StepKind.UNDOING.is(step)
+                || ((role == Role.EFFECT || role == Role.PAUSE) && !(step.outcome() instanceof Outcome.Refused));
+    }
+
     private static Role role(StepKind kind) {
         return switch (kind) {
             case CREATE, UPSERT, UPDATE, DELETE, WRITE, FORGET, EMBED, EACH, SEND, ASK, NEXT, CALL, UNKNOWN ->
@@ -104,7 +112,10 @@ final class EarlierWork {
         for (var step : steps) {
             if (StepKind.UNDONE.is(step)) {
                 byAction.clear();
+                isUnknown = false;
                 lineup = -1;
+            } else if (StepKind.UNDOING.is(step)) {
+                doubtAll();
             } else if (StepKind.BATCH.is(step)) {
                 lineup = ++count;
             } else if (lineup >= 0
@@ -113,6 +124,11 @@ final class EarlierWork {
                 add(run, step, lineup);
             }
         }
+    }
+
+    /** Notes that any effect may have happened: a record is gone, or its effects were undone in part. */
+    void doubtAll() {
+        isUnknown = true;
     }
 
     // A step that a later line-up has taken over has kept its start.
@@ -146,6 +162,9 @@ final class EarlierWork {
      * @param byChance whether the body has drawn ids or random numbers, which differ from the earlier ones
      */
     Verdict take(StepKind kind, String target, JsonNode request, String hash, boolean byChance) {
+        if (isUnknown) {
+            return role(kind) == Role.EFFECT ? new Verdict.Unsure() : new Verdict.New();
+        }
         var action = action(kind.word(), target);
         var same = byAction.get(action);
         if (same == null) {

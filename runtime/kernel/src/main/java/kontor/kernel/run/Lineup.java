@@ -1,6 +1,7 @@
 package kontor.kernel.run;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import kontor.kernel.message.Wire;
 import org.jspecify.annotations.Nullable;
@@ -12,10 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param again whether this step has replaced an earlier line-up of its run
  * @param cutOff whether the attempt before it was interrupted, so that a write may have no record
  * @param repeats whether an operator has allowed effects that may have happened before
+ * @param after the cancelled runs that executed the batch before this one, oldest first
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-record Lineup(boolean again, boolean cutOff, boolean repeats) {
-    static final Lineup FIRST = new Lineup(false, false, false);
+record Lineup(boolean again, boolean cutOff, boolean repeats, List<String> after) {
+    static final Lineup FIRST = new Lineup(false, false, false, List.of());
 
     static Lineup of(@Nullable StepRecord step) {
         if (step == null || !StepKind.BATCH.is(step)) {
@@ -25,16 +27,17 @@ record Lineup(boolean again, boolean cutOff, boolean repeats) {
         return new Lineup(
                 request.path("again").asBoolean(),
                 request.path("cutOff").asBoolean(),
-                request.path("repeats").asBoolean());
+                request.path("repeats").asBoolean(),
+                request.path("after").valueStream().map(JsonNode::asText).toList());
     }
 
     /** Returns the line-up that replaces this one. */
     Lineup next(boolean interrupted) {
-        return new Lineup(true, interrupted, false);
+        return new Lineup(true, interrupted, false, after);
     }
 
     Lineup repeating() {
-        return new Lineup(again, cutOff, true);
+        return new Lineup(again, cutOff, true, after);
     }
 
     /** Returns a batch step with this request. */

@@ -62,7 +62,10 @@ public final class Resumption implements Trial {
         var model = host.model();
         var run = ticket.run();
         var rule = model.rule(run.rule());
-        if (rule == null) {
+        if (BatchSteps.leaderOf(ticket.steps()) != null) {
+            // The member of a batch executes no code.
+            trial.fits();
+        } else if (rule == null) {
             trial.differs("the rule is gone");
         }
         // Other code might number the step differently, and so repeat it.

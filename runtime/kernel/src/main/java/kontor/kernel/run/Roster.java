@@ -10,8 +10,9 @@ import kontor.kernel.personal.Erasure;
  * The messages of a batch, as the store has them now.
  *
  * @param present those that the batch is to handle
- * @param departed those that have left it
- * @param deleted the ids of those that retention has deleted
+ * @param departed those whose run was cancelled, or whose person was forgotten
+ * @param deleted the ids of those that retention has deleted while they were in it. Only earlier releases, whose lists name no
+ *     runs, ended a member before its batch
  */
 record Roster(List<Message> present, List<Message> departed, List<String> deleted) {
     /** Reads the messages that a batch step lists. */
@@ -24,10 +25,14 @@ record Roster(List<Message> present, List<Message> departed, List<String> delete
         var roster = new Roster(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (int i = 0; i < reads.size(); i++) {
             var found = host.await(reads.get(i)).orElse(null);
-            if (found == null) {
+            var run = members.get(i).path("run").textValue();
+            if (found != null) {
+                var hasLeft = isForgotten(found.message())
+                        || found.runs().stream()
+                                .anyMatch(one -> one.id().equals(run) && one.state() == RunState.CANCELLED);
+                (hasLeft ? roster.departed : roster.present).add(found.message());
+            } else if (run == null) {
                 roster.deleted.add(members.get(i).get("id").asText());
-            } else {
-                (isForgotten(found.message()) ? roster.departed : roster.present).add(found.message());
             }
         }
         return roster;

@@ -1,8 +1,10 @@
 package kontor.kernel.shard;
 
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import kontor.kernel.message.Message;
+import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
@@ -22,6 +24,7 @@ final class LoadedRun {
     private int last = -1;
     private boolean undos;
     private @Nullable StepRecord compensationMarker;
+    private Set<String> handled = Set.of();
 
     /** How the previous attempt ended. */
     enum Start {
@@ -56,6 +59,7 @@ final class LoadedRun {
         switch (StepKind.of(step)) {
             case UNDO -> undos = true;
             case UNDOING -> compensationMarker = step;
+            case PAYLOADS -> handled = BatchSteps.handled(step);
             case UNDONE, BATCH -> {
                 // All earlier steps are closed, whether or not their outcome is known.
                 open.clear();
@@ -80,6 +84,16 @@ final class LoadedRun {
     /** Whether the run executes, and can do nothing before this step has its outcome. */
     boolean waitsAt(int step) {
         return token > 0 && step == last && isOpen(step);
+    }
+
+    /** Whether the body of a batch was given this message. */
+    boolean hasHandled(String message) {
+        return handled.contains(message);
+    }
+
+    /** Whether a run that is cancelled without executing may have made a write that it has not recorded. */
+    boolean isCutOff() {
+        return token == 0 && start == Start.INTERRUPTED && !isOpen(last);
     }
 
     /** Whether the run has registered compensations. */

@@ -86,22 +86,53 @@ final class Operations {
         return out.events().size() > before;
     }
 
+    /** Reads a run again for the operations that wait for it, because something else has changed it. */
+    void readAgain(String run, Out out) {
+        if (pending.containsKey(run) && !applyIfLoaded(run, out)) {
+            suspended.load(run, out);
+        }
+    }
+
+    /** Applies an operation that was given to a member of this run's batch. Returns whether the run's state allows it. */
+    boolean relayed(ActiveRun read, OperationRecord operation, Out out) {
+        var run = read.run();
+        var applies = !runs.isLoaded(run.id()) && refusal(run, operation.operation()) == null;
+        if (applies) {
+            carryOut(new ActiveRun(run.operated(operation), read.message(), read.steps()), null, operation, out);
+        }
+        return applies;
+    }
+
     private void apply(ActiveRun read, OperationRecord operation, Object waiter, Out out) {
         var loaded = runs.find(read.run().id());
         var run = loaded == null ? read.run() : loaded.run;
         var refused = refusal(run, operation.operation());
-        if (refused != null) {
+        // A batch may be refused for one of its messages, which must then be taken out.
+        var leavesBatch = operation.operation() == Operation.CANCEL
+                && run.state() == RunState.REFUSED
+                && BatchSteps.isInBatch(read.steps())
+                && !run.endedWithItsPerson();
+        if (refused != null && !leavesBatch) {
             out.effect(Effect.Operated.refusal(waiter, refused));
             return;
         }
         var active = new ActiveRun(run.operated(operation), read.message(), read.steps());
+        if (Batches.follows(active) && operation.operation() != Operation.CANCEL) {
+            out.effect(Effect.Operated.done(waiter, runs.batches().relay(active, operation, out)));
+            return;
+        }
+        carryOut(active, loaded, operation, out);
+        var state = leavesBatch ? RunState.CANCELLED : stateAfter(run, operation.operation(), loaded);
+        out.effect(Effect.Operated.done(waiter, state));
+    }
+
+    private void carryOut(ActiveRun active, @Nullable LoadedRun loaded, OperationRecord operation, Out out) {
         switch (operation.operation()) {
             case RETRY -> retry(active, operation.at(), out);
             case WAKE -> suspended.endPause(active, operation.at(), out);
             case NEWEST -> moveToNewest(active, operation.at(), out);
             case CANCEL -> cancel(active, loaded, operation, out);
         }
-        out.effect(Effect.Operated.done(waiter, stateAfter(run, operation.operation(), loaded)));
     }
 
     private RunState stateAfter(RunRecord run, Operation operation, @Nullable LoadedRun before) {
@@ -147,6 +178,7 @@ final class Operations {
             suspended.retry(active, run.attempts() + 1, out);
             return;
         }
+        runs.batches().tell(run.in(RunState.WAITING), active.steps(), now, out);
         var changed = new ArrayList<>(Doubts.waive(active.steps()));
         changed.addAll(Rereading.forget(active.steps(), now));
         changed.addAll(BatchSteps.allowRepeats(run, active.steps()));
@@ -192,7 +224,7 @@ final class Operations {
         if (loaded != null) {
             runs.cancel(loaded, operation, out);
         } else if (active.run().state().ended()) {
-            runs.dismiss(active.run(), operation.at(), out);
+            runs.dismiss(active, operation.at(), out);
         } else {
             end(active, operation.at(), out);
         }
@@ -207,7 +239,8 @@ final class Operations {
                 runs.eachSteps().cancel(run.id(), step.index(), run.cancelledBy(), now, out);
             }
         }
-        var ending = new LoadedRun(run, active.message(), active.steps(), LoadedRun.Start.RETRY);
+        var start = run.wasInterrupted() ? LoadedRun.Start.INTERRUPTED : LoadedRun.Start.RETRY;
+        var ending = new LoadedRun(run, active.message(), active.steps(), start);
         runs.endCancelled(ending, now, out);
     }
 }

@@ -14,6 +14,7 @@ import kontor.kernel.flow.GateEntry;
 import kontor.kernel.flow.GateId;
 import kontor.kernel.flow.GateSignal;
 import kontor.kernel.flow.Gates;
+import kontor.kernel.flow.Notice;
 import kontor.kernel.flow.Pass;
 import kontor.kernel.flow.Pass.Status;
 import kontor.kernel.flow.Routes;
@@ -68,6 +69,10 @@ final class Passes {
     /** Sets the time of the decisions that follow. */
     void at(Instant time) {
         now = time;
+    }
+
+    Instant now() {
+        return now;
     }
 
     // --- entering
@@ -285,6 +290,28 @@ final class Passes {
         }
     }
 
+    /** Takes the turn from a run that ends, and returns the signal that releases it; null if the run has none. */
+    GateSignal.@Nullable Leave takeTurn(String run) {
+        var pass = passes.get(run);
+        if (pass == null || !pass.holdsTurn()) {
+            return null;
+        }
+        passes.put(run, pass.withoutTurn());
+        return new GateSignal.Leave(pass.route().getFirst().gate(), run, false);
+    }
+
+    void release(GateSignal.Leave turn, Out out) {
+        send(turn.gate().shard(settings.shards()), turn, out);
+    }
+
+    /** Drops the pass of a member of a batch. Its gate has let it go when the batch closed. */
+    void discard(String run, Out out) {
+        var pass = passes.get(run);
+        if (pass != null) {
+            drop(pass.holding(List.of(), Status.SUSPENDED), out);
+        }
+    }
+
     private void drop(Pass pass, Out out) {
         release(pass, List.of(), false, out);
         askers.remove(pass.run());
@@ -315,6 +342,7 @@ final class Passes {
             case GateSignal.Enter(var request) -> gates.enter(request, now, new GateHost(out));
             case GateSignal.Leave leave -> gates.leave(leave, now, new GateHost(out));
             case GateSignal.Admit admit -> admit(admit, out);
+            case GateSignal.InBatch forRun -> runs.batches().notices().add(forRun, out);
             case GateSignal.Yield(var run, var step) -> giveWay(run, step, out);
             case GateSignal.Absorb(var run, var by, var batched) -> {
                 var pass = queuedPass(run);
@@ -346,16 +374,12 @@ final class Passes {
             out.event(new ShardEvent.Stepped(pass.run(), List.of(BatchSteps.members(admit.batch(), now))));
             runs.suspended().changed(pass.run());
         }
-        admit.batch().stream()
-                .skip(1)
-                .forEach(member -> send(
-                        member.shard(),
-                        pass == null
-                                ? new GateSignal.Requeue(member.run())
-                                : new GateSignal.Absorb(member.run(), admit.run(), true),
-                        out));
         if (pass != null) {
             next(pass.advanced(), out);
+        } else {
+            admit.batch().stream()
+                    .skip(1)
+                    .forEach(member -> send(member.shard(), new GateSignal.Requeue(member.run()), out));
         }
     }
 
@@ -390,6 +414,7 @@ final class Passes {
         for (var row : rows) {
             switch (row) {
                 case GateEntry entry -> gates.recover(entry);
+                case Notice notice -> runs.batches().notices().recover(notice);
                 case Pass pass -> {
                     passes.put(pass.run(), pass);
                     count(pass, 1);
@@ -424,6 +449,7 @@ final class Passes {
 
     /** After each command: the gates decide, and admitted runs are read. */
     void proceed(Out out) {
+        runs.batches().notices().read(out);
         if (gates.isEmpty() && passes.isEmpty()) {
             return;
         }

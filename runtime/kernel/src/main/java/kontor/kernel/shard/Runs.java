@@ -27,6 +27,7 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.run.WaitKey;
 import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.shard.ShardMachine.Settings;
+import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.where.WaitAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,7 @@ final class Runs {
     private final RunCompletion completion;
     private final SuspendedRuns suspended;
     private final Passes passes;
+    private final Batches batches;
     private final Guard guard;
     private final Turns turns = new Turns();
     private final Map<String, LoadedRun> loadedRuns = new HashMap<>();
@@ -71,6 +73,7 @@ final class Runs {
         this.completion = new RunCompletion(model, jitter, this);
         this.suspended = new SuspendedRuns(model, this, waiters, backlog);
         this.passes = new Passes(settings, model, outbox, this);
+        this.batches = new Batches(outbox, this);
     }
 
     void connect(EachSteps each) {
@@ -100,6 +103,10 @@ final class Runs {
 
     Guard guard() {
         return guard;
+    }
+
+    Batches batches() {
+        return batches;
     }
 
     void openPage(Message message, int open, int completed, int failed) {
@@ -270,9 +277,20 @@ final class Runs {
         waiters.moved(run, outcome, out);
     }
 
+    /** Puts a run that is not in memory into the state of its batch. */
+    void show(RunRecord run, Message message, Out out) {
+        suspended.changed(run.id());
+        out.event(new ShardEvent.Moved(run));
+        waiters.moved(run, null, out);
+        if (run.state().ended()) {
+            out.over(run, message);
+        }
+    }
+
     // Unloads a run, and starts the next one that waits for its turn.
     private void leave(LoadedRun loaded, Status resting, Out out) {
         unload(loaded);
+        batches.left(loaded, passes.now(), out);
         passes.left(loaded.run, resting, out);
         var next = turns.leave(key(loaded.run), loaded.run.id());
         var following = next == null ? null : loadedRuns.get(next);
@@ -427,8 +445,10 @@ final class Runs {
     }
 
     /** Cancels a failed run, so that it needs no more attention. Its error stays readable. */
-    void dismiss(RunRecord run, Instant now, Out out) {
-        var dismissed = run.ended(RunLifecycle.next(run.state(), Input.CANCEL), now, run.error(), run.result());
+    void dismiss(ActiveRun active, Instant now, Out out) {
+        var run = active.run();
+        batches.dismissed(active, now, out);
+        var dismissed = run.ended(RunState.CANCELLED, now, run.error(), run.result());
         suspended.changed(run.id());
         out.event(new ShardEvent.Moved(dismissed));
     }

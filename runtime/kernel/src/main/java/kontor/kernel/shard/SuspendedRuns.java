@@ -50,6 +50,9 @@ final class SuspendedRuns {
             operations.end(active, now, out);
             return;
         }
+        if (Batches.follows(active)) {
+            return;
+        }
         if (RunLifecycle.allows(run.state(), Input.RECOVER)) {
             if (run.state() == RunState.RUNNING) {
                 resume(active, run, Start.INTERRUPTED, out);
@@ -92,6 +95,12 @@ final class SuspendedRuns {
                 var error = Resumption.blocked(start == Start.INTERRUPTED, "the rule is gone", Resumption.notKept(run));
                 changed(run.id());
                 out.event(new ShardEvent.Moved(stopped.withError(error)));
+                runs.batches()
+                        .tell(
+                                stopped.withError(error),
+                                active.steps(),
+                                runs.passes().now(),
+                                out);
             }
             runs.passes().left(stopped, Status.SUSPENDED, out);
             blocked(run.id());
@@ -140,7 +149,9 @@ final class SuspendedRuns {
         if (active.run().state().ended()) {
             waiters.ended(run, out);
         }
-        if (!operations.loaded(active, out)) {
+        if (runs.batches().loaded(run, active, now, out)) {
+            operations.readAgain(run, out);
+        } else if (!operations.loaded(active, out)) {
             wake(active, now, out);
         }
         if (!runs.isLoaded(run)) {
@@ -160,6 +171,7 @@ final class SuspendedRuns {
                     out);
         } else if (reads.isCurrent(run, out)) {
             operations.refuse(run, ShardMachine.noRun(run), out);
+            runs.batches().loaded(run, null, runs.passes().now(), out);
             waiters.ended(run, out);
             backlog.finished(run);
         }
@@ -179,7 +191,7 @@ final class SuspendedRuns {
             operations.end(active, now, out);
             return;
         }
-        if (runs.passes().resumes(active, out)) {
+        if (Batches.follows(active) || runs.passes().resumes(active, out)) {
             return;
         }
         if (run.state() == RunState.RUNNING) {

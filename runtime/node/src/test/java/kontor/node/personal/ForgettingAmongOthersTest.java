@@ -98,6 +98,9 @@ final class ForgettingAmongOthersTest {
         var others = List.of(seen("listed", "bobbie"), seen("listed", "cydney"));
         desk.awaitState(batch, "sleeping");
 
+        others.forEach(run -> desk.awaitState(run, "sleeping"));
+        assertThat(runs("rule=Club.list&state=sleeping")).hasSize(3);
+
         forget("annabel");
         desk.wake(batch);
         await(() -> desk.count("Delivery", "{'subject':'Second','body':'[Sirbobbie, Sircydney]'}"), n -> n == 1);

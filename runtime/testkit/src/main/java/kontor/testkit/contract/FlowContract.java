@@ -10,9 +10,13 @@ import kontor.kernel.flow.FlowRow;
 import kontor.kernel.flow.GateEntry;
 import kontor.kernel.flow.GateId;
 import kontor.kernel.flow.GateRequest;
+import kontor.kernel.flow.GateSignal;
+import kontor.kernel.flow.Notice;
 import kontor.kernel.flow.Pass;
 import kontor.kernel.flow.Stage;
 import kontor.kernel.message.Outcome;
+import kontor.kernel.run.BatchSteps;
+import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardEvent;
 import org.junit.jupiter.api.Test;
 
@@ -47,5 +51,15 @@ public interface FlowContract extends StoreUnderTest {
                 new ShardEvent.FlowMoved(entry.name(), null));
         assertThat(got(store().shard(0, at(0))).flow()).containsExactly(ending);
         assertThat(got(store().shard(1, at(0))).flow()).containsExactly(pass);
+    }
+
+    @Test
+    default void aSignalThatWaitsForItsRunIsARowToo() {
+        var heirs = List.of(new GateSignal.Member("r2", 0, "/events", "m2"));
+        var turn = new GateSignal.Leave(new GateId("Shop.export", GateId.TURN, ""), "r1", false);
+        var notice = new Notice(
+                3, new GateSignal.Inherit(heirs, BatchSteps.members(heirs, at(1)), RunState.RUNNING, null, turn));
+        record(0, 1, put(notice));
+        assertThat(got(store().shard(0, at(0))).flow()).containsExactly(notice);
     }
 }

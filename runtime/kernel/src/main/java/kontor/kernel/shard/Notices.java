@@ -1,0 +1,54 @@
+package kontor.kernel.shard;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import kontor.kernel.flow.GateSignal.InBatch;
+import kontor.kernel.flow.Notice;
+import org.jspecify.annotations.Nullable;
+
+/** The signals that wait for their runs to be read, in the order of their arrival. */
+final class Notices {
+    private final Map<String, TreeMap<Long, Notice>> byRun = new HashMap<>();
+    private final AdmittedRuns reads;
+    private long numbers;
+
+    Notices(SuspendedRuns suspended) {
+        this.reads = new AdmittedRuns(suspended);
+    }
+
+    void add(InBatch signal, Out out) {
+        var notice = new Notice(numbers + 1, signal);
+        recover(notice);
+        out.event(new ShardEvent.FlowMoved(notice.name(), notice));
+    }
+
+    void recover(Notice notice) {
+        numbers = Math.max(numbers, notice.number());
+        byRun.computeIfAbsent(notice.signal().run(), _ -> new TreeMap<>()).put(notice.number(), notice);
+        reads.add(notice.signal().run(), true);
+    }
+
+    /** Removes and returns the oldest signal for a run that has been read; null if none waits. */
+    @Nullable
+    InBatch take(String run, Out out) {
+        var waiting = byRun.isEmpty() ? null : byRun.get(run);
+        if (waiting == null) {
+            return null;
+        }
+        var notice = waiting.pollFirstEntry().getValue();
+        out.event(new ShardEvent.FlowMoved(notice.name(), null));
+        reads.remove(run);
+        if (waiting.isEmpty()) {
+            byRun.remove(run);
+        } else {
+            reads.add(run, true);
+        }
+        return notice.signal();
+    }
+
+    /** Reads as many of the runs as there is room for. */
+    void read(Out out) {
+        reads.read(out);
+    }
+}
