@@ -109,12 +109,12 @@ public final class Authenticator {
         return found;
     }
 
-    // A session is invalid once the identity provider is removed from the configuration.
+    // A session is invalid once the identity provider is removed from the configuration, or is trusted for other things.
     private @Nullable Principal storedHolder(String token) {
         var holder = keys.holder(token);
-        var orphaned = holder != null
-                && holder.kind() == Principal.Kind.PERSON
-                && settings.access().oidc() == null;
+        var oidc = settings.access().oidc();
+        var orphaned =
+                holder != null && holder.kind() == Principal.Kind.PERSON && (oidc == null || !oidc.honours(token));
         return orphaned ? null : holder;
     }
 

@@ -33,6 +33,16 @@ record JwtClaims(Map<String, Object> values) {
         return value(name) != null;
     }
 
+    /** Whether a claim is true; some providers write that as a string. */
+    boolean isTrue(String name) {
+        return "true".equalsIgnoreCase(text(name));
+    }
+
+    /** Whether the issuer says that it has not verified a claim, as {@code email_verified} does for {@code email}. */
+    boolean isDisowned(String name) {
+        return has(name + "_verified") && !isTrue(name + "_verified");
+    }
+
     /** Returns a string or boolean claim as text; null for any other. */
     @Nullable
     String text(String name) {

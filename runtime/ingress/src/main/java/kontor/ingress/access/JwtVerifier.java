@@ -169,6 +169,10 @@ public final class JwtVerifier {
 
     @Nullable
     String account(JWTClaimsSet verified) {
+        if (new JwtClaims(verified.getClaims()).isDisowned(accountClaim)) {
+            LOG.debug("a JWT is invalid: its issuer has not verified its {}", accountClaim);
+            return null;
+        }
         return verified.getClaim(accountClaim) instanceof String account && !account.isBlank() ? account : null;
     }
 

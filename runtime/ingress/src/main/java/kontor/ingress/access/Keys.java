@@ -180,7 +180,12 @@ public final class Keys implements AutoCloseable {
 
     /** Starts a session, and returns its token. */
     public String signIn(String person, List<String> roles, Duration length) {
-        var secret = newSecret();
+        return signIn(person, roles, length, "");
+    }
+
+    /** Starts a session whose token ends with this stamp. The token's hash covers it, so its holder cannot change it. */
+    public String signIn(String person, List<String> roles, Duration length, String stamp) {
+        var secret = newSecret() + stamp;
         var now = clock.instant();
         change(ring -> ring.signIn(new KeyRing.Session(person, roles, hash(secret), now, now.plus(length))));
         LOG.info("{} signed in with the roles {}", person, roles);

@@ -1,5 +1,8 @@
 package kontor.ingress.access;
 
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jose.util.JSONObjectUtils;
@@ -45,9 +48,12 @@ public final class OidcClient {
     /**
      * A person whom the provider has authenticated.
      *
-     * @param verified whether the provider vouches for the name: people may enter any mail address
+     * @param name the name in histories
+     * @param isNamed whether an entry of a role's {@code people} means this person
+     * @param hindrances what may keep the person from a role
      */
-    public record Person(String name, boolean verified, List<String> roles, List<String> groups) {}
+    public record Person(
+            String name, Predicate<String> isNamed, List<String> roles, List<String> groups, List<String> hindrances) {}
 
     /** Refused with KON-1660 if the settings are unsafe. */
     public OidcClient(OidcSettings settings, InstantSource clock) {
@@ -62,6 +68,11 @@ public final class OidcClient {
 
     public Duration session() {
         return settings.session();
+    }
+
+    /** Returns the end of the token of a session that begins now. */
+    public String stamp() {
+        return settings.stamp();
     }
 
     /** Begins a sign-in for the console at this address. */
@@ -151,28 +162,53 @@ public final class OidcClient {
                 + (error.equals("invalid_grant") ? "sign in again" : "check the client's id and secret in http.oidc"));
     }
 
-    // Some providers put nothing but the subject into the ID token.
+    // Providers leave claims out of the ID token: Okta whether the address is verified, others everything but the subject.
     private JwtClaims withUserInfo(JwtClaims claims, OidcProvider.Endpoints endpoints, String accessToken) {
         var names = settings.claims();
-        var whole = claims.has(names.name()) && (claims.has(names.roles()) || claims.has(names.groups()));
+        var whole = Stream.of(names.name(), names.roles(), names.groups(), Identity.VERIFIED)
+                .allMatch(name -> name.isEmpty() || claims.has(name));
         URI endpoint = endpoints.userInfo();
         if (whole || endpoint == null || !ACCESS_TOKEN.matcher(accessToken).matches()) {
             return claims;
         }
-        var answer = provider.call(HttpRequest.newBuilder(endpoint).header("Authorization", "Bearer " + accessToken));
-        if (answer.status() != 200 || !answer.body().path("sub").asText().equals(claims.text("sub"))) {
-            return claims;
-        }
         try {
-            var all = new HashMap<>(JSONObjectUtils.parse(Json.text(answer.body())));
-            if (claims.has("email") && !answer.body().path("email").asText().equals(claims.text("email"))) {
-                all.remove("email_verified");
+            return merged(claims, userInfo(endpoint, accessToken));
+        } catch (KontorException e) {
+            // With a name and a source of roles, the ID token will do.
+            if (claims.has(names.name()) && (claims.has(names.roles()) || claims.has(names.groups()))) {
+                return claims;
             }
-            all.putAll(claims.values());
-            return new JwtClaims(all);
+            throw e;
+        }
+    }
+
+    private JwtClaims userInfo(URI endpoint, String accessToken) {
+        var answer = provider.call(HttpRequest.newBuilder(endpoint).header("Authorization", "Bearer " + accessToken));
+        try {
+            return new JwtClaims(
+                    answer.status() == 200 && answer.body().isObject()
+                            ? JSONObjectUtils.parse(Json.text(answer.body()))
+                            : Map.of());
         } catch (ParseException e) {
             throw provider.unusable("its user info is not a JSON object");
         }
+    }
+
+    // A verification speaks only for the address that it comes with.
+    private static JwtClaims merged(JwtClaims token, JwtClaims info) {
+        if (!Objects.equals(info.text("sub"), token.text("sub"))) {
+            return token;
+        }
+        var all = new HashMap<>(info.values());
+        var fromToken = new HashMap<>(token.values());
+        fromToken.values().removeIf(Objects::isNull);
+        if (!token.has(Identity.EMAIL)) {
+            fromToken.remove(Identity.VERIFIED);
+        } else if (!Objects.equals(info.text(Identity.EMAIL), token.text(Identity.EMAIL))) {
+            all.remove(Identity.VERIFIED);
+        }
+        all.putAll(fromToken);
+        return new JwtClaims(all);
     }
 
     private Person person(JwtClaims claims) {
@@ -182,12 +218,19 @@ public final class OidcClient {
             throw failed("the provider sends no name in the claim '" + names.name()
                     + "'; ask for it in http.oidc.scopes, or name another in http.oidc.name-claim");
         }
-        var byMail = names.name().equals("email");
-        if (byMail && "false".equals(claims.text("email_verified"))) {
+        if (!JwtClaims.isName(Objects.requireNonNullElse(claims.text("sub"), ""))) {
+            throw failed("the provider's ID token has no usable subject");
+        }
+        if (names.name().equals(Identity.EMAIL) && claims.isDisowned(Identity.EMAIL)) {
             throw failed("the provider has not verified the address " + name + "; verify it there first");
         }
-        var verified = !byMail || "true".equals(claims.text("email_verified"));
-        return new Person(name, verified, claims.words(names.roles()), claims.texts(names.groups()));
+        var identity = new Identity(names, claims);
+        return new Person(
+                identity.name(),
+                identity::is,
+                claims.words(names.roles()),
+                claims.texts(names.groups()),
+                identity.hindrances());
     }
 
     private static KontorException failed(String reason) {

@@ -127,6 +127,16 @@ class JwtVerifierTest {
     }
 
     @Test
+    void anAddressThatTheIssuerHasNotVerifiedIsNoAccount() throws JOSEException {
+        var keys = new Keys.Given(set(), JwtSettings.USUAL_ALGORITHMS);
+        var verifier = new JwtVerifier(new JwtSettings("https://id.example", "api", keys, "email", Duration.ZERO), CLOCK);
+        for (Object verified : List.of(true, "true", false, "false")) {
+            var token = token(claims -> claims.claim("email", "kim@example.com").claim("email_verified", verified));
+            assertThat(verifier.account(token)).isEqualTo(verified.toString().equals("true") ? "kim@example.com" : null);
+        }
+    }
+
+    @Test
     void aSharedSecretSignsWithHs256() throws JOSEException {
         var verifier = verifier(new Keys.Shared(SECRET));
         var header = new JWSHeader.Builder(JWSAlgorithm.HS256).keyID("any").type(JOSEObjectType.JWT);

@@ -6,7 +6,7 @@ import java.util.List;
  * A named set of permissions.
  *
  * @param groups groups at the identity provider whose members get the role when they sign in
- * @param people people who get the role when they sign in, by the name that the provider gives them
+ * @param people people who get the role when they sign in, by a name that the provider vouches for
  */
 public record Role(String name, List<Permission> permissions, List<String> groups, List<String> people) {
     public Role {

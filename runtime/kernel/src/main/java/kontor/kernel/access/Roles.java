@@ -1,5 +1,6 @@
 package kontor.kernel.access;
 
+import java.util.function.Predicate;
 import static kontor.kernel.access.Permission.Operation.OPERATE;
 import static kontor.kernel.access.Permission.Operation.READ;
 import static kontor.kernel.access.Permission.Operation.WRITE;
@@ -116,9 +117,14 @@ public record Roles(List<Role> configured) {
      * @param person the person's name; null if the provider does not vouch for it
      */
     public List<String> ofPerson(@Nullable String person, List<String> claimed, List<String> groups) {
+        return ofNamed(entry -> person != null && isSame(entry, person), claimed, groups);
+    }
+
+    /** Returns the roles of a person who signs in; {@code isNamed} says which entries of {@code people} mean that person. */
+    public List<String> ofNamed(Predicate<String> isNamed, List<String> claimed, List<String> groups) {
         var assigned = configured.stream()
                 .filter(role -> role.groups().stream().anyMatch(groups::contains)
-                        || (person != null && role.people().stream().anyMatch(one -> isSame(one, person))))
+                        || role.people().stream().anyMatch(isNamed))
                 .map(Role::name);
         return known(Stream.concat(claimed.stream(), assigned).toList());
     }
@@ -127,7 +133,7 @@ public record Roles(List<Role> configured) {
      * Returns whether two names are the same person's. Only ASCII is case-folded: the Kelvin sign in an address must
      * not pass for a K.
      */
-    static boolean isSame(String one, String other) {
+    public static boolean isSame(String one, String other) {
         var ascii = (one + other).chars().allMatch(character -> character < 0x80);
         return ascii ? one.toLowerCase(Locale.ROOT).equals(other.toLowerCase(Locale.ROOT)) : one.equals(other);
     }

@@ -112,7 +112,8 @@ final class AccessSection {
                 new OidcSettings.Claims(
                         config.getString("name-claim").strip(),
                         config.getString("roles-claim").strip(),
-                        config.getString("groups-claim").strip()),
+                        config.getString("groups-claim").strip(),
+                        config.getBoolean("trust-name-claim")),
                 session);
     }
 

@@ -91,6 +91,11 @@ public final class IdentityProvider implements AutoCloseable {
         accounts.put(name, new Account(Map.of(), claims, key));
     }
 
+    /** Adds a user with just these claims in the ID token, and those at the user info endpoint. */
+    void splitUser(String name, Map<String, Object> idToken, Map<String, Object> userInfo) {
+        accounts.put(name, new Account(idToken, userInfo, key));
+    }
+
     /** The code that a user gets for an authorization request. */
     String login(String user, String query) {
         var code = UUID.randomUUID().toString();

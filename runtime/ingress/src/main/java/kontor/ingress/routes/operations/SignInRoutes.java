@@ -113,17 +113,15 @@ public final class SignInRoutes {
         var roles = context.settings()
                 .access()
                 .roles()
-                .ofPerson(person.verified() ? person.name() : null, person.roles(), person.groups());
+                .ofNamed(person.isNamed(), person.roles(), person.groups());
         if (roles.isEmpty()) {
             throw new KontorException(
                     Code.NO_ROLE,
                     person.name() + " has signed in, but has no role here; ask an administrator for one (a role at the"
-                            + " identity provider, or groups or people in http.roles)");
+                            + " identity provider, or groups or people in http.roles): " + String.join("; ", person.hindrances()));
         }
-        // No stored key has an @ or a colon in its name, so a person cannot be mistaken for a key in histories.
-        var name =
-                person.name().contains("@") && !person.name().contains(":") ? person.name() : "user:" + person.name();
-        return reply(Json.object().put("name", name).put("key", keys.signIn(name, roles, client.session())));
+        var key = keys.signIn(person.name(), roles, client.session(), client.stamp());
+        return reply(Json.object().put("name", person.name()).put("key", key));
     }
 
     private Reply signOut(Call call) {
