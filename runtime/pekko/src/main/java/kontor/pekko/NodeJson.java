@@ -28,16 +28,10 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 
 /** The JSON mapping of messages between nodes: kinds by logical name, actors by address, nouns by name. */
 final class NodeJson {
-    // Data inside an envelope inside a command may itself be as deep as JSON from outside.
-    private static final int DEPTH = Json.MAX_DEPTH + 36;
-
     private NodeJson() {}
 
     static JsonMapper mapper(ExtendedActorSystem system) {
         var mapper = Wire.newMapper(EntityCommand.class, EntityAnswer.class, Result.class, ShardCommand.class);
-        mapper.getFactory()
-                .setStreamReadConstraints(
-                        StreamReadConstraints.builder().maxNestingDepth(DEPTH).build());
         // Java nulls are omitted, because JSON's null is a value.
         mapper.setSerializationInclusion(JsonInclude.Include.NON_NULL);
         mapper.registerSubtypes(

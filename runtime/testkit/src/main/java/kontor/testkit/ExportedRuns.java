@@ -78,7 +78,7 @@ final class ExportedRuns {
 
     private static List<JsonNode> lines(Path file) {
         // The parser recognises the encodings and byte order marks that shells and editors write.
-        try (var lines = Json.mapper()
+        try (var lines = Json.ownMapper()
                 .readerFor(JsonNode.class)
                 .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .<JsonNode>readValues(file.toFile())) {

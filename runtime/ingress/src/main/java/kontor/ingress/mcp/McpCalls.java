@@ -114,7 +114,7 @@ final class McpCalls {
     private static ObjectNode body(Reply reply) {
         return reply.content() instanceof Reply.Content.Buffered(var bytes)
                         && bytes.length > 0
-                        && Json.parse(bytes) instanceof ObjectNode object
+                        && Json.parseOwn(bytes) instanceof ObjectNode object
                 ? object
                 : Json.object();
     }

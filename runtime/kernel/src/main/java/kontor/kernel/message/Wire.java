@@ -20,9 +20,6 @@ public final class Wire {
     /** The version of this format, which is stored with the data. */
     public static final int VERSION = 1;
 
-    /** The deepest value, inside the records around it. */
-    private static final int MAX_DEPTH = Json.MAX_DEPTH + 36;
-
     private static final JsonMapper MAPPER = newMapper();
 
     private static final Map<Class<?>, ObjectWriter> WRITERS = new ConcurrentHashMap<>();
@@ -34,11 +31,8 @@ public final class Wire {
 
     /** Returns a new mapper for these forms. It also writes the kinds of further sealed types, whose names the caller registers. */
     public static JsonMapper newMapper(Class<?>... sealedTypes) {
-        var mapper = Json.mapper();
-        mapper.getFactory()
-                .setStreamReadConstraints(StreamReadConstraints.builder()
-                        .maxNestingDepth(MAX_DEPTH)
-                        .build());
+        var mapper = Json.ownMapper();
+
         mapper.addMixIn(Outcome.class, Kind.class);
         mapper.addMixIn(Envelope.class, Kind.class);
         for (var type : sealedTypes) {

@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * ids. There are no type names and no polymorphism.
  */
 public final class Json {
-    /** The maximum nesting depth; deeper JSON is refused. */
+    /** The maximum nesting depth of JSON from outside; deeper JSON is refused. */
     public static final int MAX_DEPTH = 64;
 
     /** A place in Jackson's messages. */
@@ -80,10 +80,21 @@ public final class Json {
             .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
             .build();
 
+    /** Reads JSON from outside, within Jackson's limits for the length of names and numbers. */
+    private static final JsonMapper LIMITED = MAPPER.copy();
+
+    // What was accepted is read again inside envelopes, and after rules have built on it. Its size is limited already.
     static {
-        MAPPER.getFactory()
+        LIMITED.getFactory()
                 .setStreamReadConstraints(StreamReadConstraints.builder()
                         .maxNestingDepth(MAX_DEPTH)
+                        .build());
+        MAPPER.getFactory()
+                .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+                .setStreamReadConstraints(StreamReadConstraints.builder()
+                        .maxNameLength(Integer.MAX_VALUE)
+                        .maxNumberLength(Integer.MAX_VALUE)
+                        .maxStringLength(Integer.MAX_VALUE)
                         .build());
     }
 
@@ -109,8 +120,13 @@ public final class Json {
 
     private Json() {}
 
-    /** Returns a copy of the mapper, which the caller may extend. */
+    /** Returns a copy of the mapper for JSON from outside, which the caller may extend. */
     public static JsonMapper mapper() {
+        return LIMITED.copy();
+    }
+
+    /** Returns a copy of the mapper for what a node has written, which the caller may extend. */
+    public static JsonMapper ownMapper() {
         return MAPPER.copy();
     }
 
@@ -129,19 +145,37 @@ public final class Json {
         return MAPPER.createArrayNode();
     }
 
-    /** Parses text. Refused (KON-1400) if it is not JSON. */
+    /** Parses text from outside. Refused (KON-1400) if it is not JSON, or beyond the limits for nesting, names and numbers. */
     public static JsonNode parse(String text) {
+        return read(LIMITED, text);
+    }
+
+    /** Parses UTF-8 like {@link #parse(String)}. Refused (KON-1400) if it is empty, too. */
+    public static JsonNode parse(byte[] utf8) {
+        return read(LIMITED, utf8);
+    }
+
+    /** Parses what a node has stored or answered, which may be beyond the limits for JSON from outside. */
+    public static JsonNode parseOwn(String text) {
+        return read(MAPPER, text);
+    }
+
+    /** Parses UTF-8 like {@link #parseOwn(String)}. */
+    public static JsonNode parseOwn(byte[] utf8) {
+        return read(MAPPER, utf8);
+    }
+
+    private static JsonNode read(JsonMapper mapper, String text) {
         try {
-            return MAPPER.readTree(text);
+            return mapper.readTree(text);
         } catch (JsonProcessingException e) {
             throw malformed(e);
         }
     }
 
-    /** Parses UTF-8. Refused (KON-1400) if it is empty or not JSON. */
-    public static JsonNode parse(byte[] utf8) {
+    private static JsonNode read(JsonMapper mapper, byte[] utf8) {
         try {
-            var node = MAPPER.readTree(utf8);
+            var node = mapper.readTree(utf8);
             if (node instanceof MissingNode) {
                 throw new KontorException(Code.MALFORMED_REQUEST, "the body is empty; expected JSON");
             }

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts the bytes of JSON in UTF-8, without writing it. */
 public final class Sizes {
+    /** Twice the depth of JSON from outside, so that a rule can wrap whatever it is given. */
+    private static final int MAX_DEPTH = 2 * Json.MAX_DEPTH;
+
     /** For each ASCII character, the number of bytes that escaping adds. */
     private static final byte[] ESCAPES = new byte[0x80];
 
@@ -42,9 +45,9 @@ public final class Sizes {
         return sum;
     }
 
-    /** Whether a value of this size is nested more deeply than a store reads. */
+    /** Whether a value of this size is nested more deeply than a rule may nest it. */
     public static boolean isTooDeep(JsonNode node, long bytes) {
-        return bytes > 2L * Json.MAX_DEPTH && isDeeperThan(node, Json.MAX_DEPTH);
+        return bytes > 2L * MAX_DEPTH && isDeeperThan(node, MAX_DEPTH);
     }
 
     private static boolean isDeeperThan(JsonNode node, int levels) {
@@ -61,7 +64,7 @@ public final class Sizes {
 
     /** Returns the error's text for a value that {@link #isTooDeep}. */
     public static String tooDeep(String what) {
-        return what + " is nested more than " + Json.MAX_DEPTH + " levels deep; make it flatter, or write it as text";
+        return what + " is nested more than " + MAX_DEPTH + " levels deep; make it flatter, or write it as text";
     }
 
     /** Returns the size of a string, including its quotes and escapes. */

@@ -45,7 +45,7 @@ public final class RowOrder {
     public Optional<Place> parse(String json) {
         var keys = new ArrayList<JsonNode>();
         try {
-            Json.parse(json).forEach(keys::add);
+            Json.parseOwn(json).forEach(keys::add);
         } catch (KontorException e) {
             return Optional.empty();
         }

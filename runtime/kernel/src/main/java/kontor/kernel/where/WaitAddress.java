@@ -36,7 +36,7 @@ public record WaitAddress(String form, long digest) {
 
     static List<String> names(String form) {
         var names = new ArrayList<String>();
-        Json.parse(form).forEach(name -> names.add(name.asText()));
+        Json.parseOwn(form).forEach(name -> names.add(name.asText()));
         return names;
     }
 

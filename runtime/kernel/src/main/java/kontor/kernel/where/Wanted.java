@@ -55,12 +55,12 @@ public final class Wanted {
             if (field == null || !Translation.affects(field)) {
                 translated.put(Translation.path(payload, key), text);
             } else if (isEdge) {
-                var edge = (ObjectNode) Json.parse(text);
+                var edge = (ObjectNode) Json.parseOwn(text);
                 translated.put(
                         EDGE + field.name(),
                         Json.text(edge.set("value", Translation.value(field.shape(), edge.get("value")))));
             } else {
-                translated.put(field.name(), Json.text(Translation.value(field.shape(), Json.parse(text))));
+                translated.put(field.name(), Json.text(Translation.value(field.shape(), Json.parseOwn(text))));
             }
         });
         return translated;
@@ -117,7 +117,7 @@ public final class Wanted {
     // A rule may wait for a value beyond the limits of JSON. No message has it, and it must not stop the shard.
     private static JsonNode parsed(String text) {
         try {
-            return Json.parse(text);
+            return Json.parseOwn(text);
         } catch (KontorException e) {
             return Json.of(text);
         }
@@ -132,7 +132,7 @@ public final class Wanted {
         var seen = new HashSet<String>();
         var ids = wait.equals().get(SEEN);
         if (ids != null) {
-            Json.parse(ids).forEach(id -> seen.add(id.asText()));
+            Json.parseOwn(ids).forEach(id -> seen.add(id.asText()));
         }
         return seen;
     }
@@ -145,7 +145,7 @@ public final class Wanted {
     /** Like {@link #matches}, ignoring when the message arrived. */
     public static boolean fits(Waiting wait, Message message) {
         return fields(wait).entrySet().stream().allMatch(field -> {
-                    JsonNode value = Json.parse(field.getValue());
+                    JsonNode value = Json.parseOwn(field.getValue());
                     return Matching.equal(null, Matching.at(message.data(), field.getKey()), value);
                 })
                 && wait.equals().entrySet().stream()
@@ -154,7 +154,7 @@ public final class Wanted {
     }
 
     private static boolean crosses(Map.Entry<String, String> entry, JsonNode data) {
-        var edge = Json.parse(entry.getValue());
+        var edge = Json.parseOwn(entry.getValue());
         return Triggers.crosses(
                 Trigger.Edge.valueOf(edge.get("edge").asText()),
                 edge.hasNonNull("value") ? edge.get("value") : null,

@@ -121,7 +121,7 @@ final class SendCommand extends NodeCommand {
 
     private static String pretty(JsonNode json) {
         try {
-            return Json.mapper().writerWithDefaultPrettyPrinter().writeValueAsString(json);
+            return Json.ownMapper().writerWithDefaultPrettyPrinter().writeValueAsString(json);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(e);
         }

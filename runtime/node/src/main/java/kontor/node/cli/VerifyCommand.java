@@ -69,7 +69,7 @@ final class VerifyCommand extends NodeCommand {
     // Streamed, so that there is no timeout: a large store takes minutes.
     private List<String> ofNode(NodeClient client) {
         try (var body = client.stream(ApiPath.of("verify").with("noun", noun), Map.of())) {
-            return Json.parse(body.readAllBytes())
+            return Json.parseOwn(body.readAllBytes())
                     .path("problems")
                     .valueStream()
                     .map(JsonNode::asText)

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * For a row in the node's own format, the fields are taken from {@code state}.
  */
 final class JsonTable implements Table {
-    private static final ObjectReader OBJECTS = Json.mapper().readerFor(JsonNode.class);
+    private static final ObjectReader OBJECTS = Json.ownMapper().readerFor(JsonNode.class);
 
     private final TextInput text;
     private final Predicate<String> isRecord;

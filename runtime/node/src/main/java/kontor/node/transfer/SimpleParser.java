@@ -62,7 +62,7 @@ record SimpleParser(String description, Function<String, @Nullable JsonNode> val
     /** Parses a cell as JSON, or returns null. */
     static @Nullable JsonNode parsed(String cell) {
         try {
-            var json = Json.parse(cell);
+            var json = Json.parseOwn(cell);
             return json.isMissingNode() ? null : json;
         } catch (KontorException e) {
             return null;

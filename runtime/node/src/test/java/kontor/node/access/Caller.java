@@ -30,7 +30,7 @@ public record Caller(String url, String key) {
     /** An HTTP status or an exit code, with the text that came with it. */
     public record Answer(int status, String text) {
         public JsonNode json() {
-            return Json.parse(text);
+            return Json.parseOwn(text);
         }
 
         public String at(String pointer) {

@@ -167,7 +167,7 @@ class FaultyCodeTest {
 
         var failed = Operator.await(
                 () -> operator.get("/runs?rule=Lab.ask&state=failed").toString(), runs -> runs.contains("Lab.ask"));
-        assertThat(failed).contains("KON-5108", "64 levels");
+        assertThat(failed).contains("KON-5108", "128 levels");
     }
 
     @Test

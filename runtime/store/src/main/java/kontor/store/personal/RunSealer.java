@@ -217,7 +217,7 @@ final class RunSealer {
         var sealed = new LinkedHashMap<>(equals);
         // Entries that begin with $ hold ids of messages and constants of edges.
         sealed.replaceAll((field, json) ->
-                field.startsWith("$") ? json : seals.seal(keys(persons.quotedIn(Json.parse(json)), entities), json));
+                field.startsWith("$") ? json : seals.seal(keys(persons.quotedIn(Json.parseOwn(json)), entities), json));
         return sealed;
     }
 

@@ -133,7 +133,7 @@ final class Seals {
             try (var in = bytes[0] == ZLIB
                     ? new InflaterInputStream(new ByteArrayInputStream(bytes))
                     : new ByteArrayInputStream(bytes)) {
-                return Json.parse(in.readAllBytes());
+                return Json.parseOwn(in.readAllBytes());
             }
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw damaged();

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Decrypts the result of one read. A sealed value names its keys, so no model is needed. An erased value becomes null. */
 final class Unsealer {
-    private static final JsonNode NO_ROW = Json.parse("{\"id\":{\"$in\":[]}}");
+    private static final JsonNode NO_ROW = Json.parseOwn("{\"id\":{\"$in\":[]}}");
 
     private final Seals seals;
     private final Set<String> destroyed = new TreeSet<>();

@@ -103,7 +103,7 @@ final class MemoryLogReads {
     private static boolean matches(Message message, Map<String, String> equals) {
         return equals.entrySet().stream()
                 .allMatch(wanted -> Matching.equal(
-                        null, Matching.at(message.data(), wanted.getKey()), Json.parse(wanted.getValue())));
+                        null, Matching.at(message.data(), wanted.getKey()), Json.parseOwn(wanted.getValue())));
     }
 
     Page<RunRecord> runs(@Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {

@@ -74,7 +74,7 @@ final class RunRows {
 
     // Not copied through its JSON as a whole, which does not distinguish a missing result from a null one.
     private static RunRecord copy(RunRecord run) {
-        var result = run.result() == null ? null : Json.parse(Json.text(run.result()));
+        var result = run.result() == null ? null : Json.parseOwn(Json.text(run.result()));
         return run.with(run.state(), run.endedAt(), run.wakeAt(), run.error(), result);
     }
 

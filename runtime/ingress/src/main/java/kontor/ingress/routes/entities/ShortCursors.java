@@ -83,7 +83,7 @@ final class ShortCursors {
 
     private static @Nullable JsonNode decoded(String cursor) {
         try {
-            return Json.parse(new String(Base64.getUrlDecoder().decode(cursor), StandardCharsets.UTF_8));
+            return Json.parseOwn(new String(Base64.getUrlDecoder().decode(cursor), StandardCharsets.UTF_8));
         } catch (IllegalArgumentException | KontorException e) {
             return null;
         }

@@ -68,7 +68,7 @@ final class EventStreamReader implements AutoCloseable {
 
     private static JsonNode parsed(String data) throws IOException {
         try {
-            return Json.parse(data);
+            return Json.parseOwn(data);
         } catch (KontorException e) {
             throw new IOException("the stream contains an invalid message: " + e.getMessage(), e);
         }

@@ -138,7 +138,7 @@ public final class NodeClient implements AutoCloseable {
 
     private JsonNode parsed(HttpResponse<?> response, byte[] body) {
         try {
-            return Json.parse(body);
+            return Json.parseOwn(body);
         } catch (KontorException e) {
             throw notANode(response);
         }

@@ -64,7 +64,7 @@ public final class EventTable {
                 row.getLong(0),
                 Instant.parse(row.getString(1)),
                 EntityEvent.Kind.valueOf(row.getString(2).toUpperCase(Locale.ROOT)),
-                (ObjectNode) Json.parse(row.getString(3)),
+                (ObjectNode) Json.parseOwn(row.getString(3)),
                 cause(row.getString(4)),
                 new StepKey(row.getString(5), row.getInt(6), row.getString(7)),
                 row.getString(8));

@@ -109,7 +109,7 @@ public record FieldColumn(
             case WHOLE -> whole(row.getLong(place));
             case BOOL -> BooleanNode.valueOf(row.getBoolean(place));
             case DECIMAL -> number(row.getBigDecimal(place));
-            case JSON -> Json.parse(row.getString(place));
+            case JSON -> Json.parseOwn(row.getString(place));
         };
     }
 

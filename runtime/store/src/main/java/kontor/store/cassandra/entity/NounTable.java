@@ -189,7 +189,7 @@ public final class NounTable {
     /** Returns the entity of a selected row, with the selected fields. */
     public EntityState entity(Selection selection, Row row) {
         var gone = row.getString(FIRST_FIELD - 2);
-        var state = gone == null ? Json.object() : (ObjectNode) Json.parse(gone);
+        var state = gone == null ? Json.object() : (ObjectNode) Json.parseOwn(gone);
         state.put(ID, id(row));
         if (gone == null) {
             for (int i = 0; i < selection.fields().size(); i++) {

@@ -17,7 +17,7 @@ public final class RunCounts {
     public static RunCounts of(byte[] body) {
         var read = new RunCounts();
         if (body.length > 0) {
-            var stored = (ObjectNode) Json.parse(ShardTables.text(body));
+            var stored = (ObjectNode) Json.parseOwn(ShardTables.text(body));
             for (var state : RunState.values()) {
                 read.counts[state.ordinal()] = stored.path(state.word()).asLong();
             }

@@ -25,7 +25,7 @@ public record StoredRun(RunRecord run, long position, int n, String type) {
 
     public static StoredRun of(Row row) {
         var run = Wire.read(ShardTables.bytes(row, "body"), RunRecord.class);
-        var result = row.getByteBuffer("result") == null ? null : Json.parse(ShardTables.bytes(row, "result"));
+        var result = row.getByteBuffer("result") == null ? null : Json.parseOwn(ShardTables.bytes(row, "result"));
         return new StoredRun(
                 run.with(run.state(), run.endedAt(), run.wakeAt(), run.error(), result),
                 row.getLong("position"),

@@ -27,6 +27,6 @@ record FieldSql(
         if (column != null) {
             return column.json(value);
         }
-        return value == null ? Matching.at(null, "") : kontor.kernel.model.Json.parse(value.toString());
+        return value == null ? Matching.at(null, "") : kontor.kernel.model.Json.parseOwn(value.toString());
     }
 }

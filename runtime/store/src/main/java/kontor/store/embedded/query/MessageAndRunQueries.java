@@ -132,7 +132,7 @@ public final class MessageAndRunQueries {
     public static List<Message> arrived(
             SqlConnection db, String type, Map<String, String> equals, Instant since, int limit) throws SQLException {
         var wanted = equals.entrySet().stream()
-                .map(entry -> Map.entry(entry.getKey(), Json.parse(entry.getValue())))
+                .map(entry -> Map.entry(entry.getKey(), Json.parseOwn(entry.getValue())))
                 .toList();
         var result = new ArrayList<Message>();
         long position = firstPositionSince(db, since) - 1;

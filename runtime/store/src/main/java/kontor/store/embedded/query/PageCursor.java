@@ -38,7 +38,7 @@ final class PageCursor {
     static List<@Nullable Object> keys(String cursor, int count) {
         var result = new ArrayList<@Nullable Object>();
         try {
-            for (var key : Json.parse(decode(cursor))) {
+            for (var key : Json.parseOwn(decode(cursor))) {
                 if (key.isNull()) {
                     result.add(null);
                 } else if (key.isArray()) {

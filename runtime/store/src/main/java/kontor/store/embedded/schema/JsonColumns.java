@@ -35,7 +35,7 @@ public final class JsonColumns {
     }
 
     public static @Nullable JsonNode node(@Nullable String text) {
-        return text == null ? null : Json.parse(text);
+        return text == null ? null : Json.parseOwn(text);
     }
 
     public static @Nullable String cause(@Nullable Cause cause) {
@@ -131,7 +131,7 @@ public final class JsonColumns {
 
     public static Map<String, String> equalities(String text) {
         var result = new LinkedHashMap<String, String>();
-        Json.parse(text)
+        Json.parseOwn(text)
                 .properties()
                 .forEach(member -> result.put(member.getKey(), member.getValue().asText()));
         return result;

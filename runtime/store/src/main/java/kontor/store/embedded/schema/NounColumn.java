@@ -159,7 +159,7 @@ public record NounColumn(String field, Shape shape, Kind kind, String name, bool
             case INSTANT -> Json.of(TimeColumns.read(value));
             case LOCAL -> TextNode.valueOf(SortableYear.decode(value.toString()));
             case KEYED -> shape instanceof Shape.Time ? TextNode.valueOf(value.toString()) : number(value.toString());
-            case JSON -> Json.parse(value.toString());
+            case JSON -> Json.parseOwn(value.toString());
         };
     }
 

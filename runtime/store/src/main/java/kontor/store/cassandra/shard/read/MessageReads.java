@@ -209,7 +209,7 @@ public final class MessageReads {
 
     public CompletionStage<List<Message>> arrived(String type, Map<String, String> equals, Instant since, int limit) {
         var wanted = equals.entrySet().stream()
-                .map(entry -> Map.entry(entry.getKey(), Json.parse(entry.getValue())))
+                .map(entry -> Map.entry(entry.getKey(), Json.parseOwn(entry.getValue())))
                 .toList();
         Predicate<Message> matches = message -> !message.accepted().isBefore(since)
                 && wanted.stream()
