@@ -48,25 +48,36 @@ class ExtremeJsonTest {
             var data = "{'event':'e','data':{'deep':%s,'%s':%s,'text':'%s','wide':1e400}}"
                     .formatted(DEEP + "]".repeat(61), "n".repeat(50_000), NUMBER, "t".repeat(150_000));
             try (var stream = caller.lines("/events/stream")) {
-                assertThat(send(caller, "Analytics.track", "given", data).status()).isEqualTo(200);
-                assertThat(stream.filter(line -> line.startsWith("data:")).findFirst().orElseThrow()).contains(DEEP);
+                assertThat(send(caller, "Analytics.track", "given", data).status())
+                        .isEqualTo(200);
+                assertThat(stream.filter(line -> line.startsWith("data:"))
+                                .findFirst()
+                                .orElseThrow())
+                        .contains(DEEP);
             }
             assertThat(send(caller, "Invoice.create", "sum", "{'account':'a','amount':%s}".formatted("9".repeat(398)))
                             .status())
                     .isEqualTo(200);
-            assertThat(caller.post("/db/Invoice", "{'id':'i','account':'a','amount':%s,'items':[],'status':'open'}".formatted(NUMBER)).status())
+            assertThat(caller.post(
+                                    "/db/Invoice",
+                                    "{'id':'i','account':'a','amount':%s,'items':[],'status':'open'}".formatted(NUMBER))
+                            .status())
                     .isEqualTo(201);
             send(caller, "Task.completed", "made", "{'id':'made','outcome':'120'}");
             run = caller.get("/events/made").at("/runs/0/id");
             send(caller, "Task.completed", "abyss", "{'id':'abyss','outcome':'200'}");
-            assertThat(caller.get("/runs/" + caller.get("/events/abyss").at("/runs/0/id")).text()).contains("KON-5105", "more than 128 levels");
+            assertThat(caller.get("/runs/" + caller.get("/events/abyss").at("/runs/0/id"))
+                            .text())
+                    .contains("KON-5105", "more than 128 levels");
         }
         try (var node = TestNode.start(folder, Map.of(), Maker.class)) {
             var caller = new Caller(node.url(), "");
             assertCommandsShow(caller, run);
             assertThat(caller.get("/runs/" + run).text()).contains(DEEP);
             for (var tool : List.of("'list_Event','arguments':{}", "'run','arguments':{'id':'" + run + "'}")) {
-                assertThat(caller.mcp("tools/call", "{'name':" + tool + "}").path("result").toString())
+                assertThat(caller.mcp("tools/call", "{'name':" + tool + "}")
+                                .path("result")
+                                .toString())
                         .contains(DEEP);
             }
         }
@@ -74,16 +85,26 @@ class ExtremeJsonTest {
 
     private static void assertCommandsShow(Caller caller, String run) {
         Map.of(
-                        "events", DEEP,
-                        "list Event", DEEP,
-                        "list Invoice", NUMBER,
-                        "get Event made", DEEP,
-                        "history Event made", DEEP,
-                        "runs " + run, DEEP)
+                        "events",
+                        DEEP,
+                        "list Event",
+                        DEEP,
+                        "list Invoice",
+                        NUMBER,
+                        "get Event made",
+                        DEEP,
+                        "history Event made",
+                        DEEP,
+                        "runs " + run,
+                        DEEP)
                 .forEach((command, shown) -> {
                     var plain = caller.command(command.split(" "));
-                    assertThat(plain.status()).as("%s: %.300s", command, plain.text()).isZero();
-                    assertThat(caller.command((command + " --json").split(" ")).text().replaceAll("\\s", ""))
+                    assertThat(plain.status())
+                            .as("%s: %.300s", command, plain.text())
+                            .isZero();
+                    assertThat(caller.command((command + " --json").split(" "))
+                                    .text()
+                                    .replaceAll("\\s", ""))
                             .contains(shown);
                 });
         Map.of(
@@ -96,7 +117,9 @@ class ExtremeJsonTest {
                         "verify", "")
                 .forEach((command, shown) -> {
                     var answer = caller.command(command.split(" "));
-                    assertThat(answer.status()).as("%s: %.300s", command, answer.text()).isZero();
+                    assertThat(answer.status())
+                            .as("%s: %.300s", command, answer.text())
+                            .isZero();
                     assertThat(answer.text()).contains(shown);
                 });
     }

@@ -277,10 +277,12 @@ class NodeSerializerTest {
 
     @Test
     void valuesBeyondTheLimitsForJsonFromOutsideTravel() throws Exception {
-        var value = Json.parseOwn("[".repeat(127) + "{\"%s\":%s}".formatted("n".repeat(60_000), "9".repeat(3_000)) + "]".repeat(127));
+        var value = Json.parseOwn(
+                "[".repeat(127) + "{\"%s\":%s}".formatted("n".repeat(60_000), "9".repeat(3_000)) + "]".repeat(127));
         var answer = new EntityAnswer.Done(value, 1);
 
-        assertThat(serializer.fromBinary(serializer.toBinary(answer), serializer.manifest(answer))).isEqualTo(answer);
+        assertThat(serializer.fromBinary(serializer.toBinary(answer), serializer.manifest(answer)))
+                .isEqualTo(answer);
     }
 
     @Test

@@ -7,8 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -17,6 +19,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
+import kontor.kernel.port.CallAttempt;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunRecord;
@@ -42,6 +45,7 @@ final class FlowStage {
     String downFor;
 
     private final Set<String> keys = new HashSet<>();
+    private final Map<String, String> steps = new HashMap<>();
     private final Model model;
     private final VirtualNode node;
 
@@ -83,6 +87,9 @@ final class FlowStage {
     }
 
     private JsonNode partner(Witness.Call call) throws IOException {
+        // A connector that spends money goes by its attempt, which must be as stable as the key.
+        var step = CallAttempt.CURRENT.get().doubt().step();
+        assertThat(steps.computeIfAbsent(call.key(), _ -> step)).isEqualTo(step);
         var request = call.request().asText();
         if (downFor != null && request.contains(downFor)) {
             throw new IOException("503");

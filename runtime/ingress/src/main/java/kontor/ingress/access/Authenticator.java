@@ -109,7 +109,8 @@ public final class Authenticator {
         return found;
     }
 
-    // A session is invalid once the identity provider is removed from the configuration, or is trusted for other things.
+    // A session is invalid once the identity provider is removed from the configuration, or is trusted for other
+    // things.
     private @Nullable Principal storedHolder(String token) {
         var holder = keys.holder(token);
         var oidc = settings.access().oidc();

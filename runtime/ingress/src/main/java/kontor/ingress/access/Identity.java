@@ -50,8 +50,10 @@ record Identity(OidcSettings.Claims names, JwtClaims claims) {
     boolean is(String entry) {
         var address = address();
         var name = vouchedName();
-        // Subjects differ by case. An entry that is an address means one that is verified, unless the settings choose the subject.
-        var isSubject = entry.equals(text("sub")) && (!entry.contains("@") || names.name().equals("sub"));
+        // Subjects differ by case. An entry that is an address means one that is verified, unless the settings choose
+        // the subject.
+        var isSubject = entry.equals(text("sub"))
+                && (!entry.contains("@") || names.name().equals("sub"));
         var oid = text("oid");
         return isSubject
                 || (oid != null && !entry.contains("@") && Roles.isSame(entry, oid))
@@ -88,7 +90,8 @@ record Identity(OidcSettings.Claims names, JwtClaims claims) {
     List<String> hindrances() {
         var found = new ArrayList<String>();
         if (text(EMAIL) != null && address() == null && vouchedName() == null) {
-            found.add("the provider does not say that the address is verified (email_verified), so people does not match it");
+            found.add(
+                    "the provider does not say that the address is verified (email_verified), so people does not match it");
         }
         if (!isVouchable(names.name()) && vouchedName() == null) {
             found.add("people does not match the claim '" + names.name() + "' without http.oidc.trust-name-claim");

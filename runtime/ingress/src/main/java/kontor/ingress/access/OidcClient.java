@@ -1,8 +1,5 @@
 package kontor.ingress.access;
 
-import java.util.Objects;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jose.util.JSONObjectUtils;
@@ -19,9 +16,12 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kontor.ingress.JwtSettings;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
@@ -162,7 +162,8 @@ public final class OidcClient {
                 + (error.equals("invalid_grant") ? "sign in again" : "check the client's id and secret in http.oidc"));
     }
 
-    // Providers leave claims out of the ID token: Okta whether the address is verified, others everything but the subject.
+    // Providers leave claims out of the ID token: Okta whether the address is verified, others everything but the
+    // subject.
     private JwtClaims withUserInfo(JwtClaims claims, OidcProvider.Endpoints endpoints, String accessToken) {
         var names = settings.claims();
         var whole = Stream.of(names.name(), names.roles(), names.groups(), Identity.VERIFIED)

@@ -129,10 +129,12 @@ class JwtVerifierTest {
     @Test
     void anAddressThatTheIssuerHasNotVerifiedIsNoAccount() throws JOSEException {
         var keys = new Keys.Given(set(), JwtSettings.USUAL_ALGORITHMS);
-        var verifier = new JwtVerifier(new JwtSettings("https://id.example", "api", keys, "email", Duration.ZERO), CLOCK);
+        var verifier =
+                new JwtVerifier(new JwtSettings("https://id.example", "api", keys, "email", Duration.ZERO), CLOCK);
         for (Object verified : List.of(true, "true", false, "false")) {
             var token = token(claims -> claims.claim("email", "kim@example.com").claim("email_verified", verified));
-            assertThat(verifier.account(token)).isEqualTo(verified.toString().equals("true") ? "kim@example.com" : null);
+            assertThat(verifier.account(token))
+                    .isEqualTo(verified.toString().equals("true") ? "kim@example.com" : null);
         }
     }
 

@@ -1,6 +1,5 @@
 package kontor.kernel.access;
 
-import java.util.function.Predicate;
 import static kontor.kernel.access.Permission.Operation.OPERATE;
 import static kontor.kernel.access.Permission.Operation.READ;
 import static kontor.kernel.access.Permission.Operation.WRITE;
@@ -8,6 +7,7 @@ import static kontor.kernel.access.Permission.Operation.WRITE;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kontor.kernel.model.Nearest;

@@ -37,20 +37,18 @@ final class CallAttempts {
 
     /** Records that the current step makes an attempt, as if that were never to end. */
     Begun begin(
-            String target,
-            JsonNode request,
-            @Nullable StepRecord before,
-            @Nullable StepRecord replaced,
-            Instant began) {
+            String key, JsonNode request, @Nullable StepRecord before, @Nullable StepRecord replaced, Instant began) {
         var now = before == null ? began : host.clock();
-        var key = Ids.ofStep(run.id(), journal.index(), target);
         var recorded = before == null ? null : Doubts.recorded(before);
         journal.addOpen(
                 recorded == null ? request : Doubts.in(request, recorded.cutOffAt(now)), began, attempts(before));
         journal.flush();
+        var first = replaced == null ? began : replaced.startedAt();
+        // The call of a batch may have begun in the run of another of its messages.
+        var earliest = first.isBefore(run.startedAt()) ? first : run.startedAt();
         var attempt = new CallAttempt(
                 key,
-                new CallAttempt.Times(run.startedAt(), replaced == null ? began : replaced.startedAt(), now),
+                new CallAttempt.Times(earliest, first, now),
                 recorded == null ? unrecorded(key, before, replaced) : recorded,
                 CallAttempt.PURPOSE.isBound() ? CallAttempt.PURPOSE.get() : null);
         return call -> {

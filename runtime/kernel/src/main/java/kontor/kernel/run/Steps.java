@@ -366,7 +366,9 @@ final class Steps {
         }
         var attempts = CallAttempts.attempts(before);
         var started = before == null ? host.clock() : before.startedAt();
-        var attempt = host.reads(connector, operation) ? null : calls.begin(target, request, before, replaced, started);
+        var attempt = host.reads(connector, operation)
+                ? null
+                : calls.begin(key(journal.index(), target), request, before, replaced, started);
         var outcome = check.apply(called(journal.index(), connector, operation, request, attempt));
         journal.addObserved(shown(outcome, reply), started, attempts);
         return outcome;
@@ -379,10 +381,7 @@ final class Steps {
 
     private Outcome called(
             int step, String connector, String operation, JsonNode request, CallAttempts.@Nullable Begun attempt) {
-        var again = journal.repeatedCall();
-        var key = again == null
-                ? Ids.ofStep(runId(), step, connector + "." + operation)
-                : Ids.ofStep(again.run(), again.index(), connector + "." + operation);
+        var key = key(step, connector + "." + operation);
         Callable<JsonNode> call = () -> host.connector(connector, operation, request, key);
         try {
             return new Done(attempt == null ? call.call() : attempt.make(call));
@@ -393,6 +392,11 @@ final class Steps {
                     new End.Threw(Code.CALL_FAILED, connector + "." + operation + " failed: " + Excerpts.brief(e)));
             throw new IllegalStateException("a finished run continued");
         }
+    }
+
+    private String key(int step, String target) {
+        var again = journal.repeatedCall();
+        return again == null ? Ids.ofStep(runId(), step, target) : Ids.ofStep(again.run(), again.index(), target);
     }
 
     private static Outcome shown(Outcome outcome, Class<?> reply) {

@@ -43,10 +43,14 @@ class VouchedNamesTest {
                 kontor.http.roles.owners { administer = ["*"], people = ["%s", "ada", "S-17", "%s"] }
                 """.formatted(oidc, ADA, OID));
         var environment = Map.of(
-                "KONTOR_CONF", conf.toString(),
-                "KONTOR_OIDC_ISSUER", provider.url(),
-                "KONTOR_OIDC_CLIENT_ID", IdentityProvider.CLIENT,
-                "KONTOR_OIDC_CLIENT_SECRET", IdentityProvider.SECRET);
+                "KONTOR_CONF",
+                conf.toString(),
+                "KONTOR_OIDC_ISSUER",
+                provider.url(),
+                "KONTOR_OIDC_CLIENT_ID",
+                IdentityProvider.CLIENT,
+                "KONTOR_OIDC_CLIENT_SECRET",
+                IdentityProvider.SECRET);
         node = TestNode.start(folder.resolve("data"), environment, AcmeAnalytics.class);
         stranger = new Caller(node.url(), "");
     }
@@ -66,7 +70,8 @@ class VouchedNamesTest {
                 "/auth/finish",
                 "{'code':'%s','verifier':'%s','redirect':'%s'}"
                         .formatted(
-                                provider.login(subject, URI.create(start.at("/url")).getRawQuery()),
+                                provider.login(
+                                        subject, URI.create(start.at("/url")).getRawQuery()),
                                 start.at("/verifier"),
                                 start.at("/redirect")));
     }

@@ -140,7 +140,8 @@ final class PersonalVectors {
     }
 
     private float[] vector(PlainJournal.Snapshot stored) {
-        JsonNode opened = new Unsealer(seals).json(Json.parseOwn(stored.payload().bytes()));
+        JsonNode opened =
+                new Unsealer(seals).json(Json.parseOwn(stored.payload().bytes()));
         var numbers =
                 ByteBuffer.wrap(Base64.getDecoder().decode(opened.asText(""))).asFloatBuffer();
         var vector = new float[numbers.remaining()];

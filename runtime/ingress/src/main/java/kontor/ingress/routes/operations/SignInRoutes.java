@@ -110,15 +110,13 @@ public final class SignInRoutes {
                 JsonMembers.required(body, "code", ""),
                 JsonMembers.required(body, "verifier", ""),
                 JsonMembers.required(body, "redirect", ""));
-        var roles = context.settings()
-                .access()
-                .roles()
-                .ofNamed(person.isNamed(), person.roles(), person.groups());
+        var roles = context.settings().access().roles().ofNamed(person.isNamed(), person.roles(), person.groups());
         if (roles.isEmpty()) {
             throw new KontorException(
                     Code.NO_ROLE,
                     person.name() + " has signed in, but has no role here; ask an administrator for one (a role at the"
-                            + " identity provider, or groups or people in http.roles): " + String.join("; ", person.hindrances()));
+                            + " identity provider, or groups or people in http.roles): "
+                            + String.join("; ", person.hindrances()));
         }
         var key = keys.signIn(person.name(), roles, client.session(), client.stamp());
         return reply(Json.object().put("name", person.name()).put("key", key));
