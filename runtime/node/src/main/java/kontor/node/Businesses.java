@@ -168,12 +168,19 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
             var file = name.replace('.', '/') + ".class";
             var url = findResource(file);
             var source = url == null ? null : sources.read(url, file);
-            var braked = source == null ? null : Brakes.added(source.bytes());
-            if (source == null || braked == null) {
+            var changed = source == null ? null : rewritten(source.bytes());
+            if (source == null || changed == null) {
                 return super.findClass(name);
             }
             definePackageOf(name, source);
-            return defineClass(name, braked, 0, braked.length, source.origin());
+            return defineClass(name, changed, 0, changed.length, source.origin());
+        }
+
+        /** Returns null if the class stays as it is. */
+        private static byte @Nullable [] rewritten(byte[] bytes) {
+            var braked = Brakes.added(bytes);
+            var both = UncheckedConstructor.added(braked == null ? bytes : braked);
+            return both == null ? braked : both;
         }
 
         private void definePackageOf(String name, ClassSources.Source source) {

@@ -57,7 +57,7 @@ public final class Rehearsed {
     }
 
     private static <E> E value(EntityState state, Class<E> type) {
-        return Objects.requireNonNull(Json.as(Json.of(state.state()), type));
+        return Objects.requireNonNull(Json.row(Json.of(state.state()), type));
     }
 
     /** All entities of a noun, by id. */

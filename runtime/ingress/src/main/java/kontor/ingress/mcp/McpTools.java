@@ -79,7 +79,7 @@ final class McpTools {
 
     private static McpTool sendTool(Model model, VerbModel verb) {
         var id = idArgument(verb);
-        var schema = JsonSchema.of(verb.shape());
+        var schema = JsonSchema.forTool(verb.shape());
         schema.withObjectProperty("properties")
                 .set(
                         id,

@@ -114,7 +114,7 @@ final class OpenApiSchemas {
                 continue;
             }
             var either = properties.putObject(field.name()).putArray("anyOf");
-            either.add(JsonSchema.forApi(field.shape())).add(Schemas.typed("null"));
+            either.add(JsonSchema.forApiValue(field)).add(Schemas.typed("null"));
             either.add(Schemas.ref(OWN + "Operator"));
         }
         return schema.put("additionalProperties", false);

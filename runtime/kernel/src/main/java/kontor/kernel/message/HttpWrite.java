@@ -146,7 +146,9 @@ public final class HttpWrite {
             case ADD -> field.shape() instanceof Shape.Whole ? new Shape.Decimal() : field.shape();
             case SET, CLEAR -> field.shape();
         };
-        return FieldShape.plain(field.name(), shape, field.required());
+        var operand = FieldShape.plain(field.name(), shape, field.required());
+        // The entity checks the result of the other changes.
+        return kind == Change.Kind.SET ? operand.with(field.form()) : operand;
     }
 
     private static Message message(NounModel noun, String id, ObjectNode data, Asked asked) {

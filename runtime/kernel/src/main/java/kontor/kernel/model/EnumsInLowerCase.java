@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.KeyDeserializer;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
 import java.io.IOException;
@@ -20,6 +21,23 @@ final class EnumsInLowerCase extends BeanDeserializerModifier {
     public JsonDeserializer<?> modifyEnumDeserializer(
             DeserializationConfig config, JavaType type, BeanDescription description, JsonDeserializer<?> standard) {
         return new ByWireName(type.getRawClass());
+    }
+
+    // A key is written as the constant's own name. Whoever knows the other values of the enum writes it in lower case.
+    @Override
+    public KeyDeserializer modifyKeyDeserializer(
+            DeserializationConfig config, JavaType type, KeyDeserializer standard) {
+        if (!type.isEnumType()) {
+            return standard;
+        }
+        var constants = new ByWireName(type.getRawClass()).constants;
+        return new KeyDeserializer() {
+            @Override
+            public Object deserializeKey(String key, DeserializationContext context) throws IOException {
+                var constant = constants.get(key);
+                return constant != null ? constant : standard.deserializeKey(key, context);
+            }
+        };
     }
 
     private static final class ByWireName extends StdDeserializer<Object> {

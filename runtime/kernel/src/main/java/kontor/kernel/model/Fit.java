@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
+import java.time.Year;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +23,14 @@ public final class Fit {
     private final List<Problem> problems = new ArrayList<>();
     private final boolean partial;
     private final boolean open;
+    private final boolean checksForms;
 
     private Fit(boolean partial, boolean open) {
+        this(partial, open, true);
+    }
+
+    private Fit(boolean partial, boolean open, boolean checksForms) {
+        this.checksForms = checksForms;
         this.partial = partial;
         this.open = open;
     }
@@ -43,6 +50,11 @@ public final class Fit {
     /** Checks a whole value. */
     public static Result whole(JsonNode node, Shape shape, String pointer) {
         return new Fit(false, false).result(node, shape, pointer);
+    }
+
+    /** Checks a whole value that was, or is about to be, converted from or to its Java type, which checks its forms. */
+    public static Result typed(JsonNode node, Shape shape, String pointer) {
+        return new Fit(false, false, false).result(node, shape, pointer);
     }
 
     /** Checks a whole value from another system, dropping members that a record does not have. */
@@ -118,11 +130,11 @@ public final class Fit {
     }
 
     private JsonNode time(JsonNode node, Shape.Time shape, String pointer) {
-        if (!node.isTextual()) {
+        if (!node.isTextual() && !(node.isIntegralNumber() && shape.type() == Year.class)) {
             return expect(false, node, shape, pointer);
         }
         try {
-            return Json.of(TimeText.parse(node.textValue(), shape.type()));
+            return Json.of(TimeText.parse(node.asText(), shape.type()));
         } catch (DateTimeException e) {
             problem(pointer, e.getMessage() + ", got " + brief(node));
             return node;
@@ -209,7 +221,11 @@ public final class Fit {
             }
             return NullNode.getInstance();
         }
+        int before = problems.size();
         var value = check(node, field.shape(), pointer);
+        if (checksForms && field.form() != null && problems.size() == before && before < MAX_PROBLEMS) {
+            field.form().check(value, pointer, found -> problem(found.pointer(), found.detail()));
+        }
         if (field.least() != null
                 && value.isNumber()
                 && value.decimalValue().compareTo(BigDecimal.valueOf(field.least())) < 0) {
@@ -253,7 +269,7 @@ public final class Fit {
         return name.replace("~", "~0").replace("/", "~1");
     }
 
-    private static String brief(JsonNode node) {
+    static String brief(JsonNode node) {
         var text = Json.text(node);
         return text.length() <= 60 ? text : text.substring(0, 57) + "...";
     }

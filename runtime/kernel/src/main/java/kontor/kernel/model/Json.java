@@ -133,6 +133,7 @@ public final class Json {
     /** Clears the caches of class metadata, so that the classes of a release can be unloaded. */
     public static void forgetClasses() {
         MAPPER.clearCaches();
+        UnreadableRows.forgetClasses();
     }
 
     /** An empty object. */
@@ -272,9 +273,19 @@ public final class Json {
         }
     }
 
+    /** Converts a stored entity to its record, also if its person was forgotten. Refused (KON-1422) if it does not fit. */
+    public static <T> @Nullable T row(JsonNode node, Class<T> type) {
+        try {
+            return MAPPER.treeToValue(node, type);
+        } catch (JsonProcessingException e) {
+            return UnreadableRows.despite(e, node, type);
+        }
+    }
+
     private static SimpleModule wireForms() {
-        return new SimpleModule("kontor-wire")
-                .addSerializer(enumSerializer())
+        var module = new SimpleModule("kontor-wire");
+        module.setKeyDeserializers(new UnreadableKeys());
+        return module.addSerializer(enumSerializer())
                 .addSerializer(Ref.class, new JsonSerializer<>() {
                     @Override
                     public void serialize(Ref value, JsonGenerator out, SerializerProvider provider)

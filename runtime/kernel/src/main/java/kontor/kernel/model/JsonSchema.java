@@ -2,6 +2,7 @@ package kontor.kernel.model;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import kontor.kernel.model.Shape.FieldShape;
+import kontor.kernel.text.TimeText;
 
 /**
  * Converts shapes to JSON Schema 2020-12, in the subset that language models accept: objects with {@code properties},
@@ -10,13 +11,22 @@ import kontor.kernel.model.Shape.FieldShape;
 public final class JsonSchema {
     private final boolean forApi;
 
-    private JsonSchema(boolean forApi) {
+    /** The schema of a prompt has no forms: it is part of a recorded step, which a replay must make again. */
+    private final boolean withForms;
+
+    private JsonSchema(boolean forApi, boolean withForms) {
+        this.withForms = withForms;
         this.forApi = forApi;
     }
 
     /** Returns the schema that is sent with a prompt. */
     public static ObjectNode of(Shape shape) {
-        return new JsonSchema(false).schema(shape);
+        return new JsonSchema(false, false).schema(shape);
+    }
+
+    /** Returns the schema of a tool's input. */
+    public static ObjectNode forTool(Shape shape) {
+        return new JsonSchema(false, true).schema(shape);
     }
 
     /**
@@ -24,7 +34,12 @@ public final class JsonSchema {
      * optional.
      */
     public static ObjectNode forApi(Shape shape) {
-        return new JsonSchema(true).schema(shape);
+        return new JsonSchema(true, true).schema(shape);
+    }
+
+    /** Returns the schema of a field's value for OpenAPI. */
+    public static ObjectNode forApiValue(FieldShape field) {
+        return new JsonSchema(true, true).value(field);
     }
 
     private ObjectNode schema(Shape shape) {
@@ -51,8 +66,12 @@ public final class JsonSchema {
         return forApi ? typed(type).put("format", format) : typed(type);
     }
 
-    private static ObjectNode time(Shape.Time time) {
+    private ObjectNode time(Shape.Time time) {
         var schema = typed("string");
+        var partial = withForms ? TimeText.exampleOfPartial(time.type()) : null;
+        if (partial != null) {
+            return example(schema, partial);
+        }
         return switch (time.type().getSimpleName()) {
             case "Instant", "OffsetDateTime" -> schema.put("format", "date-time");
             case "LocalDate" -> schema.put("format", "date");
@@ -80,8 +99,16 @@ public final class JsonSchema {
         return schema.put("additionalProperties", struct.open());
     }
 
-    private ObjectNode field(FieldShape field) {
+    private ObjectNode value(FieldShape field) {
         var schema = schema(field.shape());
+        if (withForms && field.form() != null) {
+            field.form().describe(schema);
+        }
+        return schema;
+    }
+
+    private ObjectNode field(FieldShape field) {
+        var schema = value(field);
         if (field.least() != null) {
             schema.put("minimum", field.least());
         }

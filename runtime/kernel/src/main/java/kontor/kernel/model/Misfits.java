@@ -24,7 +24,9 @@ public final class Misfits {
         /** A primitive has no value, and reads as 0 or false. */
         ZERO,
         /** No component reads the value. */
-        GONE
+        GONE,
+        /** The value has the right shape, but not the {@link Form} of its type. */
+        MALFORMED
     }
 
     /**
@@ -59,6 +61,16 @@ public final class Misfits {
         }
     }
 
+    private void check(FieldShape field, JsonNode value, String path) {
+        int before = found.size();
+        check(field.shape(), value, path);
+        if (found.size() == before && field.form() != null) {
+            var misfit = new Misfit(
+                    path, Kind.MALFORMED, "has a value that its type cannot have: correct the rows, or keep the type");
+            field.form().check(value, "", _ -> found.add(misfit));
+        }
+    }
+
     private static String problem(Shape shape, JsonNode value) {
         if (shape instanceof Shape.Choice
                 && value.isTextual()
@@ -74,7 +86,7 @@ public final class Misfits {
         for (var field : shape.fields()) {
             var path = prefix + field.name();
             if (value.hasNonNull(field.name())) {
-                check(field.shape(), value.get(field.name()), path);
+                check(field, value.get(field.name()), path);
             } else if (field.required()) {
                 found.add(
                         isPrimitive(shape, field)

@@ -96,6 +96,7 @@ public sealed interface Shape {
      * @param unique whether no two entities may have the same value
      * @param least its minimum; null if there is none
      * @param evolution its other names, and its defaults
+     * @param form what its Java type demands beyond the shape; null if nothing
      */
     record FieldShape(
             String name,
@@ -106,7 +107,22 @@ public sealed interface Shape {
             boolean searchable,
             boolean unique,
             @Nullable Long least,
-            Evolution evolution) {
+            Evolution evolution,
+            @Nullable Form form) {
+        /** A field whose shape says it all. */
+        public FieldShape(
+                String name,
+                Shape shape,
+                boolean required,
+                boolean indexed,
+                boolean secret,
+                boolean searchable,
+                boolean unique,
+                @Nullable Long least,
+                Evolution evolution) {
+            this(name, shape, required, indexed, secret, searchable, unique, least, evolution, null);
+        }
+
         /** A field with one name and no default. */
         public FieldShape(
                 String name,
@@ -131,7 +147,12 @@ public sealed interface Shape {
         }
 
         FieldShape with(Shape other, Evolution evolved) {
-            return new FieldShape(name, other, required, indexed, secret, searchable, unique, least, evolved);
+            return new FieldShape(name, other, required, indexed, secret, searchable, unique, least, evolved, form);
+        }
+
+        /** Returns a copy with this form. */
+        public FieldShape with(@Nullable Form other) {
+            return new FieldShape(name, shape, required, indexed, secret, searchable, unique, least, evolution, other);
         }
 
         /** Returns a field without annotations. */
@@ -141,7 +162,7 @@ public sealed interface Shape {
 
         /** Returns a copy with an index. */
         FieldShape withIndex() {
-            return new FieldShape(name, shape, required, true, secret, searchable, unique, least, evolution);
+            return new FieldShape(name, shape, required, true, secret, searchable, unique, least, evolution, form);
         }
     }
 

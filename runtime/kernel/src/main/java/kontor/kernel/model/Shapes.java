@@ -110,7 +110,8 @@ public final class Shapes {
                 component.isAnnotationPresent(Searchable.class),
                 component.isAnnotationPresent(Unique.class),
                 least == null ? null : least.value(),
-                new Shape.Evolution(names.size() > 1 ? names : List.of(), fallback, fallback));
+                new Shape.Evolution(names.size() > 1 ? names : List.of(), fallback, fallback),
+                Forms.of(component, above));
     }
 
     /** Returns the names in {@code @Was}, followed by the current one. */
@@ -183,7 +184,7 @@ public final class Shapes {
         return type instanceof Class<?> plain ? ofClass(plain, above) : new Shape.Any();
     }
 
-    private static Shape ofClass(Class<?> type, Set<Class<?>> above) {
+    static Shape ofClass(Class<?> type, Set<Class<?>> above) {
         if (type == String.class || type == Ref.class || type == Character.class || type == char.class) {
             return new Shape.Text();
         }

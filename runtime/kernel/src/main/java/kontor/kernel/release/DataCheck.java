@@ -110,8 +110,9 @@ public final class DataCheck {
         }
     }
 
-    private static boolean hasChanged(NounModel noun, Map<String, String> types) {
-        return types.keySet().stream().anyMatch(name -> noun.field(name) == null)
+    private boolean hasChanged(NounModel noun, Map<String, String> types) {
+        return (before != null && before.lacksFormsOf(noun))
+                || types.keySet().stream().anyMatch(name -> noun.field(name) == null)
                 || noun.fields().stream()
                         .anyMatch(field -> !Manifest.type(field).equals(Manifest.under(field.names(), types)));
     }
@@ -125,7 +126,7 @@ public final class DataCheck {
             progress.accept(ChangeReport.count(read.incrementAndGet(), "row") + " of " + noun.name());
             row.fieldNames().forEachRemaining(columns::add);
             for (var misfit : new LinkedHashSet<>(Misfits.of(noun.shape(), row))) {
-                if (counts.containsKey(misfit) || (counts.size() < MAX_PROBLEMS && isNew(noun, misfit, types))) {
+                if (counts.containsKey(misfit) || (counts.size() < MAX_PROBLEMS && isReported(noun, misfit, types))) {
                     counts.merge(misfit, 1L, Long::sum);
                 }
             }
@@ -145,7 +146,12 @@ public final class DataCheck {
         }
         filled.forEach(
                 (field, rows) -> notes.add(new Data(noun.name(), field, "gets its default", rows, false).line()));
-        counts.forEach((misfit, rows) -> report(noun, misfit, rows, columns));
+        counts.forEach((misfit, rows) -> report(noun, misfit, rows, columns, isNew(noun, misfit, types)));
+    }
+
+    // Earlier versions stored malformed values. They stop no deployment, but somebody must correct them.
+    private boolean isReported(NounModel noun, Misfit misfit, @Nullable Map<String, String> types) {
+        return misfit.kind() == Misfits.Kind.MALFORMED || isNew(noun, misfit, types);
     }
 
     /** Whether this release introduces a misfit. One that the previous release also had is no reason to refuse. */
@@ -159,7 +165,7 @@ public final class DataCheck {
         if (misfit.kind() == Misfits.Kind.GONE) {
             return type != null && (path.size() == 1 || type.contains(path.getLast() + "="));
         }
-        if (misfit.kind() != Misfits.Kind.UNREADABLE && path.size() == 1) {
+        if ((misfit.kind() == Misfits.Kind.MISSING || misfit.kind() == Misfits.Kind.ZERO) && path.size() == 1) {
             // If the field was already required, the history has a value and the column just has not been filled yet.
             return type == null || Manifest.isOptional(type);
         }
@@ -167,7 +173,7 @@ public final class DataCheck {
                 .equals(type);
     }
 
-    private void report(NounModel noun, Misfit misfit, long rows, Set<String> columns) {
+    private void report(NounModel noun, Misfit misfit, long rows, Set<String> columns, boolean isNew) {
         var field = noun.field(misfit.path());
         // Rows that predate retained releases may have had this misfit for a long time: only a new column is certainly
         // due to this release.
@@ -178,7 +184,7 @@ public final class DataCheck {
                 lastName(noun, misfit.path()),
                 misfit.problem(),
                 rows,
-                misfit.kind() != Misfits.Kind.GONE && isCausedByRelease);
+                misfit.kind() != Misfits.Kind.GONE && isNew && isCausedByRelease);
         if (misfit.kind() != Misfits.Kind.ZERO) {
             problems.add(data);
             return;

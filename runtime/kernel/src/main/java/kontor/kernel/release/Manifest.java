@@ -1,11 +1,17 @@
 package kontor.kernel.release;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import kontor.kernel.builtin.BuiltIn;
 import kontor.kernel.lint.BusinessCode;
+import kontor.kernel.message.Ids;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.JsonSchema;
+import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.model.Shape;
@@ -22,12 +28,25 @@ import org.jspecify.annotations.Nullable;
  * @param verbs the same for payloads
  * @param rules its rules by name
  * @param awaited the types of messages that its code waits for
+ * @param forms for each noun whose types demand more than their shapes, a hash of these demands
  */
 public record Manifest(
         Map<String, Map<String, String>> nouns,
         Map<String, Map<String, String>> verbs,
         Map<String, Rule> rules,
-        List<String> awaited) {
+        List<String> awaited,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+        Map<String, String> forms) {
+    /** A manifest without forms, as earlier releases wrote them. */
+    public Manifest(
+            Map<String, Map<String, String>> nouns,
+            Map<String, Map<String, String>> verbs,
+            Map<String, Rule> rules,
+            List<String> awaited) {
+        this(nouns, verbs, rules, awaited, null);
+    }
+
     /**
      * A rule without its code.
      *
@@ -63,7 +82,11 @@ public record Manifest(
                 new TreeMap<>(),
                 new TreeMap<>(),
                 new TreeMap<>(),
-                List.copyOf(model.deployment().awaited()));
+                List.copyOf(model.deployment().awaited()),
+                model.nouns().stream()
+                        .filter(noun ->
+                                !noun.shape().isBuiltIn() && !formsOf(noun).isEmpty())
+                        .collect(Collectors.toMap(NounModel::name, Manifest::formsOf, (one, _) -> one, TreeMap::new)));
         model.nouns().stream()
                 .filter(noun -> !noun.shape().isBuiltIn())
                 .forEach(noun -> manifest.nouns.put(noun.name(), types(noun.shape())));
@@ -88,6 +111,17 @@ public record Manifest(
     @Nullable
     Map<String, String> payload(String type, boolean isDeclared) {
         return isDeclared ? verbs.get(type) : nouns.get(type.split("\\.", 2)[0]);
+    }
+
+    private static String formsOf(NounModel noun) {
+        var schema = JsonSchema.forTool(noun.shape());
+        return schema.equals(JsonSchema.of(noun.shape())) ? "" : Ids.hash(Json.text(schema));
+    }
+
+    /** Whether this release's rows of a noun may lack the forms that it has now. */
+    boolean lacksFormsOf(NounModel noun) {
+        var wanted = formsOf(noun);
+        return !wanted.isEmpty() && (forms == null || !wanted.equals(under(noun.names(), forms)));
     }
 
     /** Whether a rule belongs to the node. */

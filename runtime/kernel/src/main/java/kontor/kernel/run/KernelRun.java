@@ -248,13 +248,13 @@ public final class KernelRun implements Run {
     public <E> void each(Noun<E> noun, Where<E> where, Body<E> body) {
         var model = noun(noun.name());
         var filter = Filters.of(model, where);
-        steps.each(model, filter, row -> body.run(Values.of(row, noun.type())));
+        steps.each(model, filter, row -> body.run(Values.row(row, noun.type())));
     }
 
     // --- entities
 
     private <E> E entity(JsonNode state, Noun<E> noun) {
-        return Values.of(steps.entity(noun(noun.name()), state), noun.type());
+        return Values.row(steps.entity(noun(noun.name()), state), noun.type());
     }
 
     @Override
@@ -299,7 +299,7 @@ public final class KernelRun implements Run {
         if (noun == null) {
             throw new KontorException(Code.NOUN_NOT_LOADED, type.getName() + " is not a noun of a loaded vocabulary");
         }
-        return Values.of(steps.entity(noun, entities.get(noun, id)), type);
+        return Values.row(steps.entity(noun, entities.get(noun, id)), type);
     }
 
     @Override

@@ -102,7 +102,7 @@ final class MessageSteps {
                     KernelRun.MAX_DEPTH + " sends led to one another; " + rule.name() + " sends " + verb.name()
                             + " once more: look for rules that cause each other");
         }
-        var fit = Fit.whole(given, model.shape(), "");
+        var fit = Fit.typed(given, model.shape(), "");
         if (!fit.fits()) {
             throw Refusal.misfit(Code.VALUE_MISFIT, verb.name(), fit.problems());
         }

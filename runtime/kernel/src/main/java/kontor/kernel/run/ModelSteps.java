@@ -82,7 +82,7 @@ final class ModelSteps {
 
     private static <T> Validation<T> validate(JsonNode answer, Class<T> type) {
         var given = answer.get("value");
-        var fit = Fit.whole(given == null ? Json.of(null) : given, shape(type), "");
+        var fit = Fit.typed(given == null ? Json.of(null) : given, shape(type), "");
         if (!fit.fits()) {
             return new Validation<>(null, fit.problems());
         }

@@ -179,7 +179,7 @@ final class QuerySteps {
                         QuerySteps::found)));
         var found = new ArrayList<Found<E>>();
         rows.forEach(row -> found.add(new Found<>(
-                Values.of(steps.entity(noun, row.get("state")), type),
+                Values.row(steps.entity(noun, row.get("state")), type),
                 row.get("score").asDouble())));
         return found;
     }

@@ -29,6 +29,12 @@ final class Values {
         return value;
     }
 
+    /** Converts a stored entity to its record. */
+    static <T> T row(JsonNode json, Class<T> type) {
+        var row = Json.row(json, type);
+        return row == null ? of(json, type) : row;
+    }
+
     /** Returns the value of an outcome, or throws its refusal. */
     static JsonNode done(Outcome outcome) {
         return switch (outcome) {

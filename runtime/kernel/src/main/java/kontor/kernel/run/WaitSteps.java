@@ -60,8 +60,11 @@ public final class WaitSteps {
         var cases = cases(unless);
         cases.addFirst(caseOf(event, conditions));
         var verb = steps.code().verb(cases.getFirst().type());
-        Function<JsonNode, P> payload =
-                data -> Values.of(verb == null ? data : Translation.value(verb.shape(), data), event.payload());
+        var isRow = steps.code().noun(event.payload()) != null && (verb == null || !verb.external());
+        Function<JsonNode, P> payload = data -> {
+            var own = verb == null ? data : Translation.value(verb.shape(), data);
+            return isRow ? Values.row(own, event.payload()) : Values.of(own, event.payload());
+        };
         var found = first(cases, until, data -> test == null || test.test(payload.apply(data)));
         return found.isNull() || found.has("which") ? Optional.empty() : Optional.of(payload.apply(found.get("data")));
     }

@@ -7,12 +7,16 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Year;
+import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
+import java.time.temporal.Temporal;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -88,9 +92,48 @@ public final class TimeText {
             case "LocalTime" -> "a time of day as 09:00:00";
             case "LocalDateTime" -> "a date and time without a zone, as 2026-11-01T09:00:00";
             case "Duration" -> "a duration as PT1H30M";
+            case "Year" -> "a year of four digits, as " + exampleOfPartial(type);
+            case "YearMonth" -> "a month as " + exampleOfPartial(type);
+            case "OffsetTime" -> "a time of day with its offset, as " + exampleOfPartial(type);
             case "ZonedDateTime" -> "a time as 2026-11-01T00:00:00Z or 2026-11-01T01:00:00+01:00[Europe/Berlin]";
             default -> "a time as 2026-11-01T00:00:00Z";
         };
+    }
+
+    /** Returns an example of a year, a month, or a time of day with an offset; null for any other type. */
+    public static @Nullable String exampleOfPartial(Class<?> type) {
+        return switch (type.getSimpleName()) {
+            case "Year" -> "2026";
+            case "YearMonth" -> "2026-11";
+            case "OffsetTime" -> "09:00:00+01:00";
+            default -> null;
+        };
+    }
+
+    // A whole time is taken for its part: earlier releases accepted nothing else for these types, and stored it.
+    private static Object partial(String text, Class<?> type) {
+        var whole = text.contains("T") ? OffsetDateTime.parse(text) : null;
+        if (type == OffsetTime.class) {
+            return whole == null ? OffsetTime.parse(text) : whole.toOffsetTime();
+        }
+        if (type == YearMonth.class) {
+            return fourDigits(whole == null ? YearMonth.parse(text) : YearMonth.from(whole));
+        }
+        return fourDigits(whole == null ? Year.parse(text) : Year.from(whole));
+    }
+
+    // Stores compare these as text.
+    private static Temporal fourDigits(Temporal time) {
+        int year = time.get(ChronoField.YEAR);
+        if (year < 1_000 || year > 9_999) {
+            throw new DateTimeException("not four digits");
+        }
+        return time;
+    }
+
+    /** Returns the nanoseconds from midnight UTC to a time of day, by which such times are compared. */
+    public static long sinceMidnightUtc(OffsetTime time) {
+        return time.toLocalTime().toNanoOfDay() - time.getOffset().getTotalSeconds() * 1_000_000_000L;
     }
 
     /** A time that only its author can disambiguate. */
@@ -122,10 +165,15 @@ public final class TimeText {
         if (type == ZonedDateTime.class) {
             return text.endsWith("]") ? lenient(text, type) : ZonedDateTime.parse(text);
         }
-        return OffsetDateTime.parse(text);
+        return type == OffsetDateTime.class || exampleOfPartial(type) == null
+                ? OffsetDateTime.parse(text)
+                : partial(text, type);
     }
 
     private static Object lenient(String text, Class<?> type) {
+        if (exampleOfPartial(type) != null) {
+            return partial(text, type);
+        }
         if (type == Duration.class) {
             return Duration.parse(text);
         }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.OffsetTime;
 import java.time.ZonedDateTime;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Json;
@@ -112,6 +113,7 @@ public final class Matching {
         return switch (TimeText.parse(value.textValue(), time.type())) {
             case OffsetDateTime at -> at.toInstant().toString();
             case ZonedDateTime at -> at.toInstant().toString();
+            case OffsetTime at -> Long.toString(TimeText.sinceMidnightUtc(at));
             case Object at -> at.toString();
         };
     }
@@ -138,6 +140,8 @@ public final class Matching {
             case Duration duration -> duration.compareTo((Duration) b);
             case OffsetDateTime time -> time.toInstant().compareTo(((OffsetDateTime) b).toInstant());
             case ZonedDateTime time -> time.toInstant().compareTo(((ZonedDateTime) b).toInstant());
+            case OffsetTime time ->
+                Long.compare(TimeText.sinceMidnightUtc(time), TimeText.sinceMidnightUtc((OffsetTime) b));
             default -> ((Comparable) a).compareTo(b);
         };
     }

@@ -127,16 +127,15 @@ public final class NounFields {
             case "duration" -> new Shape.Time(Duration.class);
             // The other time types have an example instead of a format.
             default ->
-                schema.has("examples")
-                        ? new Shape.Time(type(schema.get("examples").get(0).asText()))
-                        : new Shape.Text();
+                schema.has("examples") ? like(schema.get("examples").get(0).asText()) : new Shape.Text();
         };
     }
 
-    private static Class<?> type(String example) {
-        if (example.endsWith("]")) {
-            return ZonedDateTime.class;
+    private static Shape like(String example) {
+        if (example.matches("\\d{4}-\\d\\d-\\d\\dT.*")) {
+            return new Shape.Time(example.endsWith("]") ? ZonedDateTime.class : LocalDateTime.class);
         }
-        return example.contains("T") ? LocalDateTime.class : LocalTime.class;
+        // The node checks the other texts, such as currencies.
+        return example.matches("[0-9]{2}:[0-9:]+") ? new Shape.Time(LocalTime.class) : new Shape.Any();
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Shape;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads a noun's rows by the store's own list of columns, without the noun's Java record. */
 public final class RawRows {
     private static final int PAGE = 1_000;
+    private static final Pattern TIME = Pattern.compile("[T:]|\\d-");
 
     private RawRows() {}
 
@@ -49,9 +51,9 @@ public final class RawRows {
         for (int i = 0; i < columns.size(); i++) {
             var column = columns.get(i);
             var value = row.getObject(i + 2);
-            // Decimals share their kind with zoned times and durations, all of which have a T.
+            // Decimals share their kind with durations and most times. A year reads as a number, which fits it, too.
             var isTime = column.kind() == NounColumn.Kind.KEYED
-                    && String.valueOf(value).contains("T");
+                    && TIME.matcher(String.valueOf(value)).find();
             state.set(column.field(), isTime ? Json.of(value) : column.json(value));
         }
         return state;

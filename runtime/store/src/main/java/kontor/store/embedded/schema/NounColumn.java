@@ -16,6 +16,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.OffsetTime;
 import java.time.ZonedDateTime;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Shape;
@@ -140,6 +141,7 @@ public record NounColumn(String field, Shape shape, Kind kind, String name, bool
                 case Duration duration ->
                     DecimalKey.of(
                             BigDecimal.valueOf(duration.getSeconds()).add(BigDecimal.valueOf(duration.getNano(), 9)));
+                case OffsetTime time -> DecimalKey.of(BigDecimal.valueOf(TimeText.sinceMidnightUtc(time)));
                 case Object local -> SortableYear.encode(local.toString());
             };
         } catch (DateTimeException e) {
