@@ -93,7 +93,8 @@ final class StalledRuns {
 
     private void stop(String run, Thread thread) {
         var stack = thread.getStackTrace();
-        if (new BodyWatch(null, PekkoRunHost.class).isAuthors(stack, mayRun(thread)) && Brake.mayStop(stack)) {
+        // A step is never interrupted, even while it computes: its call may be on its way to a partner.
+        if (new BodyWatch(null, PekkoRunHost.class).isAuthors(stack, false) && Brake.mayStop(stack)) {
             LOG.warn("the code of run {} goes on after its attempt has ended, at {}; it is stopped", run, stack[0]);
             Brake.apply(thread);
             thread.interrupt();

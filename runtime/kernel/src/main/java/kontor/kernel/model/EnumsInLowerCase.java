@@ -23,7 +23,7 @@ final class EnumsInLowerCase extends BeanDeserializerModifier {
         return new ByWireName(type.getRawClass());
     }
 
-    // A key is written as the constant's own name. Whoever knows the other values of the enum writes it in lower case.
+    // A key is written as the constant's own name. Clients also send it in lower case, like a value.
     @Override
     public KeyDeserializer modifyKeyDeserializer(
             DeserializationConfig config, JavaType type, KeyDeserializer standard) {

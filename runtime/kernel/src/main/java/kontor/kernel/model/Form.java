@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a component's Java type demands beyond its {@link Shape}: a {@code Currency} is stored like any JSON, but only
+ * The demands of a component's Java type beyond its {@link Shape}: a {@code Currency} is stored like any JSON, but only
  * {@code "CHF"} can be read. The shape decides how a value is stored and compared, and the form only whether it may
  * enter. No check calls a business's code.
  */
