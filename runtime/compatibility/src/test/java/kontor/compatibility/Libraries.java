@@ -3,6 +3,8 @@ package kontor.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,10 +65,12 @@ record Libraries(List<Path> jars) {
     }
 
     private static Path packed(Path classes, Path jar) {
+        var said = new StringWriter();
+        var out = new PrintWriter(said, true);
         int status = ToolProvider.findFirst("jar")
                 .orElseThrow()
-                .run(System.out, System.err, "-c0f", jar.toString(), "-C", classes.toString(), ".");
-        assertThat(status).as("the status of packing %s", classes).isZero();
+                .run(out, out, "-c0f", jar.toString(), "-C", classes.toString(), ".");
+        assertThat(status).as(said::toString).isZero();
         return jar;
     }
 }

@@ -49,7 +49,8 @@ class WordsTest {
             try (Stream<Path> files = Files.walk(root.resolve(place))) {
                 for (var file : files.filter(Files::isRegularFile).toList()) {
                     var path = root.relativize(file).toString().replace('\\', '/');
-                    if (TEXT.matcher(path).matches() && !path.matches(".*/(target|node_modules|WordsTest).*")) {
+                    if (TEXT.matcher(path).matches()
+                            && !path.matches(".*/(target|node_modules|released/|WordsTest).*")) {
                         FILES.put(path, Files.readString(file));
                     }
                 }
