@@ -53,7 +53,7 @@ class FlowBatchTest {
     }
 
     private static void send(FlowStage stage, Event<Hit> verb, String texts) {
-        for (var text : texts.split(" ")) {
+        for (var text : texts.split(" ", -1)) {
             stage.send(text, verb, new Hit(text, "-", 0));
         }
     }

@@ -158,6 +158,42 @@ class FlowForgettingTest {
         });
     }
 
+    static final class Debounced implements Business {
+        final Rule moved = on($.Guest.moved, seat -> tell(seat.name()))
+                .debounce(minutes(1), Seat::table)
+                .retry(PATIENT);
+        final Rule slow = on($.Guest.served, seat -> {
+                    sleep(minutes(5));
+                    tell(seat.name());
+                })
+                .debounce(minutes(1), Seat::table);
+    }
+
+    @Test
+    void theLastEditOfSomebodyElseArrivesBeforeANewerOne() {
+        withCrashAtEveryStep(Debounced.class, stage -> {
+            stage.downFor = "";
+            seat(stage, $.Guest.moved);
+            stage.send("dan", $.Guest.moved, new Seat("dan", "Name-dan", "t"));
+            stage.forget("cyd");
+            stage.forget("bob");
+            stage.downFor = null;
+            stage.after(minutes(6));
+            assertThat(stage.accepted).containsExactly("Name-ann", "Name-dan");
+        });
+    }
+
+    @Test
+    void soItDoesWhenTheForgottenRunHasSlept() {
+        withCrashAtEveryStep(Debounced.class, stage -> {
+            seat(stage, $.Guest.served);
+            stage.forget("cyd");
+            stage.after(minutes(11));
+            assertThat(stage.accepted).containsExactly("Name-bob");
+            assertThat(stage.states("ann", "bob")).containsOnly(COMPLETED);
+        });
+    }
+
     static final class Rows implements Business {
         final Rule seated = on($.Guest.seated, seat -> db.create($.Guest, new Guest(seat.id(), seat.name(), 0)));
         final Rule all = on(

@@ -1,7 +1,9 @@
 package kontor.testkit;
 
+import static kontor.kernel.run.RunState.CANCELLED;
 import static kontor.kernel.run.RunState.COMPLETED;
 import static kontor.kernel.run.RunState.FAILED;
+import static kontor.kernel.run.RunState.WAITING;
 import static kontor.sdk.Do.*;
 import static kontor.testkit.FlowStage.tell;
 import static kontor.testkit.FlowStage.withCrashAtEveryStep;
@@ -99,6 +101,59 @@ class FlowOrderTest {
             stage.operate("old", Operation.RETRY);
             stage.after(minutes(1));
             assertThat(stage.accepted).containsExactly("2", "1");
+        });
+    }
+
+    private static void threeEdits(FlowStage stage) {
+        for (int i = 1; i <= 3; i++) {
+            stage.send("m" + i, $.Tally.hit, new Hit("s" + i, "k", i));
+        }
+    }
+
+    @Test
+    void supersededRunsCompleteOnlyWithTheRunInTheirPlace() {
+        withCrashAtEveryStep(Collecting.class, stage -> {
+            stage.downFor = "";
+            threeEdits(stage);
+            stage.after(minutes(1));
+            assertThat(stage.states("m1", "m2")).containsOnly(WAITING);
+            stage.downFor = null;
+            stage.after(minutes(5));
+            assertThat(stage.states("m1", "m2", "m3")).containsOnly(COMPLETED);
+            assertThat(stage.accepted).containsExactly("3");
+        });
+    }
+
+    @Test
+    void supersededRunsAreCancelledWhenThatRunFails() {
+        withCrashAtEveryStep(Collecting.class, stage -> {
+            stage.downFor = "3";
+            threeEdits(stage);
+            stage.after(hours(1));
+            assertThat(stage.states("m1", "m2", "m3")).containsExactly(CANCELLED, CANCELLED, FAILED);
+            assertThat(stage.run("m1").error().code()).isEqualTo("KON-5303");
+            assertThat(stage.accepted).isEmpty();
+        });
+    }
+
+    @Test
+    void supersededRunsAreCancelledWithThatRun() {
+        withCrashAtEveryStep(Collecting.class, stage -> {
+            threeEdits(stage);
+            stage.operate("m3", Operation.CANCEL);
+            assertThat(stage.states("m1", "m2", "m3")).containsOnly(CANCELLED);
+        });
+    }
+
+    @Test
+    void aBurstOfThousandsEndsWithItsLastRun() {
+        FlowStage.withoutCrash(Collecting.class, stage -> {
+            for (int i = 0; i < 5_000; i++) {
+                stage.send("m" + i, $.Tally.wondered, new Hit("a", "-", i));
+            }
+            stage.after(minutes(1));
+            assertThat(stage.states("m0", "m2500", "m4999")).containsOnly(COMPLETED);
+            assertThat(stage.accepted).containsExactly("4999");
         });
     }
 }

@@ -246,6 +246,10 @@ class FlowSimulationTest {
             assertThat(newest.values())
                     .as("the last message about each subject")
                     .allMatch(run -> run.state() == RunState.CANCELLED || begun.contains(run.id()));
+            assertThat(of("debounced").filter(run -> run.state() == RunState.COMPLETED && !begun.contains(run.id())))
+                    .as("superseded runs, which complete only with the run in their place")
+                    .allMatch(run ->
+                            runs.get(run.result().get("supersededBy").asText()).state() == RunState.COMPLETED);
             checkBatches();
         }
 

@@ -120,6 +120,11 @@ final class Gate {
             replace(entry, entry.in(State.COOLING).dated(entry.since(), now), host);
         } else if (entry != null) {
             delete(entry, host);
+            // A run that was admitted has been told whom it has superseded.
+            var older = entry.state() == State.HOLDING ? null : entry.supersedes();
+            if (older != null) {
+                host.send(older.shard(), new GateSignal.Settle(older, GateSignal.Settle.Fate.IS_CANCELLED, null));
+            }
         }
     }
 
@@ -173,7 +178,7 @@ final class Gate {
 
     private void admit(GateEntry entry, List<Member> batch, Gates.Host host) {
         replace(entry, entry.in(State.HOLDING), host);
-        host.send(entry.request().shard(), new GateSignal.Admit(id, entry.run(), batch));
+        host.send(entry.request().shard(), new GateSignal.Admit(id, entry.run(), batch, entry.supersedes()));
     }
 
     private void supersede(Gates.Host host) {
@@ -185,8 +190,8 @@ final class Gate {
         var newer = overtaken ? first : second;
         var older = overtaken ? second : first;
         delete(older, host);
-        replace(newer, newer.dated(first.since(), second.at()), host);
-        host.send(older.request().shard(), new GateSignal.Absorb(older.run(), newer.run(), false));
+        replace(newer, newer.dated(first.since(), second.at()).superseding(older), host);
+        host.send(older.request().shard(), new GateSignal.Supersede(older.run(), newer.run(), first.supersedes()));
     }
 
     /** Deletes the entries of the next batch except its first, whose run executes for all. */

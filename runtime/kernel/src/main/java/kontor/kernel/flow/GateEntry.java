@@ -1,6 +1,8 @@
 package kontor.kernel.flow;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A run at a gate, on the gate's shard.
@@ -10,8 +12,20 @@ import java.time.Instant;
  * @param since when it arrived; after debouncing, when the first message that it replaces arrived
  * @param at when it arrived; while it is cooling, when its run started
  */
-public record GateEntry(long number, GateRequest request, State state, long round, Instant since, Instant at)
+public record GateEntry(
+        long number,
+        GateRequest request,
+        State state,
+        long round,
+        Instant since,
+        Instant at,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Superseded supersedes)
         implements FlowRow {
+    /** An entry that has superseded none. */
+    public GateEntry(long number, GateRequest request, State state, long round, Instant since, Instant at) {
+        this(number, request, state, round, since, at, null);
+    }
+
     /** The state of an entry. */
     public enum State {
         /** Its message is being debounced or batched. */
@@ -32,14 +46,19 @@ public record GateEntry(long number, GateRequest request, State state, long roun
     }
 
     GateEntry in(State next) {
-        return new GateEntry(number, request, next, round, since, at);
+        return new GateEntry(number, request, next, round, since, at, supersedes);
     }
 
     GateEntry inRound(long next) {
-        return new GateEntry(number, request, State.WAITING, next, since, at);
+        return new GateEntry(number, request, State.WAITING, next, since, at, supersedes);
+    }
+
+    GateEntry superseding(GateEntry older) {
+        var link = new Superseded(request.stage().gate(), older.run(), older.request.shard());
+        return new GateEntry(number, request, state, round, since, at, link);
     }
 
     GateEntry dated(Instant first, Instant last) {
-        return new GateEntry(number, request, state, round, first, last);
+        return new GateEntry(number, request, state, round, first, last, supersedes);
     }
 }

@@ -1,5 +1,6 @@
 package kontor.kernel.flow;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
@@ -20,7 +21,9 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(value = GateSignal.Yield.class, name = "yield"),
     @JsonSubTypes.Type(value = GateSignal.Follow.class, name = "follow"),
     @JsonSubTypes.Type(value = GateSignal.Inherit.class, name = "inherit"),
-    @JsonSubTypes.Type(value = GateSignal.Relay.class, name = "relay")
+    @JsonSubTypes.Type(value = GateSignal.Relay.class, name = "relay"),
+    @JsonSubTypes.Type(value = GateSignal.Supersede.class, name = "supersede"),
+    @JsonSubTypes.Type(value = GateSignal.Settle.class, name = "settle")
 })
 public sealed interface GateSignal {
     /** To a gate: a run requests a permit. */
@@ -30,9 +33,40 @@ public sealed interface GateSignal {
     record Leave(GateId gate, String run, boolean used) implements GateSignal {}
 
     /** To a run: it has the permit. {@code batch} is empty, or begins with the run itself. */
-    record Admit(GateId gate, String run, List<Member> batch) implements GateSignal {}
+    record Admit(
+            GateId gate,
+            String run,
+            List<Member> batch,
 
-    /** To a run: the run {@code by} executes in its place, with a newer message. Earlier releases sent it for batches, too. */
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Superseded supersedes)
+            implements GateSignal {
+        /** Admits a run that has superseded none. */
+        public Admit(GateId gate, String run, List<Member> batch) {
+            this(gate, run, batch, null);
+        }
+    }
+
+    /** To a run: the newer message of the run {@code by} takes its place, as its own has that of {@code supersedes}. */
+    record Supersede(String run, String by, @Nullable Superseded supersedes) implements GateSignal {}
+
+    /**
+     * To a superseded run: the run in its place has ended. It travels by way of the gate, behind the {@link Supersede}.
+     *
+     * @param turn releases the turn of that run, once this one is next in the queue
+     */
+    record Settle(Superseded to, Fate fate, @Nullable Leave turn) implements GateSignal {
+        /** What becomes of the superseded run. */
+        public enum Fate {
+            COMPLETES,
+            /** The newer message was not handled, and an older one must not arrive in its stead. */
+            IS_CANCELLED,
+            /** The newer message is gone with its person. */
+            EXECUTES
+        }
+    }
+
+    /** To a run, from an earlier release: it completes, because the run {@code by} executes in its place. */
     record Absorb(String run, String by, boolean batched) implements GateSignal {}
 
     /** To a run: the first run of its batch was cancelled, so it queues again. */
@@ -93,7 +127,7 @@ public sealed interface GateSignal {
             case Admit admit -> bytes(admit.batch());
             case Inherit inherit -> bytes(inherit.heirs()) + WriteSizes.step(inherit.step());
             case Relay relay -> bytes(relay.heirs());
-            case Leave _, Absorb _, Requeue _, Yield _, Follow _ -> 200;
+            case Leave _, Absorb _, Requeue _, Yield _, Follow _, Supersede _, Settle _ -> 200;
         };
     }
 

@@ -1,7 +1,9 @@
 package kontor.kernel.flow;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import kontor.kernel.message.Outcome;
+import kontor.kernel.model.Json;
 import kontor.kernel.run.RunRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param route the gates in the order in which it passes them
  * @param held the number of gates whose permits it has
- * @param end how the run ends, while it is {@link Status#ENDING}
+ * @param end how the run ends without executing
+ * @param supersedes the run that waits for its end
  */
 public record Pass(
         String run,
@@ -19,7 +22,15 @@ public record Pass(
         int held,
         Status status,
         Terms terms,
-        @Nullable Outcome end) implements FlowRow {
+        @Nullable Outcome end,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Superseded supersedes)
+        implements FlowRow {
+    /** The pass of a run that has superseded none. */
+    public Pass(
+            String run, String rule, List<Stage> route, int held, Status status, Terms terms, @Nullable Outcome end) {
+        this(run, rule, route, held, status, terms, end, null);
+    }
+
     /** The status of a run at its gates. */
     public enum Status {
         /** It waits at the first gate whose permit it lacks. */
@@ -34,7 +45,11 @@ public record Pass(
         /** It is to end without executing. */
         ENDING,
         /** It waits for the answer to a command, and has kept its turn. */
-        ASKING
+        ASKING,
+        /** A newer message has taken its place, and that run has not ended. */
+        SUPERSEDED,
+        /** It is to end as cancelled, because the run in its place did not complete. */
+        DROPPED
     }
 
     /**
@@ -73,6 +88,11 @@ public record Pass(
         return status == Status.SUSPENDED || status == Status.RETRYING || status == Status.ASKING;
     }
 
+    /** Whether the run is to be read from the store, in order to end. */
+    public boolean ends() {
+        return status == Status.ENDING || status == Status.DROPPED;
+    }
+
     public boolean holdsTurn() {
         return held > 0 && route.getFirst().gate().isTurn();
     }
@@ -92,26 +112,43 @@ public record Pass(
     }
 
     public Pass in(Status next) {
-        return new Pass(run, rule, route, held, next, terms, end);
+        return new Pass(run, rule, route, held, next, terms, end, supersedes);
     }
 
     /** Returns a copy with the permit of the next gate. */
     public Pass advanced() {
-        return new Pass(run, rule, route, held + 1, status, terms, end);
+        return new Pass(run, rule, route, held + 1, status, terms, end, supersedes);
     }
 
     /** Returns a copy with these permits only, and no gate ahead. */
     public Pass holding(List<Stage> stages, Status next) {
-        return new Pass(run, rule, stages, stages.size(), next, terms, end);
+        return new Pass(run, rule, stages, stages.size(), next, terms, end, supersedes);
+    }
+
+    public Pass superseding(@Nullable Superseded older) {
+        return new Pass(run, rule, route, held, status, terms, end, older);
+    }
+
+    /** Returns the pass of a queued run whose place a newer message has taken. */
+    public Pass supersededBy(String newer) {
+        var result = new Outcome.Done(Json.object().put("supersededBy", newer));
+        return new Pass(run, rule, route, held, Status.SUPERSEDED, terms, result, supersedes);
+    }
+
+    /** Returns the pass of a superseded run that executes after all. It is not debounced again. */
+    public Pass reinstated() {
+        var alone =
+                new Terms(terms.lane(), terms.priority(), null, terms.start(), terms.throttled(), terms.exclusive());
+        return new Pass(run, rule, route, held, Status.QUEUED, alone, null, supersedes);
     }
 
     /** Returns a copy without the turn that it holds. */
     public Pass withoutTurn() {
-        return new Pass(run, rule, route.subList(1, route.size()), held - 1, status, terms, end);
+        return new Pass(run, rule, route.subList(1, route.size()), held - 1, status, terms, end, supersedes);
     }
 
     /** Returns the pass of a run that holds no permit, and is to end with this outcome. */
     public Pass ending(Outcome outcome) {
-        return new Pass(run, rule, List.of(), 0, Status.ENDING, terms, outcome);
+        return new Pass(run, rule, List.of(), 0, Status.ENDING, terms, outcome, supersedes);
     }
 }

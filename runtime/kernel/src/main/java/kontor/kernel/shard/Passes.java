@@ -52,6 +52,7 @@ final class Passes {
     private final Runs runs;
     private final Gates gates = new Gates();
     private final AdmittedRuns admitted;
+    private final Debounces debounces;
     private final Askers askers = new Askers();
     private final Map<String, Pass> passes = new LinkedHashMap<>();
     private final Map<String, Long> queued = new HashMap<>();
@@ -64,6 +65,7 @@ final class Passes {
         this.outbox = outbox;
         this.runs = runs;
         this.admitted = new AdmittedRuns(runs.suspended());
+        this.debounces = new Debounces(settings, this);
     }
 
     /** Sets the time of the decisions that follow. */
@@ -91,6 +93,11 @@ final class Passes {
         return !passes.isEmpty() && passes.containsKey(run);
     }
 
+    @Nullable
+    Pass of(String run) {
+        return passes.get(run);
+    }
+
     /** Whether a run may execute now. If not, it is queued, and is read again when it may. */
     boolean admits(LoadedRun loaded, boolean isNew, Out out) {
         var pass = passes.get(loaded.run.id());
@@ -104,7 +111,8 @@ final class Passes {
                 || (rule != null && !Routes.isCurrent(pass, model.get(), rule, loaded.run))) {
             admitted.remove(loaded.run.id());
             askers.remove(loaded.run.id());
-            pass = advance(plan(loaded, pass, rule, isNew, out), out);
+            var older = pass == null ? null : pass.supersedes();
+            pass = advance(plan(loaded, pass, rule, isNew, out).superseding(older), out);
         }
         if (pass.status() != Status.ADMITTED) {
             return false;
@@ -181,9 +189,9 @@ final class Passes {
     }
 
     /** Saves the pass of a run that is to be read from the store. */
-    private Pass due(Pass pass, Out out) {
+    Pass due(Pass pass, Out out) {
         save(pass, out);
-        admitted.add(pass.run(), pass.status() == Status.ENDING);
+        admitted.add(pass.run(), pass.ends());
         return pass;
     }
 
@@ -200,13 +208,17 @@ final class Passes {
                             out);
             return true;
         }
-        if (pass != null && pass.status() == Status.ENDING) {
+        if (pass != null && pass.ends()) {
             // Its wait at the gate is over, and it ends without executing.
             var running = run.starting(run.attempts(), run.fingerprint());
             var loaded = new LoadedRun(running, active.message(), active.steps(), Start.FIRST);
             var error = pass.end() instanceof Outcome.Refused refused ? refused : null;
             var value = pass.end() instanceof Outcome.Done(var done) ? done : null;
-            runs.end(loaded, error == null ? Input.COMPLETE : Input.FAIL, error, value, now, out);
+            if (pass.status() == Status.DROPPED) {
+                runs.end(loaded, Input.CANCEL, Debounces.DROPPED, value, now, out);
+            } else {
+                runs.end(loaded, error == null ? Input.COMPLETE : Input.FAIL, error, value, now, out);
+            }
             return true;
         }
         return false;
@@ -215,7 +227,7 @@ final class Passes {
     /** Reads an admitted run again, after an operation has consumed its read. */
     void reloadIfDue(String run, Out out) {
         var pass = passes.get(run);
-        if (pass != null && (pass.status() == Status.ADMITTED || pass.status() == Status.ENDING)) {
+        if (pass != null && (pass.status() == Status.ADMITTED || pass.ends())) {
             runs.suspended().load(run, out);
         }
     }
@@ -263,12 +275,28 @@ final class Passes {
             return;
         }
         admitted.remove(run.id());
-        if (!run.state().ended() && run.state() != RunState.BLOCKED && keepsTurn(pass, resting)) {
+        if (run.state().ended()) {
+            if (pass.supersedes() != null) {
+                debounces.ended(run, pass.supersedes(), out);
+            }
+            // It may have handed on its turn.
+            drop(passes.getOrDefault(run.id(), pass), out);
+        } else if (run.state() != RunState.BLOCKED && keepsTurn(pass, resting)) {
             var turn = List.of(pass.route().getFirst());
             release(pass, turn, false, out);
             save(pass.holding(turn, resting), out);
         } else {
+            releaseAll(pass, out);
+        }
+    }
+
+    // A run that has superseded another keeps its pass until it ends.
+    private void releaseAll(Pass pass, Out out) {
+        if (pass.supersedes() == null) {
             drop(pass, out);
+        } else {
+            release(pass, List.of(), false, out);
+            save(pass.holding(List.of(), Status.SUSPENDED), out);
         }
     }
 
@@ -319,7 +347,7 @@ final class Passes {
         out.event(new ShardEvent.FlowMoved(pass.name(), null));
     }
 
-    private void save(Pass pass, Out out) {
+    void save(Pass pass, Out out) {
         count(passes.put(pass.run(), pass), -1);
         count(pass, 1);
         out.event(new ShardEvent.FlowMoved(pass.name(), pass));
@@ -333,7 +361,7 @@ final class Passes {
 
     // --- signals
 
-    private void send(int shard, GateSignal signal, Out out) {
+    void send(int shard, GateSignal signal, Out out) {
         outbox.post(shard, new Envelope.Flow(signal), now, out);
     }
 
@@ -342,6 +370,8 @@ final class Passes {
             case GateSignal.Enter(var request) -> gates.enter(request, now, new GateHost(out));
             case GateSignal.Leave leave -> gates.leave(leave, now, new GateHost(out));
             case GateSignal.Admit admit -> admit(admit, out);
+            case GateSignal.Supersede supersede -> debounces.supersede(supersede, out);
+            case GateSignal.Settle settle -> debounces.settle(settle, out);
             case GateSignal.InBatch forRun -> runs.batches().notices().add(forRun, out);
             case GateSignal.Yield(var run, var step) -> giveWay(run, step, out);
             case GateSignal.Absorb(var run, var by, var batched) -> {
@@ -375,15 +405,16 @@ final class Passes {
             runs.suspended().changed(pass.run());
         }
         if (pass != null) {
-            next(pass.advanced(), out);
+            next((admit.supersedes() == null ? pass : pass.superseding(admit.supersedes())).advanced(), out);
         } else {
+            debounces.cancel(admit.supersedes(), out);
             admit.batch().stream()
                     .skip(1)
                     .forEach(member -> send(member.shard(), new GateSignal.Requeue(member.run()), out));
         }
     }
 
-    private void next(Pass from, Out out) {
+    void next(Pass from, Out out) {
         var pass = advance(from, out);
         if (pass.status() == Status.ADMITTED) {
             due(pass, out);
@@ -421,8 +452,8 @@ final class Passes {
                     if (pass.status() == Status.ASKING) {
                         askers.add(pass.run(), now);
                     }
-                    if (pass.status() == Status.ADMITTED || pass.status() == Status.ENDING) {
-                        admitted.add(pass.run(), pass.status() == Status.ENDING);
+                    if (pass.status() == Status.ADMITTED || pass.ends()) {
+                        admitted.add(pass.run(), pass.ends());
                     }
                 }
             }
@@ -437,8 +468,8 @@ final class Passes {
     }
 
     private void review(@Nullable Pass pass, Out out) {
-        if (pass != null && pass.rests() && !keepsTurn(pass, pass.status())) {
-            drop(pass, out);
+        if (pass != null && pass.rests() && pass.holdsTurn() && !keepsTurn(pass, pass.status())) {
+            releaseAll(pass, out);
             out.boundary();
         }
     }
@@ -455,7 +486,7 @@ final class Passes {
         }
         askers.takeDue(now).forEach(run -> review(passes.get(run), out));
         var host = new GateHost(out);
-        for (int i = 0; i < MAX_DECISIONS && gates.step(model.get(), now, host); i++) {
+        for (int i = 0; i < MAX_DECISIONS && (gates.step(model.get(), now, host) || debounces.step(out)); i++) {
             out.boundary();
         }
         setTimer(gates.nextDue(), out);
@@ -489,9 +520,10 @@ final class Passes {
     }
 
     FlowFigures.Place place(String run) {
-        var pass = queuedPass(run);
+        var pass = passes.get(run);
+        var waits = pass != null && (pass.status() == Status.QUEUED || pass.status() == Status.SUPERSEDED);
         return new FlowFigures.Place(
-                pass == null ? null : pass.route().get(pass.held()).gate());
+                pass != null && waits ? pass.route().get(pass.held()).gate() : null);
     }
 
     /** Returns the data of a page of a run's {@code each}, with the keys that its rows inherit. */

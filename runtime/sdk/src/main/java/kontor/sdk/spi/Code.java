@@ -258,7 +258,8 @@ public enum Code {
     STALLED(5202, 500, Fate.FINAL),
     FLOW_KEY_FAILED(5300, 500, Fate.FINAL),
     BATCH_MESSAGE_DELETED(5301, 500, Fate.FINAL),
-    BATCH_MAY_REPEAT(5302, 500, Fate.FINAL);
+    BATCH_MAY_REPEAT(5302, 500, Fate.FINAL),
+    SUPERSEDED_IN_VAIN(5303, 500, Fate.FINAL);
 
     /** The consequence for a run that meets a code and does not catch it. */
     public enum Fate {

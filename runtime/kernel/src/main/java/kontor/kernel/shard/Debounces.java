@@ -1,0 +1,95 @@
+package kontor.kernel.shard;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import kontor.kernel.flow.GateSignal.Leave;
+import kontor.kernel.flow.GateSignal.Settle;
+import kontor.kernel.flow.GateSignal.Settle.Fate;
+import kontor.kernel.flow.GateSignal.Supersede;
+import kontor.kernel.flow.Pass.Status;
+import kontor.kernel.flow.Superseded;
+import kontor.kernel.message.Outcome.Refused;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunState;
+import kontor.kernel.shard.ShardMachine.Settings;
+import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
+
+/** The superseded runs of a shard. Each waits for the end of the run in its place, and passes the news on to its own predecessor. */
+final class Debounces {
+    /** The error of a run that is {@link Status#DROPPED}. */
+    static final Refused DROPPED = new Refused(
+            Code.SUPERSEDED_IN_VAIN,
+            "a newer message took its place, and that run did not complete; look at the run that its result names");
+
+    private final Settings settings;
+    private final Passes passes;
+
+    /** Runs that can pass the news on before they are read. Without this, a long chain would take a read for each link. */
+    private final Deque<String> settled = new ArrayDeque<>();
+
+    Debounces(Settings settings, Passes passes) {
+        this.settings = settings;
+        this.passes = passes;
+    }
+
+    void supersede(Supersede signal, Out out) {
+        var pass = passes.of(signal.run());
+        if (pass != null && pass.status() == Status.QUEUED) {
+            passes.save(pass.supersededBy(signal.by()).superseding(signal.supersedes()), out);
+        } else {
+            cancel(signal.supersedes(), out);
+        }
+    }
+
+    /** Cancels the predecessor of a run that was cancelled before it knew of it. */
+    void cancel(@Nullable Superseded older, Out out) {
+        if (older != null) {
+            send(older, Fate.IS_CANCELLED, null, out);
+        }
+    }
+
+    /** Tells the predecessor of a run that has ended. */
+    void ended(RunRecord run, Superseded older, Out out) {
+        var code = run.error() == null ? "" : run.error().code();
+        if (Code.PERSON_FORGOTTEN.is(code) || Code.FORGOTTEN_WITH_WORK_LEFT.is(code)) {
+            send(older, Fate.EXECUTES, passes.takeTurn(run.id()), out);
+        } else {
+            send(older, run.state() == RunState.COMPLETED ? Fate.COMPLETES : Fate.IS_CANCELLED, null, out);
+        }
+    }
+
+    private void send(Superseded older, Fate fate, @Nullable Leave turn, Out out) {
+        passes.send(older.gate().shard(settings.shards()), new Settle(older, fate, turn), out);
+    }
+
+    void settle(Settle signal, Out out) {
+        if (signal.to().shard() != settings.shard()) {
+            passes.send(signal.to().shard(), signal, out);
+            return;
+        }
+        var pass = passes.of(signal.to().run());
+        if (pass != null && pass.status() == Status.SUPERSEDED) {
+            if (signal.fate() == Fate.EXECUTES) {
+                passes.next(pass.reinstated(), out);
+            } else {
+                passes.due(pass.in(signal.fate() == Fate.COMPLETES ? Status.ENDING : Status.DROPPED), out);
+                settled.add(pass.run());
+            }
+        }
+        if (signal.turn() != null) {
+            passes.release(signal.turn(), out);
+        }
+    }
+
+    /** Passes the news of one run on; returns false if there is none. */
+    boolean step(Out out) {
+        var run = settled.poll();
+        var pass = run == null ? null : passes.of(run);
+        if (pass != null && pass.supersedes() != null) {
+            passes.save(pass.superseding(null), out);
+            send(pass.supersedes(), pass.status() == Status.ENDING ? Fate.COMPLETES : Fate.IS_CANCELLED, null, out);
+        }
+        return run != null;
+    }
+}
