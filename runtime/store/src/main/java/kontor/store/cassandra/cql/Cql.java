@@ -4,11 +4,14 @@ import com.datastax.oss.driver.api.core.AllNodesFailedException;
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
-import com.datastax.oss.driver.api.core.DriverException;
+import com.datastax.oss.driver.api.core.DriverExecutionException;
 import com.datastax.oss.driver.api.core.DriverTimeoutException;
 import com.datastax.oss.driver.api.core.NodeUnavailableException;
 import com.datastax.oss.driver.api.core.RequestThrottlingException;
+import com.datastax.oss.driver.api.core.connection.BusyConnectionException;
 import com.datastax.oss.driver.api.core.connection.ClosedConnectionException;
+import com.datastax.oss.driver.api.core.connection.ConnectionInitException;
+import com.datastax.oss.driver.api.core.connection.CrcMismatchException;
 import com.datastax.oss.driver.api.core.connection.HeartbeatException;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
@@ -18,6 +21,8 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.servererrors.QueryExecutionException;
 import com.datastax.oss.driver.api.core.servererrors.ReadFailureException;
+import com.datastax.oss.driver.api.core.servererrors.ServerError;
+import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -237,14 +242,22 @@ public final class Cql {
         return switch (cause) {
             case AllNodesFailedException all ->
                 all.getAllErrors().values().stream().flatMap(List::stream).allMatch(Cql::isTransient);
+            // Cassandra refuses with this text when it cannot read its own tables of roles.
+            case UnauthorizedException refused ->
+                String.valueOf(refused.getMessage()).contains("Unable to perform authorization");
+            case DriverExecutionException wrapper -> wrapper.getCause() != null && isTransient(wrapper.getCause());
+            // After a ServerError, as from a node that is shutting down, a write may have taken effect.
             case QueryExecutionException _,
+                    ServerError _,
+                    BusyConnectionException _,
+                    ConnectionInitException _,
+                    CrcMismatchException _,
                     DriverTimeoutException _,
                     RequestThrottlingException _,
                     ClosedConnectionException _,
                     HeartbeatException _,
                     NodeUnavailableException _,
                     IOException _ -> true;
-            case DriverException _ -> false;
             default -> false;
         };
     }
