@@ -47,7 +47,7 @@ public interface ShardStore {
      */
     CompletionStage<Void> write(Write write);
 
-    /** Returns the refusal that writes get while the disk is full, or null while it has room. */
+    /** Returns the refusal that writes get while the disk is full or after it has failed, or else null. */
     default @Nullable KontorException diskFull() {
         return null;
     }

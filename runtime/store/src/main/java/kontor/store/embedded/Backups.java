@@ -46,14 +46,14 @@ public final class Backups {
      */
     public static long copy(Path folder, Path target) {
         var source = folder.resolve("kontor.db").toAbsolutePath();
-        if (!Files.isRegularFile(source)) {
-            throw refused("there is no store in " + folder.toAbsolutePath() + "; name the node's data folder");
-        }
-        if (Files.exists(target)) {
-            throw exists(target);
-        }
-        SqliteLibrary.load(folder);
         try {
+            if (!FileLookup.exists(source)) {
+                throw refused("there is no store in " + folder.toAbsolutePath() + "; name the node's data folder");
+            }
+            if (FileLookup.exists(target)) {
+                throw exists(target);
+            }
+            SqliteLibrary.load(folder);
             if (StoreStartup.hasForeignWal(source)) {
                 throw new KontorException(
                         Code.FOREIGN_WRITE_AHEAD_LOG,
@@ -78,14 +78,14 @@ public final class Backups {
     /** Copies a store into an empty folder for inspection. The copying changes no byte in the data folder. */
     public static void copyForReading(Path folder, Path into) throws IOException {
         var lock = folder.resolve("lock");
-        try (var channel = Files.exists(lock) ? FileChannel.open(lock, StandardOpenOption.READ) : null) {
+        try (var channel = FileLookup.exists(lock) ? FileChannel.open(lock, StandardOpenOption.READ) : null) {
             if (!Files.isRegularFile(folder.resolve("kontor.db")) || (channel != null && isLocked(channel))) {
                 copy(folder, into.resolve("kontor.db"));
                 return;
             }
             // Even a reader would leave SQLite's shared memory behind.
             for (var name : List.of("kontor.db", "kontor.db-wal", "kontor.db-log")) {
-                if (Files.exists(folder.resolve(name))) {
+                if (FileLookup.exists(folder.resolve(name))) {
                     try (var in = Files.newInputStream(folder.resolve(name))) {
                         Files.copy(in, into.resolve(name));
                     }
@@ -117,16 +117,27 @@ public final class Backups {
                 SqliteSchema.putMeta(copy, COPIED, Instant.now().toString());
                 copy.exec("COMMIT");
             }
-            sync(part);
-            if (Files.exists(target)) {
+            DataFolder.sync(part);
+            if (FileLookup.exists(target)) {
                 throw exists(target);
             }
             long bytes = Files.size(part);
             Files.move(part, target);
-            DataFolder.syncName(target);
+            syncNameOrDelete(target);
             return bytes;
-        } finally {
+        } catch (IOException | SQLException | RuntimeException e) {
             Files.deleteIfExists(part);
+            Files.deleteIfExists(Path.of(part + "-journal"));
+            throw e;
+        }
+    }
+
+    private static void syncNameOrDelete(Path target) throws IOException {
+        try {
+            DataFolder.syncName(target);
+        } catch (IOException e) {
+            Files.deleteIfExists(target);
+            throw e;
         }
     }
 
@@ -173,12 +184,6 @@ public final class Backups {
         properties.setProperty("open_mode", READ_ONLY);
         properties.setProperty("busy_timeout", BUSY_TIMEOUT_MILLIS);
         return DriverManager.getConnection("jdbc:sqlite:" + file, properties);
-    }
-
-    private static void sync(Path file) throws IOException {
-        try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
     }
 
     private static KontorException exists(Path target) {

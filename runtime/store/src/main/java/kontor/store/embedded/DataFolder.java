@@ -2,6 +2,7 @@ package kontor.store.embedded;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -41,13 +42,40 @@ public final class DataFolder {
                 : FileChannel.open(file, options);
     }
 
+    /** Makes the content of a file durable. */
+    public static void sync(Path file) throws IOException {
+        try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.force(true);
+        }
+    }
+
     /** Makes a new file's name durable by syncing its folder. Windows neither needs nor supports this. */
     public static void syncName(Path file) throws IOException {
-        if (isPosix(file)) {
-            try (var folder = FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
+        var parent = file.toAbsolutePath().getParent();
+        if (isPosix(file) && parent != null) {
+            try (var folder = FileChannel.open(parent, StandardOpenOption.READ)) {
                 folder.force(true);
             }
         }
+    }
+
+    /** Makes the name of a folder durable, and the names of all folders above it that {@link #make} may have created. */
+    public static void syncPath(Path folder) throws IOException {
+        try {
+            for (var inner = folder.toRealPath(); isOnDeviceOfParent(inner); inner = inner.resolveSibling("")) {
+                syncName(inner);
+            }
+        } catch (AccessDeniedException e) {
+            // The node has not made a folder that it cannot read.
+        }
+    }
+
+    // The file system above a mount point may not support syncing at all.
+    private static boolean isOnDeviceOfParent(Path folder) throws IOException {
+        var parent = folder.getParent();
+        return parent != null
+                && folder.getFileSystem().supportedFileAttributeViews().contains("unix")
+                && Files.getAttribute(folder, "unix:dev").equals(Files.getAttribute(parent, "unix:dev"));
     }
 
     private static boolean isPosix(Path path) {

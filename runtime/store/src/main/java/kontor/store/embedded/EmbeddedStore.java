@@ -61,6 +61,7 @@ import kontor.store.embedded.sqlite.EmbeddedMetrics;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.embedded.sqlite.Sqlite;
 import kontor.store.embedded.sqlite.SqliteLibrary;
+import kontor.store.embedded.sqlite.WalGuard;
 import kontor.store.embedded.table.ClaimTable;
 import kontor.store.embedded.table.SqliteRowAccess;
 import kontor.store.embedded.table.TableLag;
@@ -96,6 +97,7 @@ public final class EmbeddedStore implements JournalStore {
             FolderLock lock,
             Path folder,
             LogFile log,
+            WalGuard wal,
             SqlConnection db,
             NounCatalog nouns,
             int shards,
@@ -112,12 +114,11 @@ public final class EmbeddedStore implements JournalStore {
         this.listReaders = readers;
         this.embeddings = new EmbeddingIndex(readers, settings, metrics);
         var tables = new WriterTables(db, shards, lag, embeddings::changed);
-        this.writer = new LogWriter(tables, log, Sqlite.checkpointer(file), queue, settings, metrics);
+        this.writer = new LogWriter(tables, log, wal, Sqlite.checkpointer(file), queue, settings, metrics);
         this.housekeeping = new Housekeeping(folder, nouns, writer, readers);
         this.plain = new EmbeddedJournal(writer, readers);
         this.forPeople =
                 new EmbeddedStore(this, new ReaderPool(() -> Sqlite.reader(file, settings), lag, settings, metrics));
-        fill(nouns);
     }
 
     private void fill(NounCatalog prepared) {
@@ -171,19 +172,11 @@ public final class EmbeddedStore implements JournalStore {
         try {
             SqliteLibrary.load(folder);
             StoreStartup.check(file, settings);
-            return openLocked(lock, folder, models, shards, settings, meters, disk);
-        } catch (IOException e) {
+            return openLocked(lock, folder, models, shards, settings, meters, disk)
+                    .filled();
+        } catch (IOException | SQLException e) {
             release(lock);
-            throw new KontorException(
-                    Code.FOLDER_UNUSABLE,
-                    LogFile.of(file) + " cannot be used: " + e + "; the node needs to read and write there",
-                    e);
-        } catch (SQLException e) {
-            release(lock);
-            throw new KontorException(
-                    Code.STORE_DAMAGED,
-                    file + " cannot be opened: " + e.getMessage() + ". Restore it from a backup",
-                    e);
+            throw StoreStartup.refusal(file, e);
         } catch (RuntimeException e) {
             release(lock);
             throw e;
@@ -210,13 +203,27 @@ public final class EmbeddedStore implements JournalStore {
             throws SQLException, IOException {
         var file = file(folder);
         var db = Sqlite.writer(file, settings);
+        WalGuard wal = null;
         try {
-            var nouns = StoreStartup.prepare(db, file, models, shards, settings);
-            return new EmbeddedStore(
-                    lock, folder, StoreStartup.beginLog(db, file, disk), db, nouns, shards, settings, meters);
+            wal = WalGuard.of(file);
+            var nouns = StoreStartup.prepare(db, wal, file, models, shards, settings);
+            var log = StoreStartup.beginLog(db, wal, file, disk);
+            return new EmbeddedStore(lock, folder, log, wal, db, nouns, shards, settings, meters);
         } catch (SQLException | IOException | RuntimeException e) {
-            db.close();
+            try (var _ = wal) {
+                db.close();
+            }
             throw e;
+        }
+    }
+
+    private EmbeddedStore filled() {
+        try {
+            fill(nouns);
+            return this;
+        } catch (CompletionException e) {
+            close();
+            throw e.getCause() instanceof KontorException refused ? refused : e;
         }
     }
 
@@ -557,7 +564,7 @@ public final class EmbeddedStore implements JournalStore {
 
     @Override
     public @Nullable KontorException diskFull() {
-        return writer.diskFull();
+        return writer.refusal();
     }
 
     @Override
@@ -566,7 +573,8 @@ public final class EmbeddedStore implements JournalStore {
         return metrics.snapshot(
                 queue.depth(),
                 queue.bytes(),
-                readers.waiting() + (forPeople == null ? 0 : forPeople.listReaders.waiting()));
+                readers.waiting() + (forPeople == null ? 0 : forPeople.listReaders.waiting()),
+                writer.isCheckpointing());
     }
 
     /** Finishes the pending writes, checkpoints everything into the database file, and releases the folder. */

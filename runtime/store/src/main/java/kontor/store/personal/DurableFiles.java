@@ -3,6 +3,7 @@ package kontor.store.personal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -18,8 +19,9 @@ final class DurableFiles {
 
     /** Creates a file unless it exists. If several processes try, one wins: a hard link is atomic even over NFS. */
     static void create(Path file, byte[] content) throws IOException {
-        var part = writeTemporary(file, content);
+        var part = temporary(file);
         try {
+            overwrite(part, content);
             Files.createLink(file, part);
         } catch (FileAlreadyExistsException e) {
             // The existing file wins.
@@ -30,15 +32,19 @@ final class DurableFiles {
     }
 
     static void replace(Path file, byte[] content) throws IOException {
-        Files.move(writeTemporary(file, content), file, StandardCopyOption.ATOMIC_MOVE);
+        var part = temporary(file);
+        try {
+            overwrite(part, content);
+            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(part);
+        }
         syncName(file);
     }
 
-    private static Path writeTemporary(Path file, byte[] content) throws IOException {
+    private static Path temporary(Path file) throws IOException {
         DataFolder.make(parent(file));
-        var part = Files.createTempFile(parent(file), file.getFileName() + ".", ".part");
-        overwrite(part, content);
-        return part;
+        return Files.createTempFile(parent(file), file.getFileName() + ".", ".part");
     }
 
     /** Overwrites a file in place, which also wipes any hard link that a crash has left, and deletes it. */
@@ -65,9 +71,10 @@ final class DurableFiles {
     /** Makes the name of a file durable, and that of its folder, which may be new. */
     static void syncName(Path file) throws IOException {
         DataFolder.syncName(file);
-        var folder = parent(file);
-        if (folder.getParent() != null && Files.isReadable(folder.getParent())) {
-            DataFolder.syncName(folder);
+        try {
+            DataFolder.syncName(parent(file));
+        } catch (AccessDeniedException e) {
+            // The folder above the key folder need not be readable.
         }
     }
 

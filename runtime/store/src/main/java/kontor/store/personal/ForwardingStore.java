@@ -60,11 +60,6 @@ abstract class ForwardingStore implements JournalStore {
     }
 
     @Override
-    public @Nullable String trouble() {
-        return inner.trouble();
-    }
-
-    @Override
     public Map<String, Double> figures() {
         return inner.figures();
     }

@@ -102,6 +102,13 @@ final class KeyCache implements AutoCloseable {
         return open;
     }
 
+    /** Returns why keys cannot be written, or null if they can. */
+    @Nullable
+    String trouble() {
+        var open = folder;
+        return open == null ? null : open.trouble();
+    }
+
     private void poll() {
         try {
             renew();

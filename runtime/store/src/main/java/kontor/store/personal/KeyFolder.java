@@ -6,6 +6,7 @@ import com.google.crypto.tink.Mac;
 import com.google.crypto.tink.TinkProtoKeysetFormat;
 import com.google.crypto.tink.aead.PredefinedAeadParameters;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -15,6 +16,8 @@ import java.util.HexFormat;
 import java.util.List;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.store.embedded.DataFolder;
+import kontor.store.embedded.FileLookup;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,7 @@ final class KeyFolder {
     private final String id;
     private final Aead wrapping;
     private final Mac index;
+    private final KeyFolderTrouble trouble = new KeyFolderTrouble();
 
     @FunctionalInterface
     private interface Access<T> {
@@ -58,7 +62,7 @@ final class KeyFolder {
         }
         var folder = settings.keys().toAbsolutePath();
         return access(folder, () -> {
-            if (!Files.exists(folder.resolve(RootKeys.FILE))) {
+            if (!FileLookup.exists(folder.resolve(RootKeys.FILE))) {
                 if (expected != null) {
                     throw wrongFolder(folder, "has no keys");
                 }
@@ -67,6 +71,11 @@ final class KeyFolder {
             var keys = RootKeys.read(folder, settings.masterKeys(), updates);
             if (expected != null && !expected.equals(keys.id())) {
                 throw wrongFolder(folder, "has the keys of another store");
+            }
+            if (updates || expected == null) {
+                // The folder may be new, and an earlier start may have failed to sync the name of this file.
+                DataFolder.syncName(folder.resolve(RootKeys.FILE));
+                DataFolder.syncPath(folder);
             }
             return new KeyFolder(folder, keys);
         });
@@ -109,11 +118,21 @@ final class KeyFolder {
     }
 
     boolean has(String name) {
-        return Files.exists(file(name));
+        return exists(file(name));
     }
 
     boolean isDestroyed(String name) {
-        return Files.exists(file(name, TOMBSTONE));
+        return exists(file(name, TOMBSTONE));
+    }
+
+    private boolean exists(Path file) {
+        return access(folder, () -> FileLookup.exists(file));
+    }
+
+    /** Returns why keys cannot be written, or null if they can. */
+    @Nullable
+    String trouble() {
+        return trouble.reason();
     }
 
     /** Returns a key, or null if it is missing or destroyed. */
@@ -171,23 +190,30 @@ final class KeyFolder {
     void link(String person, String message) {
         var link = file(person, LINKS).resolve(message);
         change(() -> {
-            if (!Files.exists(link)) {
+            if (exists(link)) {
+                // The attempt that has created it may have failed to sync its name.
+                DurableFiles.syncName(link);
+            } else {
                 DurableFiles.create(link, new byte[0]);
             }
+            // The person may have no key yet, and so no folder above that of the links.
+            DataFolder.syncName(folder.resolve(RootKeys.FILE));
         });
     }
 
     List<String> linked(String person) {
-        var links = file(person, LINKS);
-        return !Files.isDirectory(links)
-                ? List.of()
-                : access(folder, () -> {
-                    try (var files = Files.list(links)) {
-                        return files.map(link -> link.getFileName().toString())
-                                .filter(Seals::isName)
-                                .toList();
-                    }
-                });
+        return access(folder, () -> {
+            try (var files = Files.list(file(person, LINKS))) {
+                return files.map(link -> link.getFileName().toString())
+                        .filter(Seals::isName)
+                        .toList();
+            } catch (NoSuchFileException e) {
+                requireMounted();
+                return List.of();
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            }
+        });
     }
 
     @FunctionalInterface
@@ -195,15 +221,23 @@ final class KeyFolder {
         void run() throws IOException, GeneralSecurityException;
     }
 
-    // An unmounted folder looks empty, and must not be filled with new keys.
     private void change(FileChange change) {
-        if (!Files.exists(folder.resolve(RootKeys.FILE))) {
+        try {
+            requireMounted();
+            access(folder, () -> {
+                change.run();
+                return folder;
+            });
+        } catch (KontorException e) {
+            throw trouble.record(folder, e);
+        }
+    }
+
+    // An unmounted folder looks empty: it must not be filled with new keys, nor say that a person has no links.
+    private void requireMounted() {
+        if (!exists(folder.resolve(RootKeys.FILE))) {
             throw wrongFolder(folder, "has no keys any more");
         }
-        access(folder, () -> {
-            change.run();
-            return folder;
-        });
     }
 
     /** Returns a keyed digest of a text, which cannot be computed without this folder. */

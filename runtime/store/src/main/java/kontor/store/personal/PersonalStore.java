@@ -113,6 +113,12 @@ public final class PersonalStore extends ForwardingStore {
     }
 
     @Override
+    public @Nullable String trouble() {
+        var ofStore = inner.trouble();
+        return ofStore == null ? encryption.keys().trouble() : ofStore;
+    }
+
+    @Override
     public void close() {
         try {
             inner.close();

@@ -77,6 +77,21 @@ final class EmbeddedPersonalTest extends PersonalContract {
         }
     }
 
+    /** A link to itself can neither be read nor be said to be missing, as after an error of NFS. */
+    @Test
+    void forgettingFailsWhileTheLinksOfAPersonCannotBeLookedAt() throws IOException {
+        adaArrives();
+        try (var store = node(open())) {
+            var links = Files.createSymbolicLink(file("a", ".messages"), file("a", ".messages"));
+            assertThatThrownBy(() -> await(store.forget("Guest", "a")))
+                    .asString()
+                    .contains("KON-3603");
+
+            Files.delete(links);
+            assertThat(await(store.forget("Guest", "a"))).isEqualTo(Outcome.done());
+        }
+    }
+
     /** A crash after the registry's entry leaves the same files as restoring an older key folder does. */
     @Test
     void aStartFinishesAnInterruptedErasure() throws IOException {

@@ -1,13 +1,12 @@
 package kontor.store.embedded.log;
 
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import kontor.kernel.port.Store;
 import kontor.sdk.KontorException;
+import kontor.store.embedded.sqlite.DiskErrors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
 /**
@@ -21,17 +20,12 @@ final class FullDisk {
     /** How long the disk counts as full: longer than the delay after which shards retry their writes. */
     private static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /** No space, a quota, or a file size limit. A failed fsync is not included, because it leaves the disk's content unknown. */
-    private static final Set<SQLiteErrorCode> DISK_FULL_CODES = Set.of(
-            SQLiteErrorCode.SQLITE_FULL, SQLiteErrorCode.SQLITE_IOERR_WRITE, SQLiteErrorCode.SQLITE_IOERR_SHMSIZE);
-
     private record Failure(KontorException refusal, long nanos) {}
 
     private volatile @Nullable Failure last;
 
     static boolean explains(Throwable failure) {
-        return failure instanceof LogFile.DiskFullException
-                || (failure instanceof SQLiteException sqlite && DISK_FULL_CODES.contains(sqlite.getResultCode()));
+        return failure instanceof LogFile.DiskFullException || DiskErrors.isFailedWrite(failure);
     }
 
     /** Records a write that found no space, and returns its refusal. */

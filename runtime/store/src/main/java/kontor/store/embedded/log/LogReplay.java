@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import kontor.sdk.KontorException;
 import kontor.store.embedded.DataFolder;
+import kontor.store.embedded.FileLookup;
 import kontor.store.embedded.Settings;
 import kontor.store.embedded.schema.SqliteSchema;
 import kontor.store.embedded.sqlite.LoggedStatements;
@@ -63,7 +64,7 @@ public final class LogReplay {
     public void recover(SqlConnection db, Settings settings) throws SQLException, IOException {
         var id = SqliteSchema.getMeta(db, ID);
         var entries = LogFile.entries(content);
-        if (!id.isEmpty() && !Files.exists(path)) {
+        if (!id.isEmpty() && !FileLookup.exists(path)) {
             LOG.warn(
                     "{} is missing, and the store was not closed cleanly: its last writes may be lost. Copy a store with ./kontor backup",
                     path);
@@ -101,7 +102,11 @@ public final class LogReplay {
         }
         long from = Long.parseLong(SqliteSchema.getMeta(db, SEQUENCE));
         var bySequence = new TreeMap<Long, LogFile.Entry>();
-        entries.stream().filter(entry -> isOf(id, entry)).forEach(entry -> bySequence.put(entry.sequence(), entry));
+        // A write that failed may have left a whole entry. Its successor has the same number, and overwrites or
+        // precedes it.
+        entries.stream()
+                .filter(entry -> isOf(id, entry))
+                .forEach(entry -> bySequence.putIfAbsent(entry.sequence(), entry));
         long sequence = from;
         while (bySequence.containsKey(sequence + 1)) {
             LoggedStatements.replay(
@@ -127,6 +132,8 @@ public final class LogReplay {
         var path = LogFile.of(database);
         // The id is unguessable, so that stored bytes cannot pass for an entry.
         long id = new SecureRandom().nextLong();
+        // The previous log is given up for a WAL that may be new, and SQLite ignores a failure to sync its name.
+        DataFolder.syncName(database);
         var channel = disk.apply(DataFolder.openEmpty(path, database));
         try {
             channel.force(true);

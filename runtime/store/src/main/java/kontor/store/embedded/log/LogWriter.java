@@ -18,6 +18,7 @@ import kontor.store.embedded.sqlite.EmbeddedMetrics;
 import kontor.store.embedded.sqlite.LoggedStatements;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.embedded.sqlite.WalCheckpointer;
+import kontor.store.embedded.sqlite.WalGuard;
 import kontor.store.embedded.table.WriterTables;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,8 +29,8 @@ import org.slf4j.LoggerFactory;
  * statements to the log with one fsync, and acknowledges them. The tables are committed later. It runs on a platform thread, because
  * calls into SQLite would pin a virtual thread's carrier.
  *
- * <p>A {@link FullDisk} refuses writes until there is space again. Any other failure to write the log or tables refuses them until the
- * node is restarted.
+ * <p>A {@link FullDisk} refuses writes until there is space again. Any other failure to write the log or tables, also that of a
+ * background checkpoint, refuses them until the node is restarted. The files then stay as they are, for the next start to recover.
  */
 public final class LogWriter {
     private static final Logger LOG = LoggerFactory.getLogger(LogWriter.class);
@@ -38,6 +39,7 @@ public final class LogWriter {
     private final Settings settings;
     private final WriteQueue queue;
     private final LogFile log;
+    private final WalGuard wal;
     private final TableTransaction transaction;
     private final WalCheckpointer checkpointer;
     private final EmbeddedMetrics metrics;
@@ -54,17 +56,20 @@ public final class LogWriter {
     public LogWriter(
             WriterTables tables,
             LogFile log,
+            WalGuard wal,
             SqlConnection checkpointDb,
             WriteQueue queue,
             Settings settings,
             EmbeddedMetrics metrics) {
         this.db = tables.db;
         this.log = log;
+        this.wal = wal;
         this.tables = tables;
         this.settings = settings;
         this.metrics = metrics;
         this.queue = queue;
-        this.checkpointer = new WalCheckpointer(db, checkpointDb, settings.checkpointPages(), metrics);
+        this.checkpointer =
+                new WalCheckpointer(db, checkpointDb, wal, settings.checkpointPages(), metrics, this::report);
         this.transaction = new TableTransaction(tables, log, checkpointer, queue::isClosed);
         this.thread = Thread.ofPlatform().name("kontor-store-writer").start(this::run);
     }
@@ -76,22 +81,28 @@ public final class LogWriter {
     /** Returns why nothing can be written: a permanent failure, a full disk, or another connection's lock. Null if writes work. */
     @Nullable
     public String trouble() {
-        var failure = trouble;
-        if (failure != null) {
-            return failure;
-        }
-        var full = diskFull();
-        return full == null ? transaction.blockedReason() : full.getMessage();
+        var refusal = refusal();
+        return refusal == null ? transaction.blockedReason() : describe(refusal);
     }
 
+    private static String describe(KontorException refusal) {
+        return refusal.code() + ": " + refusal.getMessage();
+    }
+
+    /** Returns what writes are refused with after a permanent failure or while the disk is full, or else null. */
     @Nullable
-    public KontorException diskFull() {
-        return disk.refusal();
+    public KontorException refusal() {
+        var failure = trouble;
+        return failure == null ? disk.refusal() : refused(failure);
     }
 
     /** Schedules a checkpoint, which also truncates the database file if it has shrunk. */
     public void checkpointSoon() {
         checkpointer.copySoon();
+    }
+
+    public boolean isCheckpointing() {
+        return checkpointer.isCopying();
     }
 
     /** Writes changes through the log. They may only use {@link SqlConnection#update}. */
@@ -127,25 +138,33 @@ public final class LogWriter {
     private void run() {
         try {
             while (!queue.isClosed() || queue.depth() > 0) {
-                var batch = queue.take(settings.batchBytes(), transaction.nanosLeft());
+                var batch = queue.take(settings.batchBytes(), nanosUntilCommit());
                 if (!batch.isEmpty()) {
                     write(batch);
                 }
-                if (transaction.nanosLeft() <= 0
-                        || (stalled == null && (transaction.isLarge() || tables.lag.hasReads()))) {
+                if (nanosUntilCommit() <= 0 || (isWriting() && (transaction.isLarge() || tables.lag.hasReads()))) {
                     commitTables();
                 }
-                if (stalled != null) {
+                if (!isWriting()) {
                     readInTransaction();
                 }
             }
-            if (transaction.nanosLeft() < Long.MAX_VALUE) {
+            if (nanosUntilCommit() < Long.MAX_VALUE) {
                 commitTables();
             }
             readInTransaction();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private boolean isWriting() {
+        return trouble == null && stalled == null;
+    }
+
+    // After a permanent failure the log keeps what the tables lack.
+    private long nanosUntilCommit() {
+        return trouble == null ? transaction.nanosLeft() : Long.MAX_VALUE;
     }
 
     private void write(List<PendingWrite> batch) {
@@ -245,16 +264,21 @@ public final class LogWriter {
         }
     }
 
-    /** Rolls back the unlogged changes and returns their refusal. Every failure but a full disk is permanent. */
+    /** Rolls back the unlogged changes and returns their refusal. */
     private KontorException handleFailure(Throwable e) {
         transaction.rollBack();
+        return report(e);
+    }
+
+    /** Records a failure of any thread, and returns the refusal of writes. Every failure but a full disk is permanent. */
+    private synchronized KontorException report(Throwable e) {
         if (FullDisk.explains(e)) {
             return disk.record(e);
         }
         var problem = e.getClass().getSimpleName() + ": " + e.getMessage();
         if (trouble == null) {
-            LOG.error("the store takes no more writes: {}", problem, e);
             trouble = problem;
+            LOG.error("{}", describe(refused(problem)), e);
         }
         return refused(problem);
     }
@@ -285,14 +309,15 @@ public final class LogWriter {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        try (db;
+        try (wal;
+                db;
                 log) {
             checkpointer.close();
-            if (trouble == null && stalled == null && !thread.isAlive()) {
+            if (isWriting() && !thread.isAlive()) {
                 log.delete();
                 LogReplay.detach(db);
                 SqliteSchema.putClean(db, true);
-                checkpointer.truncateWal();
+                checkpointer.giveUpWal();
             }
         }
     }

@@ -40,10 +40,7 @@ public final class FolderLock implements AutoCloseable {
                         "the folder " + folder.toAbsolutePath() + " is in use by another node (process " + owner
                                 + "); stop that node, or give this one another folder (KONTOR_DATA)");
             }
-            channel.truncate(0);
-            channel.write(
-                    ByteBuffer.wrap(Long.toString(ProcessHandle.current().pid()).getBytes(StandardCharsets.US_ASCII)),
-                    0);
+            writeOwner(channel);
             return new FolderLock(channel);
         } catch (IOException e) {
             throw new KontorException(
@@ -59,6 +56,17 @@ public final class FolderLock implements AutoCloseable {
             return channel.tryLock();
         } catch (OverlappingFileLockException e) {
             return null;
+        }
+    }
+
+    private static void writeOwner(FileChannel channel) throws IOException {
+        var pid = Long.toString(ProcessHandle.current().pid());
+        try {
+            channel.truncate(0);
+            channel.write(ByteBuffer.wrap(pid.getBytes(StandardCharsets.US_ASCII)), 0);
+        } catch (IOException e) {
+            channel.close();
+            throw e;
         }
     }
 

@@ -13,15 +13,19 @@ import java.util.function.UnaryOperator;
 import kontor.kernel.model.NounModel;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.store.embedded.DataFolder;
+import kontor.store.embedded.FileLookup;
 import kontor.store.embedded.Settings;
 import kontor.store.embedded.log.Corruption;
 import kontor.store.embedded.log.LogFile;
 import kontor.store.embedded.log.LogReplay;
 import kontor.store.embedded.schema.NounCatalog;
 import kontor.store.embedded.schema.SqliteSchema;
+import kontor.store.embedded.sqlite.DiskErrors;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.embedded.sqlite.Sqlite;
 import kontor.store.embedded.sqlite.WalFile;
+import kontor.store.embedded.sqlite.WalGuard;
 import kontor.store.embedded.sqlite.WalMarker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,23 +44,36 @@ public final class StoreStartup {
     private StoreStartup() {}
 
     /** Checks the files before SQLite opens them, because SQLite would silently drop invalid frames of the WAL. */
-    public static void check(Path file, Settings settings) {
-        try {
-            var header = Files.exists(file) && Files.size(file) > 0 ? header(file) : null;
-            var wal = wal(file);
-            var log = WalFile.read(wal);
-            if (WalMarker.isForeign(header, log)) {
-                if (Files.exists(LogFile.of(file))) {
-                    WalMarker.setAside(LogFile.of(file));
-                }
-                WalMarker.setAside(wal);
-                Files.deleteIfExists(file.resolveSibling(file.getFileName() + "-shm"));
-            } else {
-                checkWal(wal, log, settings);
+    public static void check(Path file, Settings settings) throws IOException {
+        var header = FileLookup.exists(file) && Files.size(file) > 0 ? header(file) : null;
+        var wal = wal(file);
+        var log = WalFile.read(wal);
+        if (WalMarker.isForeign(header, log)) {
+            if (FileLookup.exists(LogFile.of(file))) {
+                WalMarker.setAside(LogFile.of(file));
             }
-        } catch (IOException e) {
-            throw new KontorException(Code.FOLDER_UNUSABLE, file + " cannot be read: " + e.getMessage(), e);
+            WalMarker.setAside(wal);
+            Files.deleteIfExists(file.resolveSibling(file.getFileName() + "-shm"));
+        } else {
+            checkWal(wal, log, settings);
         }
+        if (header == null) {
+            DataFolder.syncPath(file.toAbsolutePath().resolveSibling(""));
+        }
+    }
+
+    /** Returns the refusal of a start that has failed. A failure of the disk is no reason to go back to a backup. */
+    public static KontorException refusal(Path file, Exception failure) {
+        return failure instanceof IOException || DiskErrors.isOfDisk(failure)
+                ? new KontorException(
+                        Code.FOLDER_UNUSABLE,
+                        file + " cannot be used: " + failure
+                                + "; the node needs to read and write there. Check the disk and its free space, then start again",
+                        failure)
+                : new KontorException(
+                        Code.STORE_DAMAGED,
+                        file + " cannot be opened: " + failure.getMessage() + ". Restore it from a backup",
+                        failure);
     }
 
     /** Returns whether SQLite would replay a WAL that belongs to another database file. A node may be running on the store. */
@@ -109,13 +126,14 @@ public final class StoreStartup {
 
     /** Checks and migrates the database and replays the log, once SQLite has opened the file. */
     public static NounCatalog prepare(
-            SqlConnection db, Path file, Collection<NounModel> models, int shards, Settings settings)
+            SqlConnection db, WalGuard wal, Path file, Collection<NounModel> models, int shards, Settings settings)
             throws SQLException, IOException {
+        Sqlite.spillNextTo(file, db);
         checkIntegrity(db, file, settings);
         Vacuum.enable(db, file, settings);
         // The frames that an unfinished write left in the WAL must not be mistaken for lost commits after the next
         // crash.
-        db.list("PRAGMA wal_checkpoint(TRUNCATE)", row -> row.getLong(1));
+        wal.truncate(db);
         db.exec("BEGIN IMMEDIATE");
         WalMarker.writeNext(db);
         SqliteSchema.prepare(db, shards, file.toString());
@@ -127,12 +145,17 @@ public final class StoreStartup {
     }
 
     /** Begins the log, after {@link #prepare}. */
-    public static LogFile beginLog(SqlConnection db, Path file, UnaryOperator<FileChannel> disk)
+    public static LogFile beginLog(SqlConnection db, WalGuard wal, Path file, UnaryOperator<FileChannel> disk)
             throws SQLException, IOException {
         var log = LogReplay.begin(db, file, disk);
-        // The marker reaches the database file at once, so that any earlier copy now counts as another file.
-        db.list("PRAGMA wal_checkpoint(TRUNCATE)", row -> row.getLong(1));
-        return log;
+        try {
+            // The marker reaches the database file at once, so that any earlier copy now counts as another file.
+            wal.truncate(db);
+            return log;
+        } catch (SQLException e) {
+            log.close();
+            throw e;
+        }
     }
 
     private static void checkIntegrity(SqlConnection db, Path file, Settings settings) throws SQLException {

@@ -3,6 +3,7 @@ package kontor.store.embedded.maintenance;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import kontor.store.embedded.Settings;
+import kontor.store.embedded.sqlite.DiskErrors;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.embedded.sqlite.Sqlite;
 import org.slf4j.Logger;
@@ -34,6 +35,9 @@ final class Vacuum {
             try {
                 db.exec("VACUUM");
             } catch (SQLException e) {
+                if (DiskErrors.isOfDisk(e) && !DiskErrors.isFailedWrite(e)) {
+                    throw e;
+                }
                 // VACUUM needs space for a copy. The next start retries.
                 LOG.warn("{} cannot be compacted: {}. It works, but keeps its size", file, e.getMessage());
             }

@@ -116,18 +116,21 @@ public final class ReaderPool {
         private T inTransaction(SqlConnection db) throws SQLException {
             db.execPrepared("BEGIN");
             try {
-                return query.run(db);
-            } finally {
+                var value = query.run(db);
                 db.execPrepared("COMMIT");
+                return value;
+            } catch (Throwable e) {
+                rollBack(db);
+                throw e;
             }
         }
 
         @Override
-        public void runOn(SqlConnection writer) {
+        public void runOn(SqlConnection writer) throws SQLException {
             try {
                 var value = query.run(writer);
                 completeWith(() -> value);
-            } catch (SQLException | RuntimeException e) {
+            } catch (RuntimeException e) {
                 fail(e);
             }
         }
@@ -177,8 +180,20 @@ public final class ReaderPool {
         db.setDeadline(System.nanoTime() + settings.readLimit().toNanos());
         try {
             return query.run(db);
+        } catch (SQLException e) {
+            db.closeStatements();
+            throw e;
         } finally {
             idle.add(db);
+        }
+    }
+
+    // After an error of the disk SQLite has rolled back already, and that error is the one to report.
+    private static void rollBack(SqlConnection db) {
+        try {
+            db.exec("ROLLBACK");
+        } catch (SQLException e) {
+            LOG.debug("nothing to roll back", e);
         }
     }
 

@@ -72,7 +72,7 @@ public final class EmbeddedMetrics {
     }
 
     /** Returns the metrics under their Prometheus names: those that end in {@code _total} are counters, the others gauges. */
-    public Map<String, Double> snapshot(int queuedWrites, long queuedBytes, int readsWaiting) {
+    public Map<String, Double> snapshot(int queuedWrites, long queuedBytes, int readsWaiting, boolean copying) {
         var result = new LinkedHashMap<String, Double>();
         result.put("store_writes_total", (double) writes.sum());
         result.put("store_commits_total", (double) commits.sum());
@@ -83,6 +83,7 @@ public final class EmbeddedMetrics {
         result.put("store_queue_writes", (double) queuedWrites);
         result.put("store_queue_bytes", (double) queuedBytes);
         result.put("store_log_pages", (double) walPages.get());
+        result.put("store_checkpoint_running", copying ? 1.0 : 0.0);
         result.put("store_checkpoints_total", (double) checkpoints.sum());
         result.put("store_checkpoints_held_up_total", (double) checkpointsHeldUp.sum());
         result.put("store_checkpoint_seconds_total", checkpointNanos.sum() / 1e9);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
 import java.util.zip.CRC32;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -77,7 +78,8 @@ public final class SqliteLibrary {
             checksum.update(content);
             var version = Files.createDirectories(folder.resolve("sqlite-" + Long.toHexString(checksum.getValue())));
             var file = version.resolve(name);
-            if (!Files.exists(file) || Files.size(file) != content.length) {
+            // The file is not synced, so a power cut can leave it with the right size and other bytes.
+            if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), content)) {
                 var part = Files.createTempFile(version, name, ".part");
                 try {
                     Files.write(part, content);

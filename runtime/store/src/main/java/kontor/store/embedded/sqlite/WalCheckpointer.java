@@ -6,6 +6,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,11 +24,13 @@ public final class WalCheckpointer {
 
     private final SqlConnection db;
     private final SqlConnection background;
+    private final WalGuard wal;
     private final int pages;
     private final EmbeddedMetrics metrics;
+    private final Consumer<SQLException> diskFailed;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("kontor-store-checkpoint").factory());
-    private Future<?> copying = CompletableFuture.completedFuture(true);
+    private volatile Future<?> copying = CompletableFuture.completedFuture(true);
     /** Counts the beginnings and ends of copies: odd while the WAL is being copied. */
     private final AtomicInteger copies = new AtomicInteger(2);
 
@@ -38,7 +41,16 @@ public final class WalCheckpointer {
     private long copyAt;
     private long warnAt;
 
-    public WalCheckpointer(SqlConnection db, SqlConnection background, int pages, EmbeddedMetrics metrics) {
+    /** Creates a checkpointer that calls {@code diskFailed}, on its own thread, when the disk fails a background copy. */
+    public WalCheckpointer(
+            SqlConnection db,
+            SqlConnection background,
+            WalGuard wal,
+            int pages,
+            EmbeddedMetrics metrics,
+            Consumer<SQLException> diskFailed) {
+        this.wal = wal;
+        this.diskFailed = diskFailed;
         this.db = db;
         this.background = background;
         this.pages = pages;
@@ -50,7 +62,12 @@ public final class WalCheckpointer {
 
     /** Schedules a background copy, however short the WAL is. */
     public void copySoon() {
-        thread.execute(this::copy);
+        copying = thread.submit(this::copy);
+    }
+
+    /** Returns whether a background copy is scheduled or under way. */
+    public boolean isCopying() {
+        return !copying.isDone();
     }
 
     /**
@@ -70,27 +87,31 @@ public final class WalCheckpointer {
         if (++commits % COMMITS_PER_CHECK != 0) {
             return;
         }
-        long walPages = checkpoint(db, "NOOP")[1];
+        long walPages = WalGuard.pages(db);
         metrics.walPages(walPages);
         // The WAL cannot be restarted during a copy. A later commit checks again.
-        if (!copying.isDone()) {
+        if (isCopying()) {
             return;
         }
         if (walPages >= restartAt) {
             restartWal();
         } else if (walPages >= copyAt) {
             copyAt = walPages + pages / 4;
-            copying = thread.submit(this::copy);
+            copySoon();
         }
     }
 
     private void copy() {
         copies.incrementAndGet();
         try {
-            checkpoint(background, "PASSIVE");
+            wal.copy(background);
         } catch (SQLException e) {
-            // The writer's own checkpoint copies these pages anyway, and a failure there is handled.
-            LOG.warn("a background checkpoint failed", e);
+            if (DiskErrors.isOfDisk(e)) {
+                diskFailed.accept(e);
+            } else {
+                // A lock, say. The writer's own checkpoint copies these pages.
+                LOG.warn("a background checkpoint failed", e);
+            }
         } finally {
             copies.incrementAndGet();
         }
@@ -101,19 +122,19 @@ public final class WalCheckpointer {
         copies.addAndGet(2);
         // Waiting for a reader of the old WAL would block all writes, so the restart is retried later instead.
         db.setBusyTimeout(0);
-        var outcome = checkpoint(db, "RESTART");
+        var outcome = wal.restart(db);
         db.setBusyTimeout(Sqlite.WRITER_BUSY_TIMEOUT_MILLIS);
-        boolean done = outcome[0] == 0;
+        boolean done = outcome.complete();
         metrics.checkpointed(System.nanoTime() - begun, done);
-        restartAt = done ? pages : outcome[1] + pages / 4;
+        restartAt = done ? pages : outcome.pages() + pages / 4;
         copyAt = done ? pages / 2 : restartAt;
         if (done) {
             warnAt = WARNING_FACTOR * pages;
-        } else if (outcome[1] > warnAt) {
+        } else if (outcome.pages() > warnAt) {
             warnAt *= 2;
             LOG.warn(
                     "the write-ahead log has {} pages because of a long read; it cannot be restarted until that read ends",
-                    outcome[1]);
+                    outcome.pages());
         }
     }
 
@@ -123,19 +144,9 @@ public final class WalCheckpointer {
         background.close();
     }
 
-    /** Copies everything into the database file and empties the WAL. This is the last step of closing the store. */
-    public void truncateWal() throws SQLException {
-        checkpoint(db, "TRUNCATE");
-    }
-
-    private static long[] checkpoint(SqlConnection db, String mode) throws SQLException {
-        try {
-            return db.first("PRAGMA wal_checkpoint(" + mode + ")", row ->
-                            new long[] {row.getLong(1), row.getLong(2), row.getLong(3)})
-                    .orElse(new long[3]);
-        } catch (SQLException e) {
-            db.closeStatements();
-            throw e;
-        }
+    /** Copies everything into the database file, and lets SQLite delete the WAL. This is the last step of closing the store cleanly. */
+    public void giveUpWal() throws SQLException {
+        wal.truncate(db);
+        wal.release();
     }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.Set;
+import kontor.store.embedded.FileLookup;
 
 /**
  * Reads a write-ahead log (WAL) as SQLite would, and continues past the point where SQLite would stop
@@ -66,7 +67,7 @@ public final class WalFile {
 
     /** Reads a WAL. A missing one counts as empty. */
     public static Summary read(Path file) throws IOException {
-        if (!Files.exists(file) || Files.size(file) < HEADER) {
+        if (!FileLookup.exists(file) || Files.size(file) < HEADER) {
             return Summary.NOTHING;
         }
         try (var channel = FileChannel.open(file, StandardOpenOption.READ)) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import kontor.store.embedded.FileLookup;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,7 +64,7 @@ public final class WalMarker {
     /** Renames a log that belongs to another database file, so that it is retained but not replayed. */
     public static void setAside(Path log) throws IOException {
         var target = log.resolveSibling(log.getFileName() + ".set-aside");
-        for (int i = 2; Files.exists(target); i++) {
+        for (int i = 2; FileLookup.exists(target); i++) {
             target = log.resolveSibling(log.getFileName() + ".set-aside-" + i);
         }
         Files.move(log, target);

@@ -1,5 +1,6 @@
 package kontor.store.embedded.table;
 
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,8 +37,8 @@ public final class TableLag {
         /** Starts the read, because the tables have caught up. */
         void start();
 
-        /** Runs the read in the writer's own transaction, because the tables cannot catch up now. */
-        void runOn(SqlConnection writer);
+        /** Runs the read in the writer's own transaction, because the tables cannot catch up now. An error of SQLite may end that transaction. */
+        void runOn(SqlConnection writer) throws SQLException;
 
         void fail(Throwable cause);
     }

@@ -70,6 +70,13 @@ class SqliteLibraryTest {
     }
 
     @Test
+    void aLibraryThatAPowerCutHasLeftEmptyIsUnpackedAgain() throws Exception {
+        load(folder, folder.resolve("missing"));
+        Files.write(unpacked(), new byte[(int) Files.size(unpacked())]);
+        assertThat(load(folder, folder.resolve("missing"))).contains("loaded from " + folder.resolve("native"));
+    }
+
+    @Test
     void aLibraryThatCannotBeUnpackedIsNotReportedAsADamagedStore() throws Exception {
         var file = Files.createFile(folder.resolve("no-folder"));
         assertThat(load(file, folder.resolve("missing")))
