@@ -87,7 +87,9 @@ final class TemplateFiles implements Loader<TemplateFiles.Source> {
         try {
             if (folder != null) {
                 var path = folder.resolve(file).normalize();
-                if (path.startsWith(folder) && Files.isRegularFile(path)) {
+                // A file that cannot be looked at fails here. If it counted as missing, the mail would get the jar's
+                // text.
+                if (path.startsWith(folder) && !Files.notExists(path) && !Files.isDirectory(path)) {
                     return new Source(
                             name, path.toUri(), Files.getLastModifiedTime(path).toMillis());
                 }

@@ -68,6 +68,14 @@ class TemplatesTest {
     }
 
     @Test
+    void aTemplateThatCannotBeLookedAtDoesNotCountAsMissing(@TempDir Path folder) throws IOException {
+        Files.createSymbolicLink(folder.resolve("farewell.txt"), folder.resolve("farewell.txt"));
+        var both = new Templates(List.of(TemplatesTest.class.getClassLoader()), folder);
+
+        assertThatThrownBy(() -> both.render("farewell", Map.of())).hasMessageContaining("cannot look at farewell.txt");
+    }
+
+    @Test
     void aMissingTemplateTellsWhereItWasLookedFor(@TempDir Path folder) {
         var both = new Templates(List.of(TemplatesTest.class.getClassLoader()), folder);
 

@@ -3,10 +3,12 @@ package kontor.connectors.ai;
 import java.io.IOException;
 import java.net.JarURLConnection;
 import java.net.URL;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32;
@@ -68,6 +70,10 @@ final class ExtractedResources {
         var part = Files.createTempFile(file.getParent(), "part", ".tmp");
         try (var in = entry.url().openStream()) {
             Files.copy(in, part, StandardCopyOption.REPLACE_EXISTING);
+            // Otherwise a power cut could leave a file of the right size, which is never written again.
+            try (var written = FileChannel.open(part, StandardOpenOption.WRITE)) {
+                written.force(true);
+            }
             Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(part);

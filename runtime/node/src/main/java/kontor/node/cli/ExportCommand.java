@@ -25,6 +25,8 @@ import kontor.node.cli.transfer.TableExporter;
 import kontor.node.transfer.CsvExport;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.store.embedded.DataFolder;
+import kontor.store.embedded.FileLookup;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -142,7 +144,7 @@ final class ExportCommand extends NodeCommand {
     }
 
     private int intoFile(NodeClient client, @Nullable TableExporter table, Path target) throws IOException {
-        if (Files.exists(target)) {
+        if (FileLookup.exists(target)) {
             throw new KontorException(Code.EXPORT_FILE_UNUSABLE, target + " exists already; name another file");
         }
         var part = Files.createTempFile(target.getParent(), target.getFileName() + ".", ".part");
@@ -152,6 +154,8 @@ final class ExportCommand extends NodeCommand {
             } else {
                 linesTo(client, part);
             }
+            // A disk may report a failed write only now.
+            DataFolder.sync(part);
             Files.move(part, target);
             return ExitCode.OK;
         } finally {

@@ -22,6 +22,7 @@ import kontor.node.text.SavedText;
 import kontor.node.text.TextInput;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.store.embedded.FileLookup;
 import org.jspecify.annotations.Nullable;
 
 /** A configuration file with its includes, each read as {@link SavedText}. */
@@ -138,7 +139,7 @@ final class ConfigFile {
 
         @Override
         public ConfigObject includeFile(ConfigIncludeContext context, File what) {
-            if (what.isFile()) {
+            if (isFile(what.toPath())) {
                 return parsed(what.toPath()).root();
             }
             if (context.parseOptions().getAllowMissing()) {
@@ -149,12 +150,21 @@ final class ConfigFile {
         }
 
         private static List<Path> files(Path named) {
-            return Files.isRegularFile(named)
+            return isFile(named)
                     ? List.of(named)
                     : ENDINGS.stream()
                             .map(ending -> named.resolveSibling(named.getFileName() + ending))
-                            .filter(Files::isRegularFile)
+                            .filter(Includes::isFile)
                             .toList();
+        }
+
+        // A file that cannot be looked at is not missing: the node would start without its settings.
+        private static boolean isFile(Path file) {
+            try {
+                return FileLookup.exists(file) && !Files.isDirectory(file);
+            } catch (IOException e) {
+                throw new ConfigException.Generic("the included file " + file + " cannot be read: " + e, e);
+            }
         }
     }
 }

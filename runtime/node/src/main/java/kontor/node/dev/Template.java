@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.store.embedded.FileLookup;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,10 +48,11 @@ public final class Template {
     }
 
     private static void refuseFiles(Path project) throws IOException {
-        if (Files.exists(project) && !Files.isDirectory(project)) {
+        boolean exists = FileLookup.exists(project);
+        if (exists && !Files.isDirectory(project)) {
             throw new KontorException(Code.INVALID_NEW_PROJECT, project + " is a file; give a new or an empty folder");
         }
-        if (Files.isDirectory(project)) {
+        if (exists) {
             try (var files = Files.list(project)) {
                 var found = files.map(file -> file.getFileName().toString())
                         .filter(file -> !HARMLESS.contains(file))

@@ -2,10 +2,10 @@ package kontor.node.transfer;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.store.embedded.FileLookup;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,8 +38,12 @@ public final class RefusedRows implements AutoCloseable {
         int dot = name.lastIndexOf('.') > 0 ? name.lastIndexOf('.') : name.length();
         var stem = name.substring(0, dot).replaceFirst("\\.refused(-\\d+)?$", "");
         var file = input.resolveSibling(stem + ".refused" + name.substring(dot));
-        for (int i = 2; Files.exists(file); i++) {
-            file = input.resolveSibling(stem + ".refused-" + i + name.substring(dot));
+        try {
+            for (int i = 2; FileLookup.exists(file); i++) {
+                file = input.resolveSibling(stem + ".refused-" + i + name.substring(dot));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return file;
     }

@@ -65,6 +65,12 @@ class ConfigFileTest {
         refused("include \"kontor.conf\"").hasMessageContaining("includes itself");
     }
 
+    @Test
+    void anIncludedFileThatCannotBeLookedAtDoesNotCountAsMissing() throws IOException {
+        Files.createSymbolicLink(folder.resolve("access.conf"), folder.resolve("access.conf"));
+        refused("include \"access\"").hasMessageContaining("access.conf cannot be read");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
