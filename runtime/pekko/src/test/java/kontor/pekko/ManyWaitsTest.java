@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node asks its store while many runs wait for messages. */
+/** The reads of a node while many runs wait for messages. */
 @Tag("slow")
 final class ManyWaitsTest {
     private static final int WAITS = 300;
