@@ -112,7 +112,7 @@ class IdleConnectionsTest {
         }
     }
 
-    /** Returns a call that posts once. What it makes of the empty answer is irrelevant here. */
+    /** Returns a call that posts once. Its outcome is irrelevant here. */
     private Runnable caller(Client client) {
         var url = "http://127.0.0.1:" + server.getLocalPort();
         var address = new ShippoApi.Address("Ada", "Hauptstr. 1", "Berlin", null, "10115", "DE");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node has accepted can be shown, however deep it is and however long its names, numbers and texts are. */
+/** A node can show everything that it has accepted, however deep it is and however long its names, numbers and texts are. */
 @Tag("slow")
 class ExtremeJsonTest {
     private static final String DEEP = "[".repeat(61);

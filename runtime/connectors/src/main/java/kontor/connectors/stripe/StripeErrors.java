@@ -25,7 +25,7 @@ final class StripeErrors {
         this.key = key;
     }
 
-    /** What an error says about the request that it answers. */
+    /** The meaning of an error for the request that it answers. */
     enum Effect {
         /** It was stopped before its key was looked at. */
         TURNED_AWAY,

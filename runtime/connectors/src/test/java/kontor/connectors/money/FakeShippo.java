@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Shippo with one carrier, which takes one parcel at a time. Every purchase that arrives is another label. */
 final class FakeShippo extends Vendor {
-    /** What becomes of a purchase. */
+    /** The fate of a purchase. */
     enum Fate {
         DONE,
         /** There is no answer, and the label is listed after {@link #finish}. */

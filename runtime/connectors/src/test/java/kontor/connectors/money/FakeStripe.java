@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Stripe as https://docs.stripe.com/error-low-level describes it: saved answers, keys that expire, late completions. */
 final class FakeStripe extends Vendor {
-    /** What becomes of a request that Stripe begins to carry out. */
+    /** The fate of a request that Stripe begins to carry out. */
     enum Fate {
         DONE,
         /** The answer is 500, and {@link #reconcile} may complete the request. */

@@ -8,8 +8,8 @@ import kontor.kernel.access.Roles;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a person is, as far as the provider vouches for it. People choose their own user name and enter any mail address, so only a
- * verified address and the provider's own ids say that (OpenID Connect Core, 5.7).
+ * The identity of a person, as far as the provider vouches for it. People choose their own user name and enter any mail address, so only a
+ * verified address and the provider's own ids establish it (OpenID Connect Core, 5.7).
  */
 record Identity(OidcSettings.Claims names, JwtClaims claims) {
     static final String EMAIL = "email";

@@ -83,7 +83,7 @@ public final class Json {
     /** Reads JSON from outside, within Jackson's limits for the length of names and numbers. */
     private static final JsonMapper LIMITED = MAPPER.copy();
 
-    // What was accepted is read again inside envelopes, and after rules have built on it. Its size is limited already.
+    // Accepted data is read again inside envelopes, and after rules have built on it. Its size is limited already.
     static {
         LIMITED.getFactory()
                 .setStreamReadConstraints(StreamReadConstraints.builder()

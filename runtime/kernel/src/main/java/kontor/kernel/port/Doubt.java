@@ -4,7 +4,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the earlier attempts of a call that costs money may have done. It is recorded with the step while that has no outcome.
+ * The possible effect of the earlier attempts of a call that costs money. It is recorded with the step while that has no outcome.
  *
  * @param step the idempotency key of the step that made the first attempt, by which the provider's objects are found
  * @param number the request that is meant: one of the keys derived from the step's, or one of its purchases
@@ -20,7 +20,7 @@ public record Doubt(
         Instant since,
         @Nullable Instant cutOff,
         boolean waived) {
-    /** What is known about a request. */
+    /** The degree of doubt about a request. */
     public enum Level {
         /** It was not sent, or the provider has refused it. */
         NONE,
