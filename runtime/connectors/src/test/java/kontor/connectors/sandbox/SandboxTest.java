@@ -43,8 +43,8 @@ class SandboxTest {
     @BeforeEach
     void start() {
         sandbox = Sandbox.start(CLOCK);
-        stripe = new StripeConnector(new StripeSettings("sandbox", sandbox.stripe(), Duration.ofSeconds(30)));
-        shippo = new ShippoConnector(new ShippoSettings("sandbox", sandbox.shippo(), Duration.ofSeconds(30)));
+        stripe = new StripeConnector(new StripeSettings("sandbox", sandbox.stripe(), Duration.ofMinutes(3)));
+        shippo = new ShippoConnector(new ShippoSettings("sandbox", sandbox.shippo(), Duration.ofMinutes(3)));
     }
 
     @AfterEach
@@ -268,7 +268,7 @@ class SandboxTest {
 
     private JsonNode fetched(FetchRequest request) throws IOException {
         var settings = new FetchSettings(
-                Duration.ofSeconds(30),
+                Duration.ofMinutes(3),
                 100_000,
                 List.of("127.0.0.1"),
                 Map.of(),

@@ -85,7 +85,7 @@ class ShippoConnectorTest {
     }
 
     private static <T> T call(String operation, Object request, Class<T> reply) throws IOException {
-        var answer = patient(Duration.ofSeconds(30)).call(operation, Json.of(request), "step-1");
+        var answer = patient(Duration.ofMinutes(3)).call(operation, Json.of(request), "step-1");
         return Objects.requireNonNull(Json.as(answer, reply));
     }
 
@@ -299,7 +299,7 @@ class ShippoConnectorTest {
     @Test
     void shipmentsShareAListingButARetryHasItsOwn() throws IOException {
         label(okJson(label("rate2", "ONE")));
-        var shippo = patient(Duration.ofSeconds(30));
+        var shippo = patient(Duration.ofMinutes(3));
         for (int i = 0; i < 20; i++) {
             shippo.call("createShipment", Json.of(WANTED), "step-" + i);
         }

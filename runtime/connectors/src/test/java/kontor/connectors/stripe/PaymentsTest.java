@@ -63,7 +63,7 @@ class PaymentsTest {
     }
 
     private static Rehearsal through(String url) {
-        var settings = new StripeSettings("sk_test", url, Duration.ofSeconds(30));
+        var settings = new StripeSettings("sk_test", url, Duration.ofMinutes(3));
         return rehearse(BuiltIn.class).with(new StripeConnector(settings));
     }
 

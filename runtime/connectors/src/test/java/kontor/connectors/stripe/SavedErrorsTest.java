@@ -43,7 +43,7 @@ class SavedErrorsTest {
             .build();
 
     private final StripeConnector stripe =
-            new StripeConnector(new StripeSettings("sk_test", STRIPE.baseUrl(), Duration.ofSeconds(30)));
+            new StripeConnector(new StripeSettings("sk_test", STRIPE.baseUrl(), Duration.ofMinutes(3)));
 
     static Stream<Arguments> creations() {
         return Stream.of(

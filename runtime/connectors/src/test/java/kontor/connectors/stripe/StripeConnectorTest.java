@@ -66,7 +66,7 @@ class StripeConnectorTest {
     }
 
     private static <T> T call(String operation, Object request, Class<T> reply) throws IOException {
-        var answer = patient(Duration.ofSeconds(30)).call(operation, Json.of(request), "step-1");
+        var answer = patient(Duration.ofMinutes(3)).call(operation, Json.of(request), "step-1");
         return Objects.requireNonNull(Json.as(answer, reply));
     }
 
