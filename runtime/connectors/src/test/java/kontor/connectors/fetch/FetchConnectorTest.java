@@ -167,7 +167,7 @@ class FetchConnectorTest {
 
         assertThatThrownBy(() -> fetch(open(), FetchRequest.get(url("/slow")).within(Duration.ofMillis(300))))
                 .isExactlyInstanceOf(IOException.class)
-                .hasMessageContaining("timeout");
+                .hasMessageFindingMatch("timeout|timed out");
     }
 
     @Test

@@ -409,7 +409,7 @@ class ShippoConnectorTest {
         SHIPPO.stubFor(any(anyUrl()).willReturn(okJson("{}").withFixedDelay(60_000)));
         assertThatThrownBy(() -> patient(Duration.ofMillis(200)).call("createShipment", Json.of(WANTED), "step"))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("timeout");
+                .hasMessageFindingMatch("timeout|timed out");
     }
 
     @Test

@@ -300,7 +300,7 @@ class StripeConnectorTest {
         STRIPE.stubFor(any(anyUrl()).willReturn(okJson("{}").withFixedDelay(60_000)));
         assertThatThrownBy(() -> patient(Duration.ofMillis(200)).call("createPaymentIntent", Json.of(WANTED), "step-1"))
                 .isExactlyInstanceOf(IOException.class)
-                .hasMessageContaining("timed out");
+                .hasMessageFindingMatch("timeout|timed out");
         assertThatThrownBy(() -> payAnswered(aResponse().withFault(Fault.CONNECTION_RESET_BY_PEER)))
                 .isExactlyInstanceOf(IOException.class);
     }
