@@ -20,7 +20,7 @@ import kontor.testkit.words.Tally.Hit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a rule collects for one key arrives in order. */
+/** The messages that a rule collects for one key arrive in order. */
 @Tag("when-testkit-changes")
 class FlowOrderTest {
     private static final Retry PATIENT = new Retry(3, minutes(5), minutes(5));

@@ -179,6 +179,38 @@ class FlowPermitsTest {
         }
     }
 
+    interface Failing {
+        final class Desk implements Business {
+            final Rule hit = on($.Tally.hit, hit -> {
+                        note("begin " + hit.number());
+                        db.get($.Slot, "new 1");
+                        note("end " + hit.number());
+                    })
+                    .retry(new Retry(5, minutes(1), minutes(1)))
+                    .debounce(Duration.ofSeconds(1));
+        }
+    }
+
+    interface Mended {
+        final class Desk implements Business {
+            final Rule hit = on($.Tally.hit, hit -> note("new " + hit.number())).debounce(Duration.ofSeconds(1));
+        }
+    }
+
+    @Test
+    void anOldEditThatWasBlockedDoesNotFollowANewerOne() {
+        start(Failing.Desk.class);
+        hits("a");
+        node.advance(Duration.ofSeconds(2));
+        start(Mended.Desk.class);
+        hits("a");
+        node.advance(Duration.ofMinutes(2));
+        assertThat(run(0).state()).isEqualTo(RunState.BLOCKED);
+        start(Failing.Desk.class);
+        endsWith(Map.of("begin 0", 1L, "new 1", 61L));
+        assertThat(run(0).result().has("supersededBy")).isTrue();
+    }
+
     @Test
     void aCancelledRunGivesUpItsTurnOrItsPlace() {
         start(Exclusive.Desk.class);

@@ -56,7 +56,7 @@ public sealed interface GateSignal {
      * @param turn releases the turn of that run, once this one is next in the queue
      */
     record Settle(Superseded to, Fate fate, @Nullable Leave turn) implements GateSignal {
-        /** What becomes of the superseded run. */
+        /** The consequence for the superseded run. */
         public enum Fate {
             COMPLETES,
             /** The newer message was not handled, and an older one must not arrive in its stead. */

@@ -74,7 +74,7 @@ public record RuleModel(
     }
 
     /**
-     * Whether a run keeps its turn through retries and commands. What is collected for a key must arrive in order, or an
+     * Whether a run keeps its turn through retries and commands. The messages collected for a key must arrive in order, or an
      * old edit would overwrite a newer one.
      */
     public boolean keepsOrder() {

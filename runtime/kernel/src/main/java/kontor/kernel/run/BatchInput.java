@@ -12,7 +12,7 @@ import kontor.kernel.run.RunHost.End;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the list for the body of a batch, and lines the batch up anew if it has lost a message since its last attempt. */
+/** Makes the list for the body of a batch, and lines the batch up again if it has lost a message since its last attempt. */
 final class BatchInput {
     private final Ticket ticket;
     private final Steps steps;

@@ -13,7 +13,7 @@ import kontor.kernel.personal.Erasure;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a batch has done before it lost a message. The body now runs with a shorter list, so its steps cannot be matched
+ * The steps that a batch has done before it lost a message. The body now runs with a shorter list, so its steps cannot be matched
  * by their indexes. A step that was done is not done again; where that cannot be told, the run stops for an operator.
  */
 final class EarlierWork {

@@ -7,7 +7,7 @@ import kontor.kernel.message.Wire;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The request of a {@linkplain StepKind#BATCH batch step}. A batch that loses a message is lined up anew: a further
+ * The request of a {@linkplain StepKind#BATCH batch step}. A batch that loses a message is lined up again: a further
  * batch step follows the run's last step, and the body starts again behind it.
  *
  * @param again whether this step has replaced an earlier line-up of its run

@@ -36,7 +36,7 @@ public final class Resumption implements Trial {
     /** Runs an attempt on the calling thread. Never returns. */
     public static void execute(Ticket ticket, RunHost host) {
         var rule = host.model().rule(ticket.run().rule());
-        if (rule != null && !ticket.run().operations().isEmpty()) {
+        if (rule != null && rule.flow().collect() != null) {
             StaleRetry.endIfOvertaken(ticket, rule, host);
         }
         if (rule != null && follows(ticket.run(), host.model())) {

@@ -1,6 +1,7 @@
 package kontor.kernel.run;
 
 import java.util.Optional;
+import java.util.Set;
 import kontor.kernel.flow.FlowControl;
 import kontor.kernel.flow.RunKeys;
 import kontor.kernel.message.Message;
@@ -9,14 +10,18 @@ import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.port.Store.RunBrief;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The manual retry of a debounced run. It released its turn when it failed, and a gate keeps nothing about runs that
+ * A debounced run that continues after it had failed or was blocked. It released its turn then, and a gate keeps nothing about runs that
  * have left. So the log is searched for a newer message of its key, while the run holds the turn again.
  */
 final class StaleRetry {
     private static final int PAGE = 500;
+
+    private static final Set<String> BLOCKING =
+            Code.ids(Code.REPLAY_DIFFERS, Code.CHANGED_DURING_STEP, Code.RELEASE_OUTDATED);
 
     private final Ticket ticket;
     private final RuleModel rule;
@@ -44,9 +49,14 @@ final class StaleRetry {
         return rule.flow().collect() instanceof FlowControl.Debounce
                 && !rule.options().parallel()
                 && ticket.run().row() == null
-                && ticket.run().operations().stream()
-                        .anyMatch(one -> one.operation() == Operation.RETRY || one.operation() == Operation.NEWEST)
+                && hasReleasedTurn(ticket.run())
                 && ticket.steps().stream().noneMatch(this::goesOnRegardless);
+    }
+
+    private static boolean hasReleasedTurn(RunRecord run) {
+        return (run.error() != null && BLOCKING.contains(run.error().code()))
+                || run.operations().stream()
+                        .anyMatch(one -> one.operation() == Operation.RETRY || one.operation() == Operation.NEWEST);
     }
 
     private boolean goesOnRegardless(StepRecord step) {

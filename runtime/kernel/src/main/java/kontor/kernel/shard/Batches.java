@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The runs of a batch. One, the leader, executes it. The others follow: they have no life of their own, and are put
- * into the leader's state. Who belongs to whom is in their steps, so a batch that has failed needs no memory.
+ * into the leader's state. Their steps name each other, so a batch that has failed needs no memory.
  */
 final class Batches {
     private final Outbox outbox;

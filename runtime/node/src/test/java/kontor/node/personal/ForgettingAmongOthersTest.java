@@ -36,6 +36,10 @@ final class ForgettingAmongOthersTest {
                                 sleep(days(1));
                             }
                         }).batch(3, days(1));
+                        final Rule move = on($.Member.moved, moved -> {
+                            send($.Email.send, Mail.text("desk@example.com", "Moved " + moved.id(), moved.name()));
+                            sleep(days(1));
+                        }).debounce(seconds(1), Member.Seen::team).exclusive();
                         final Rule visit = on($.Member.visited, visited -> each($.Member, where($.Member.team.is(visited.team())), one -> {
                             sleep(days(1));
                             db.update($.Member, one.id(), $.Member.visits.plus(1));
@@ -116,6 +120,22 @@ final class ForgettingAmongOthersTest {
         assertThat(desk.get("/runs/" + batch).toString()).doesNotContain("Sirbobbie");
         assertThat(Practice.filesWith(folder, List.of("Sirannabel", "Sirbobbie")))
                 .isEmpty();
+    }
+
+    @Test
+    void theEditThatAForgottenPersonHadSupersededRunsAfterAll() {
+        join("grey", "gideon", "harriet", "isidore");
+        var holdsTheTurn = seen("moved", "gideon");
+        desk.awaitState(holdsTheTurn, "sleeping");
+        var older = seen("moved", "harriet");
+        var newer = seen("moved", "isidore");
+
+        forget("isidore");
+        desk.finish(holdsTheTurn);
+
+        desk.awaitState(newer, "refused");
+        desk.awaitState(older, "sleeping");
+        await(() -> desk.count("Delivery", "{'subject':'Moved harriet'}"), count -> count == 1);
     }
 
     @Test
