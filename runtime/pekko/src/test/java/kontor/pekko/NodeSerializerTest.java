@@ -64,6 +64,7 @@ class NodeSerializerTest {
             ShardCommand.Woken.class,
             ShardCommand.Loaded.class,
             ShardCommand.PageRead.class,
+            ShardCommand.PageRefused.class,
             ShardCommand.Operate.class,
             ShardCommand.OperateRun.class,
             ShardCommand.Watch.class,

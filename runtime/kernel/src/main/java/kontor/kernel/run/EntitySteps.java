@@ -113,7 +113,8 @@ final class EntitySteps {
                 StepKind.FORGET,
                 noun.name() + "/" + id,
                 Json.of(null),
-                (_, _) -> host.await(host.store().forget(steps.newest(noun).name(), id)));
+                (_, _) -> StoreRefusal.await(
+                        host, host.store().forget(steps.newest(noun).name(), id)));
     }
 
     /** Carries out a write from outside. A refusal is returned, not thrown. */
@@ -215,7 +216,7 @@ final class EntitySteps {
     }
 
     private static EntityState current(RunHost host, NounModel noun, String id) {
-        return host.await(host.read(noun, id)).orElse(EntityState.NONE);
+        return StoreRefusal.await(host, host.read(noun, id)).orElse(EntityState.NONE);
     }
 
     List<JsonNode> list(NounModel noun, Where<?> where, List<Sort<?>> sort, int limit) {
@@ -241,8 +242,8 @@ final class EntitySteps {
         String cursor = null;
         long bytes = 0;
         do {
-            var page = host.await(
-                    host.store().rows(noun.name(), filter, sort, Math.min(1_000, max - rows.size()), cursor));
+            var page = StoreRefusal.await(
+                    host, host.store().rows(noun.name(), filter, sort, Math.min(1_000, max - rows.size()), cursor));
             for (var row : page.items()) {
                 rows.add(row.entity().state());
                 bytes += Sizes.of(row.entity().state());
@@ -263,10 +264,12 @@ final class EntitySteps {
                         StepKind.COUNT,
                         noun.name(),
                         Filters.json(filter),
-                        _ -> new Done(Json.of(host.await(host.store()
-                                .count(
-                                        steps.newest(noun).name(),
-                                        FilterTranslation.of(noun, steps.newest(noun), filter)))))))
+                        _ -> new Done(Json.of(StoreRefusal.await(
+                                host,
+                                host.store()
+                                        .count(
+                                                steps.newest(noun).name(),
+                                                FilterTranslation.of(noun, steps.newest(noun), filter)))))))
                 .asLong();
     }
 }

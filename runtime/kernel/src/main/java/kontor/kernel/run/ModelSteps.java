@@ -139,7 +139,8 @@ final class ModelSteps {
     }
 
     private Outcome embedAndStore(NounModel noun, String id, int step) {
-        var entity = host.await(host.store().entity(noun.name(), id)).orElse(EntityState.NONE);
+        var entity =
+                StoreRefusal.await(host, host.store().entity(noun.name(), id)).orElse(EntityState.NONE);
         if (!entity.exists()) {
             return new Done(Json.object().put("version", entity.version()).put("numbers", 0));
         }
@@ -150,7 +151,7 @@ final class ModelSteps {
         return switch (answer) {
             case Done(var value) -> {
                 var vector = vector(embedding(value));
-                host.await(host.store().embed(noun.name(), id, entity.version(), vector));
+                StoreRefusal.await(host, host.store().embed(noun.name(), id, entity.version(), vector));
                 yield new Done(Json.object()
                         .put("version", entity.version())
                         .put("numbers", text.isEmpty() ? 0 : vector.length));

@@ -8,10 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
@@ -20,7 +16,6 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Translation;
-import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store.Aggregation;
 import kontor.kernel.port.Store.Figure;
 import kontor.kernel.port.Store.Scored;
@@ -40,17 +35,6 @@ final class QuerySteps {
     static final int MAX_GROUPS = 10_000;
     /** The maximum number of entities that {@code search} returns. */
     static final int MAX_FOUND = 1_000;
-
-    // These errors are about the query, not about the store, so a retry would change nothing.
-    private static final Set<String> REFUSALS = Code.ids(
-            Code.OTHER_EMBEDDING_MODEL,
-            Code.INVALID_EMBEDDING,
-            Code.TOO_MANY_EMBEDDING_LENGTHS,
-            Code.CONDITION_TOO_LONG,
-            Code.TOO_MANY_GROUPS,
-            Code.SCAN_TOO_LARGE,
-            Code.UNKNOWN_FIELD,
-            Code.INVALID_AGGREGATE);
 
     private final RunHost host;
     private final Steps steps;
@@ -125,19 +109,18 @@ final class QuerySteps {
         var noun = steps.newest(own);
         var filter = FilterTranslation.of(own, noun, where);
         var aggregation = new Aggregation(asked.function(), fieldIn(noun, asked.field()), fieldIn(noun, asked.by()));
-        return answer(host.store().aggregate(noun.name(), filter, aggregation, limit), figures -> {
-            if (figures.size() > MAX_GROUPS) {
-                return new Refused(
-                        Code.TOO_MANY_ROWS,
-                        "more than " + MAX_GROUPS + " values of " + aggregation.by() + " among these " + noun.name()
-                                + "; group by a field with fewer, or narrow the condition");
-            }
-            var rows = Json.list();
-            figures.forEach(figure -> rows.addObject()
-                    .put("group", figure.group())
-                    .set("value", Json.of(figure.value() == null ? null : plain(figure.value()))));
-            return new Done(rows);
-        });
+        var figures = StoreRefusal.await(host, host.store().aggregate(noun.name(), filter, aggregation, limit));
+        if (figures.size() > MAX_GROUPS) {
+            return new Refused(
+                    Code.TOO_MANY_ROWS,
+                    "more than " + MAX_GROUPS + " values of " + aggregation.by() + " among these " + noun.name()
+                            + "; group by a field with fewer, or narrow the condition");
+        }
+        var rows = Json.list();
+        figures.forEach(figure -> rows.addObject()
+                .put("group", figure.group())
+                .set("value", Json.of(figure.value() == null ? null : plain(figure.value()))));
+        return new Done(rows);
     }
 
     // The form that a replay reads from the record: 1E+3 would come back as 1000.
@@ -169,14 +152,14 @@ final class QuerySteps {
                 StepKind.SEARCH,
                 noun.name(),
                 request,
-                _ -> answer(
+                _ -> found(StoreRefusal.await(
+                        host,
                         host.store()
                                 .nearest(
                                         steps.newest(noun).name(),
                                         ModelSteps.vector(embedding),
                                         FilterTranslation.of(noun, steps.newest(noun), filter),
-                                        limit),
-                        QuerySteps::found)));
+                                        limit)))));
         var found = new ArrayList<Found<E>>();
         rows.forEach(row -> found.add(new Found<>(
                 Values.row(steps.entity(noun, row.get("state")), type),
@@ -191,21 +174,5 @@ final class QuerySteps {
                 .put("score", one.score())
                 .<ObjectNode>set("state", Json.of(one.row().entity().state())));
         return new Done(rows);
-    }
-
-    // --- the store
-
-    /** Waits for a query. A refusal of the query is the step's outcome; any other failure lets the run be retried later. */
-    private <T> Outcome answer(CompletionStage<T> stage, Function<T, Outcome> made) {
-        return host.await(stage.handle((value, failure) -> {
-            if (failure == null) {
-                return made.apply(value);
-            }
-            var cause = Futures.cause(failure);
-            if (cause instanceof KontorException refused && REFUSALS.contains(refused.code())) {
-                return new Refused(refused.code(), String.valueOf(refused.getMessage()));
-            }
-            throw new CompletionException(cause);
-        }));
     }
 }

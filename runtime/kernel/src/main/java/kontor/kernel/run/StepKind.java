@@ -112,9 +112,9 @@ public enum StepKind {
 
     /** The callers that may see a step's request and answer. */
     public enum Shown {
-        /** Whoever may read the noun or verb of its target; without such a target, whoever may read everything. */
+        /** Callers that may read the noun or verb of its target; without such a target, those that may read everything. */
         AS_TARGET,
-        /** Whoever may read the runs of its rule. */
+        /** Callers that may read the runs of its rule. */
         AS_RULE
     }
 

@@ -204,7 +204,12 @@ final class Steps {
             journal.flushObserved();
         }
         var started = host.clock();
-        var outcome = action.apply(journal.index(), journal.hash());
+        Outcome outcome;
+        try {
+            outcome = action.apply(journal.index(), journal.hash());
+        } catch (StoreRefusal refusal) {
+            outcome = refusal.outcome();
+        }
         journal.addObserved(outcome, started, 1);
         return outcome;
     }
@@ -302,9 +307,9 @@ final class Steps {
 
     private JsonNode suspend(StepKind kind, String target, JsonNode request, IntFunction<Suspension> suspension) {
         var before = journal.begin(kind, target, request);
-        if (before != null && before.outcome() instanceof Done(var value)) {
+        if (before != null && before.outcome() != null) {
             now = before.endedAt() == null || before.endedAt().isBefore(now) ? now : before.endedAt();
-            return value;
+            return Values.done(before.outcome());
         }
         var reason = suspension.apply(journal.index());
         if (before == null) {

@@ -88,13 +88,15 @@ public final class WaitSteps {
         var queries = new WaitQueries(host.model(), host.store());
         for (int i = 0; i < cases.size(); i++) {
             var one = cases.get(i);
-            var found = host.await(queries.arrived(new Waiting(
-                    ticket.run().id(),
-                    step,
-                    ticket.run().shard(),
-                    one.wanted(),
-                    one.seen().since(),
-                    one.type())));
+            var found = StoreRefusal.await(
+                    host,
+                    queries.arrived(new Waiting(
+                            ticket.run().id(),
+                            step,
+                            ticket.run().shard(),
+                            one.wanted(),
+                            one.seen().since(),
+                            one.type())));
             if (found.isPresent()) {
                 return new WaitKey(step, i, cases.size()).outcome(found.get());
             }

@@ -9,13 +9,16 @@ import kontor.kernel.Limits;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
+import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.WriteSizes;
 import kontor.kernel.shard.ShardMachine.Settings;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.shard.ShardSnapshot.OpenEach;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Hands out the rows of {@code each} steps in pages, spread over all shards, a few pages at a time. */
@@ -93,13 +96,33 @@ final class EachSteps {
                 result.set("failures", Json.of(state.failures()));
             }
 
-            out.event(new ShardEvent.Answered(each.run, each.step, new Done(result), now));
-            close(each.run, each.step, out);
-            runs.suspended().answered(each.run);
+            end(each, new Done(result), now, out);
         } else if (!state.exhausted() && !each.reading && state.inFlight().size() < settings.pagesInFlight()) {
             each.reading = true;
             out.effect(new Effect.ReadPage(each.run, each.step, state, settings.pageSize()));
         }
+    }
+
+    private void end(OpenStep each, Outcome outcome, Instant now, Out out) {
+        out.event(new ShardEvent.Answered(each.run, each.step, outcome, now));
+        close(each.run, each.step, out);
+        runs.suspended().answered(each.run);
+    }
+
+    /** Ends a step whose query the store has refused. The rows that were handed out continue. */
+    void refused(String run, int step, Refused refusal, Instant now, Out out) {
+        var each = open.get(key(run, step));
+        if (each != null) {
+            end(each, each.state.nextPage() == 0 ? refusal : unfinished(each.state, refusal), now, out);
+        }
+    }
+
+    // A manual retry repeats a step that the store refused, and would visit the first rows twice.
+    private static Refused unfinished(EachState state, Refused refusal) {
+        return new Refused(
+                Code.ROWS_FAILED,
+                "the rows after '" + state.after() + "' were not visited, because of " + refusal.code() + " ("
+                        + refusal.detail() + "); visit them with a new message, then cancel this run to dismiss it");
     }
 
     /** Hands out the ids that were read as the next page. */

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.run.RunHost.End;
@@ -90,6 +91,9 @@ public sealed interface ShardCommand {
 
     /** The next ids of an {@code each}, as requested by {@link Effect.ReadPage}. */
     record PageRead(ActiveRun parent, int step, List<String> ids) implements ShardCommand {}
+
+    /** The store has refused the query of an {@link Effect.ReadPage} for good. */
+    record PageRefused(String run, int step, Outcome.Refused refusal) implements ShardCommand {}
 
     /** A message that a run waits for. */
     record Matched(String run, int step, Message message) implements ShardCommand {}

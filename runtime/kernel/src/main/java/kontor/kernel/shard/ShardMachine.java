@@ -168,6 +168,7 @@ public final class ShardMachine {
             case ShardCommand.NotLoaded(var run, var missing) ->
                 runs.suspended().notLoaded(run, missing, out);
             case ShardCommand.PageRead(var parent, var step, var ids) -> each.read(parent, step, ids, now, out);
+            case ShardCommand.PageRefused(var run, var step, var refusal) -> each.refused(run, step, refusal, now, out);
             case ShardCommand.Matched(var run, var step, var message) -> runs.matched(run, step, message, now, out);
             case ShardCommand.Operate(var run, var operation, var by, var waiter) ->
                 handle(new ShardCommand.OperateRun(run.run().id(), operation, by, waiter), now, out);

@@ -1,11 +1,17 @@
 package kontor.kernel.shard;
 
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store;
+import kontor.kernel.run.Refusals;
 import kontor.kernel.where.FilterTranslation;
-import kontor.kernel.where.Filters;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 
@@ -36,17 +42,26 @@ public final class ShardQueries {
                     "run " + page.run() + " visits " + page.state().noun()
                             + ", which no loaded vocabulary has; load it and start again");
         }
-        return store.ids(
-                        noun.name(),
-                        Filters.parse(
-                                FilterTranslation.of(noun, noun, page.state().where()), noun),
-                        page.state().after(),
-                        page.size())
+        return ids(page, noun)
                 .thenCombine(
                         store.parked(page.run()),
                         (ids, parent) -> parent.isPresent()
-                                ? new ShardCommand.PageRead(parent.get(), page.step(), ids)
-                                : new ShardCommand.NotLoaded(page.run(), true));
+                                ? (ShardCommand) new ShardCommand.PageRead(parent.get(), page.step(), ids)
+                                : new ShardCommand.NotLoaded(page.run(), true))
+                .exceptionally(failure -> {
+                    if (Futures.cause(failure) instanceof KontorException e && Refusals.areFinal(e.code(), false)) {
+                        var refusal = new Refused(e.code(), String.valueOf(e.getMessage()));
+                        return new ShardCommand.PageRefused(page.run(), page.step(), refusal);
+                    }
+                    throw new CompletionException(Futures.cause(failure));
+                });
+    }
+
+    private CompletionStage<List<String>> ids(Effect.ReadPage page, NounModel noun) {
+        var filter = FilterTranslation.recorded(noun, page.state().where());
+        // A store may refuse a condition before it returns a stage.
+        return CompletableFuture.completedFuture(filter)
+                .thenCompose(_ -> store.ids(noun.name(), filter, page.state().after(), page.size()));
     }
 
     /** Looks for the message of a tick. */

@@ -32,6 +32,11 @@ public final class FilterTranslation {
         return from == to ? filter : new FilterTranslation(from, to).filter(Filters.json(filter));
     }
 
+    /** Reads the filter that a step has recorded. Unlike that of a request, it is checked already and may be deep. */
+    public static Filter recorded(NounModel noun, JsonNode where) {
+        return new FilterTranslation(noun, noun).filter(where);
+    }
+
     private Filter filter(JsonNode where) {
         if (where.isEmpty()) {
             return Filter.EVERY;

@@ -31,7 +31,10 @@ public final class Filters {
     /** The filter of a {@code where} of the language. */
     public static Filter of(NounModel noun, Where<?> where) {
         var filters = new Filters(noun);
-        return new Filter.All(where.conditions().stream().map(filters::of).toList());
+        return new Filter.All(where.conditions().stream()
+                .map(Chains::shallow)
+                .map(filters::of)
+                .toList());
     }
 
     private Filter of(Condition<?> condition) {

@@ -26,7 +26,10 @@ import kontor.kernel.words.Warehouse;
 import kontor.sdk.Embedding;
 import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.Task;
+import kontor.sdk.spi.Code;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class QueryStepsTest {
     private final ScriptedHost host = new ScriptedHost(Warehouse.model());
@@ -126,6 +129,24 @@ class QueryStepsTest {
         host.storeAnswers.put("aggregate", CompletableFuture.failedFuture(new KontorException("KON-3001", "full")));
         host.attempt(() -> db.countBy($.Item.name, where()));
         assertThat(host.end()).isInstanceOf(End.Unreachable.class);
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = Code.class,
+            names = {"CONDITION_TOO_LONG", "SCAN_TOO_LARGE", "SEARCH_TOO_LARGE", "READ_TOO_SLOW"})
+    void noQueryTakesARefusalForAnOutage(Code code) {
+        Map<String, Task> queries = Map.of(
+                "rows", () -> db.list($.Item, where()),
+                "count", () -> db.count($.Item, where()),
+                "aggregate", () -> db.sum($.Item.price, where()),
+                "nearest", () -> db.search($.Item, new Embedding(List.of(1f)), where(), 5),
+                "entity", () -> db.find($.Item, "i1"));
+        queries.forEach((read, query) -> {
+            host.storeAnswers.put(read, CompletableFuture.failedFuture(new KontorException(code, "refused")));
+            host.attempt(query);
+            throwsCode(code.id());
+        });
     }
 
     @Test

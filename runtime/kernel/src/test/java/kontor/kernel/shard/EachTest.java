@@ -3,6 +3,7 @@ package kontor.kernel.shard;
 import static kontor.sdk.Do.on;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import kontor.kernel.message.Envelope;
@@ -11,6 +12,7 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.message.RowFailure;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
+import kontor.kernel.run.Rereading;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Suspension;
 import kontor.kernel.run.RunRecord;
@@ -99,6 +101,34 @@ class EachTest {
         read(run, 0);
 
         assertThat(answers()).containsExactly("{\"completed\":0,\"failed\":0}");
+    }
+
+    private Outcome refused(String run) {
+        fixture.tell(new ShardCommand.PageRefused(run, 0, new Outcome.Refused("KON-3415", "too many rows")));
+        return fixture.events(ShardEvent.Answered.class).toList().getFirst().outcome();
+    }
+
+    @Test
+    void aRefusedQueryIsTheOutcomeOfTheEachWhichAManualRetryRepeats() {
+        var run = opened();
+
+        assertThat(refused(run)).isEqualTo(new Outcome.Refused("KON-3415", "too many rows"));
+        assertThat(Rereading.forget(fixture.active(run).steps(), Instant.EPOCH)).hasSize(1);
+    }
+
+    @Test
+    void aQueryThatIsRefusedHalfwaySaysWhereAndIsNeverRepeated() {
+        var run = opened();
+        read(run, 3);
+
+        assertThat(refused(run))
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refusal -> assertThat(refusal.code() + " " + refusal.detail())
+                                .contains("KON-5150", "after 'row2'", "KON-3415"));
+        assertThat(Rereading.forget(fixture.active(run).steps(), Instant.EPOCH)).isEmpty();
+        done(run, 0, 3, 0);
+        assertThat(answers()).isEmpty();
     }
 
     @Test

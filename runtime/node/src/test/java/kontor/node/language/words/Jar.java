@@ -24,6 +24,6 @@ public record Jar(
      *
      * @param shelf the shelf
      */
-    @Verb({"swept", "thinned", "tasted", "crossed", "dusted"})
+    @Verb({"swept", "thinned", "tasted", "crossed", "dusted", "queried"})
     public record Sweep(@Subject String shelf) {}
 }
