@@ -3,7 +3,7 @@ package kontor.store.disk;
 import java.nio.file.Path;
 import kontor.store.journal.JournalStore;
 
-/** What a store does while its disk fails. The store's files are in {@code data} under the folder that the methods are given. */
+/** The work of a store while its disk fails. The store's files are in {@code data} under the folder that the methods are given. */
 public interface Workload {
     /** Makes the files that the store starts with. */
     default void prepare(Path folder) throws Exception {}
