@@ -24,12 +24,13 @@ import org.jspecify.annotations.Nullable;
  * @param subject its subject
  * @param row the row of an {@code each} that it runs for, null if it is not a row
  * @param state its state
- * @param attempts how many attempts have begun since it was accepted, or since it was last retried manually
+ * @param attempts how many attempts have begun since it was accepted or retried manually. A failure after progress
+ *     is counted as the first
  * @param fingerprint the fingerprint of the rule's code that it follows
  * @param startedAt when it was accepted
  * @param endedAt when it ended
  * @param wakeAt when its timer is due
- * @param error its last error
+ * @param error its last error, until it gets past the place of that error
  * @param result the body's return value
  * @param operations the manual operations on it, oldest first
  * @param release the release whose code it follows

@@ -32,6 +32,10 @@ final class RunCompletion {
     }
 
     void ended(LoadedRun loaded, End end, Instant now, Out out) {
+        // Without an error, the run has advanced since its last failure: that one has used up none of these attempts.
+        if (loaded.run.error() == null && (end instanceof End.Threw || end instanceof End.Unreachable)) {
+            loaded.run = loaded.run.starting(1, loaded.run.fingerprint());
+        }
         switch (end) {
             case End.Returned(var value) -> {
                 // A rule that answers a caller completes regardless. Any other run fails, and names the rows that did

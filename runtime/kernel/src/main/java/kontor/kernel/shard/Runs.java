@@ -24,6 +24,8 @@ import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.run.RunHost.Suspension;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.WaitKey;
 import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.shard.ShardMachine.Settings;
@@ -180,8 +182,24 @@ final class Runs {
         if (!progress.steps().isEmpty()) {
             out.event(new ShardEvent.Stepped(loaded.run.id(), progress.steps()));
             progress.steps().forEach(loaded::note);
+            if (progress.steps().stream().anyMatch(Runs::isAdvance)) {
+                advanced(loaded, out);
+            }
         }
         progress.sends().forEach(send -> outbox.send(send, now, out));
+    }
+
+    // A batch that is lined up again has done no more than before.
+    private static boolean isAdvance(StepRecord step) {
+        return step.outcome() != null && !StepKind.BATCH.is(step) && !StepKind.PAYLOADS.is(step);
+    }
+
+    /** Clears the error of a run that has got past it. {@link RunCompletion} then counts its next failure as the first. */
+    private static void advanced(LoadedRun loaded, Out out) {
+        if (loaded.run.error() != null) {
+            loaded.run = loaded.run.withError(null);
+            out.event(new ShardEvent.Moved(loaded.run));
+        }
     }
 
     void record(String run, long token, Progress progress, Instant now, Out out) {
@@ -213,6 +231,7 @@ final class Runs {
             endCancelled(loaded, now, out);
             return;
         }
+        advanced(loaded, out);
         switch (reason) {
             case Suspension.Sleep(var until) -> suspendAs(loaded, Input.SLEEP, until, out);
             case Suspension.Next next -> await(loaded, List.of(next), out);

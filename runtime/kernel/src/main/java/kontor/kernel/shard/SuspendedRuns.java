@@ -232,6 +232,8 @@ final class SuspendedRuns {
                 break;
             }
         }
-        resume(new ActiveRun(run, active.message(), steps), starting(run, run.attempts()), Start.FIRST, out);
+        // An earlier release has left the errors of failed attempts on a run that sleeps.
+        var woken = starting(run, run.attempts()).withError(null);
+        resume(new ActiveRun(run, active.message(), steps), woken, Start.FIRST, out);
     }
 }
