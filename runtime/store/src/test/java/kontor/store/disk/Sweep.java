@@ -52,7 +52,7 @@ public final class Sweep {
         for (var call : Call.values()) {
             faults.addAll(faults(call, disk.calls(call), sample));
         }
-        trial.survive(Ending.POWER_CUT);
+        trial.survive(random);
         for (var fault : faults) {
             run(fault);
         }
@@ -77,10 +77,9 @@ public final class Sweep {
 
     private void run(Fault fault) throws IOException {
         var trial = trial(fault);
-        var ending = List.of(Ending.values()).get(random.nextInt(Ending.values().length));
         try {
             trial.live();
-            var outcome = trial.survive(ending);
+            var outcome = trial.survive(random);
             // A timer can merge two commits, so that the last calls are not made.
             if (!disk.failure().isEmpty()) {
                 var line = fault.call() + " " + disk.failure() + ": " + outcome;
@@ -88,7 +87,7 @@ public final class Sweep {
                         folder.resolve("report"), List.of(line), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             }
         } catch (Exception | AssertionError e) {
-            throw new AssertionError(fault + " of " + disk.failure() + ", " + ending, e);
+            throw new AssertionError(fault + " of " + disk.failure(), e);
         }
     }
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +20,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import kontor.sdk.KontorException;
 import kontor.store.disk.FailingDisk.Call;
+import kontor.store.disk.FailingDisk.Effect;
 import kontor.store.disk.FailingDisk.Ending;
 import kontor.store.disk.FailingDisk.Fault;
 import kontor.store.embedded.Backups;
@@ -82,8 +84,11 @@ public final class Trial {
     }
 
     /** Checks what is left, and returns what the store has made of the failure. */
-    String survive(Ending afterClosing) {
-        check(copy(afterClosing));
+    String survive(Random random) {
+        check(copy(List.of(Ending.values()).get(random.nextInt(Ending.values().length))));
+        if (hasSyncFailed() && fault.effect() == Effect.PLAIN) {
+            cutPowerDuringStart(1 + random.nextInt(6));
+        }
         try (var next = workload.open(folder)) {
             check(next, folder);
             await(append(next, "after", 1));
@@ -93,6 +98,18 @@ public final class Trial {
             check(copy(Ending.POWER_CUT));
         }
         return outcome == null ? "goes on" : outcome;
+    }
+
+    // The start sees pages that are not on the disk. The power is cut at one of its first syncs.
+    private void cutPowerDuringStart(int sync) {
+        disk.fail(new Fault(Call.SYNC, disk.calls(Call.SYNC) + sync, false, Effect.PLAIN));
+        try {
+            workload.open(folder).close();
+        } catch (KontorException e) {
+            assertThat(e.code()).isIn(REFUSALS);
+        }
+        disk.fail(Fault.NONE);
+        check(copy(Ending.POWER_CUT));
     }
 
     private void start() {

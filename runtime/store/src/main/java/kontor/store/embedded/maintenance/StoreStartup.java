@@ -56,6 +56,7 @@ public final class StoreStartup {
             Files.deleteIfExists(file.resolveSibling(file.getFileName() + "-shm"));
         } else {
             checkWal(wal, log, settings);
+            WalFile.rewrite(wal, log.last());
         }
         if (header == null) {
             DataFolder.syncPath(file.toAbsolutePath().resolveSibling(""));

@@ -43,15 +43,19 @@ public final class WalFile {
      * @param lostCommits the number of commits among the dropped frames
      * @param offset the file offset of the first invalid frame; -1 if all are valid
      * @param markers the states of a database file that the WAL belongs to; see {@link WalMarker}
+     * @param last where the last complete commit is
      */
-    public record Summary(long frames, long dropped, long lostCommits, long offset, Set<Integer> markers) {
-        static final Summary NOTHING = new Summary(0, 0, 0, -1, Set.of());
+    public record Summary(long frames, long dropped, long lostCommits, long offset, Set<Integer> markers, Range last) {
+        static final Summary NOTHING = new Summary(0, 0, 0, -1, Set.of(), new Range(0, 0));
 
         /** Returns whether an acknowledged commit is lost. */
         public boolean lost() {
             return lostCommits > 1;
         }
     }
+
+    /** The bytes of a file from one offset up to another. */
+    public record Range(long from, long to) {}
 
     private WalFile(FileChannel channel, ByteBuffer header, int pageSize) {
         this.channel = channel;
@@ -80,10 +84,31 @@ public final class WalFile {
         }
     }
 
+    /**
+     * Writes the last commit again. If its fsync has failed, it can be read but will never reach the disk by itself. The next checkpoint
+     * would copy it into the database file, and after a power cut the older frames would be replayed over it.
+     */
+    public static void rewrite(Path file, Range last) throws IOException {
+        if (last.from() == last.to()) {
+            return;
+        }
+        try (var channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            var bytes = ByteBuffer.allocate(Sqlite.PAGE_BYTES);
+            for (long at = last.from(); at < last.to(); at += bytes.capacity()) {
+                fill(channel, bytes, at);
+                for (bytes.flip(); bytes.hasRemaining(); ) {
+                    channel.write(bytes, at + bytes.position());
+                }
+            }
+            channel.force(false);
+        }
+    }
+
     private Summary scan() throws IOException {
         long count = (channel.size() - HEADER) / (FRAME_HEADER + pageSize);
         long next = 0;
         long committed = 0;
+        long before = 0;
         if (headerIsValid) {
             while (next < count && load(next) && hasSameSalts() && continuesChecksum()) {
                 next++;
@@ -91,14 +116,20 @@ public final class WalFile {
                     WalMarker.collect(frame, FRAME_HEADER, markers);
                 }
                 if (frame.getInt(4) != 0) {
+                    before = committed;
                     committed = next;
                 }
             }
         }
         var tail = tail(next, count);
         long dropped = next - committed + tail.frames();
-        long offset = next < count ? HEADER + next * (FRAME_HEADER + pageSize) : -1;
-        return new Summary(committed, dropped, tail.commits(), offset, markers);
+        long offset = next < count ? offsetOf(next) : -1;
+        return new Summary(
+                committed, dropped, tail.commits(), offset, markers, new Range(offsetOf(before), offsetOf(committed)));
+    }
+
+    private long offsetOf(long index) {
+        return HEADER + index * (FRAME_HEADER + pageSize);
     }
 
     private record Tail(long frames, long commits) {}
@@ -122,7 +153,7 @@ public final class WalFile {
     }
 
     private boolean load(long index) throws IOException {
-        return fill(channel, frame, HEADER + index * (FRAME_HEADER + pageSize));
+        return fill(channel, frame, offsetOf(index));
     }
 
     private static boolean fill(FileChannel channel, ByteBuffer buffer, long position) throws IOException {
