@@ -173,7 +173,7 @@ final class House implements AutoCloseable {
         if (response.statusCode() >= 300) {
             throw new AssertionError(method + " " + path + " was answered " + response.body());
         }
-        return Json.parse(response.body());
+        return Json.parseOwn(response.body());
     }
 
     /** Returns the response, even if it is a refusal. */
