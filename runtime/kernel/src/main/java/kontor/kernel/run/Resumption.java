@@ -2,6 +2,7 @@ package kontor.kernel.run;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Misfits;
@@ -21,6 +22,13 @@ import org.jspecify.annotations.Nullable;
  * same thread.
  */
 public final class Resumption implements Trial {
+    /**
+     * Earlier fingerprints of built-in rules that take the same steps as today's: those for charging, paying and
+     * refunding. No release retains built-in rules, so an upgrade would otherwise block their interrupted runs.
+     */
+    private static final Set<String> SAME_STEPS = Set.of(
+            "f96a1f1fb596368bad21f96495c39fe6", "7b8acfccb248541eca1119076df959b2", "c75bd2b4967b7906ea7076931d4a3940");
+
     private final Ticket ticket;
     private final RunHost host;
     private final RunRecord run;
@@ -58,6 +66,10 @@ public final class Resumption implements Trial {
         return rule != null && rule.fingerprint().equals(run.fingerprint());
     }
 
+    private static boolean hasSameSteps(RunRecord run, Model model) {
+        return hasFingerprint(run, model) || SAME_STEPS.contains(run.fingerprint());
+    }
+
     static void tryNewest(Ticket ticket, RunHost host, Trial trial) {
         var model = host.model();
         var run = ticket.run();
@@ -69,7 +81,7 @@ public final class Resumption implements Trial {
             trial.differs("the rule is gone");
         }
         // Other code might number the step differently, and so repeat it.
-        else if (ticket.interrupted() && (model.keptRuleOf(run) != null || !hasFingerprint(run, model))) {
+        else if (ticket.interrupted() && (model.keptRuleOf(run) != null || !hasSameSteps(run, model))) {
             trial.differs("it was at work, and a step that is not recorded may have taken effect");
         } else {
             KernelRun.execute(ticket, rule, model, host, trial);

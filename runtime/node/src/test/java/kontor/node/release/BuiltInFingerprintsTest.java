@@ -2,13 +2,23 @@ package kontor.node.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.List;
+import kontor.kernel.message.Message;
+import kontor.kernel.model.Json;
+import kontor.kernel.run.DryRun;
+import kontor.kernel.run.OpenRun;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunRelease;
 import kontor.node.Businesses;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * No release retains the built-in rules, so an upgrade that changes one of them blocks its interrupted runs (KON-5103). Even a rename
- * does. If the change is needed, say in the changelog what an operator must do, and update the fingerprint here.
+ * does. If the change is needed, update the fingerprint here. Add the old one to {@code Resumption.SAME_STEPS} if the rule takes the same steps
+ * as before; else empty that set of the rule's, and say in the changelog what an operator must do.
  */
 class BuiltInFingerprintsTest {
     @Test
@@ -17,12 +27,12 @@ class BuiltInFingerprintsTest {
                 .filteredOn(rule -> rule.name().startsWith("BuiltIn."))
                 .map(rule -> rule.name() + " " + rule.fingerprint())
                 .containsExactlyInAnyOrderElementsOf("""
-                            BuiltIn.Billing.charge f96a1f1fb596368bad21f96495c39fe6
+                            BuiltIn.Billing.charge 36532b4e90e5ca6b6cb4d8f61995679e
                             BuiltIn.Billing.invoice e9bb54592245a3c61a9d0802c5cc0209
-                            BuiltIn.Billing.payment 7b8acfccb248541eca1119076df959b2
+                            BuiltIn.Billing.payment 43f2c204d1b9b842cc0bfa85e564e21a
                             BuiltIn.Billing.pendingPayment 6554cf279d42d7fc23565f8884f4c1d0
                             BuiltIn.Billing.pendingRefund 27aa4c12a03f6c840654931cd3f4cddd
-                            BuiltIn.Billing.refund c75bd2b4967b7906ea7076931d4a3940
+                            BuiltIn.Billing.refund cf186dc015a415ea275d042925ae6a50
                             BuiltIn.Deliveries.deliver a1d8a01b9fbeffdc072c6821a308fe3c
                             BuiltIn.Deliveries.release 3f6990f4f7f45ee33d75f1742f7694d8
                             BuiltIn.Keys.generateKey a97797dac1275ffd39dd7c471e3e8e51
@@ -36,5 +46,24 @@ class BuiltInFingerprintsTest {
                             BuiltIn.Webhooks.manage 690609b9c78751aa7f0f77a3ef92c514
                             BuiltIn.Webhooks.replay baee4a441402074e755824e6fedacfea
                             """.lines().toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "charge, f96a1f1fb596368bad21f96495c39fe6, false",
+        "payment, 7b8acfccb248541eca1119076df959b2, false",
+        "refund, c75bd2b4967b7906ea7076931d4a3940, false",
+        "charge, 00000000000000000000000000000000, true"
+    })
+    void anUpgradeBlocksAnInterruptedPaymentOnlyIfItsStepsMayDiffer(String rule, String fingerprint, boolean blocked) {
+        var model = Businesses.load(List.of()).code().model();
+        var message = Message.of("m", Message.EVENTS, "Old.type", "s", Instant.EPOCH, Json.object(), "");
+        var run = RunRecord.accepted(
+                "r", 0, "BuiltIn.Billing." + rule, message, null, fingerprint, Instant.EPOCH, RunRelease.UNKNOWN);
+
+        var obstacle = DryRun.obstacle(model, new OpenRun(run, message, List.of()), Thread::startVirtualThread);
+
+        // A run that gets past its fingerprint stops at its message, of which this rule does not hear.
+        assertThat(obstacle.join().orElseThrow()).contains(blocked ? "it was at work" : "no longer listens");
     }
 }
