@@ -58,7 +58,7 @@
           <execution>
             <id>default-testCompile</id>
             <configuration>
-              <annotationProcessorPaths>
+              <annotationProcessorPaths combine.children="append">
                 <path>
                   <groupId>kontor</groupId>
                   <artifactId>kontor-vocabulary</artifactId>

@@ -122,10 +122,11 @@
             </goals>
             <configuration>
               <release>8</release>
+              <proc>none</proc>
               <compileSourceRoots>
                 <compileSourceRoot>${project.basedir}/src/launcher/java</compileSourceRoot>
               </compileSourceRoots>
-              <compilerArgs>
+              <compilerArgs combine.self="override">
                 <arg>-Xlint:-options</arg>
               </compilerArgs>
             </configuration>
@@ -133,7 +134,7 @@
           <execution>
             <id>default-testCompile</id>
             <configuration>
-              <annotationProcessorPaths>
+              <annotationProcessorPaths combine.children="append">
                 <path>
                   <groupId>kontor</groupId>
                   <artifactId>kontor-vocabulary</artifactId>
