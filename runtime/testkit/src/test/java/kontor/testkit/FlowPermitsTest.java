@@ -191,7 +191,7 @@ class FlowPermitsTest {
         }
     }
 
-    interface Mended {
+    interface Fixed {
         final class Desk implements Business {
             final Rule hit = on($.Tally.hit, hit -> note("new " + hit.number())).debounce(Duration.ofSeconds(1));
         }
@@ -202,7 +202,7 @@ class FlowPermitsTest {
         start(Failing.Desk.class);
         hits("a");
         node.advance(Duration.ofSeconds(2));
-        start(Mended.Desk.class);
+        start(Fixed.Desk.class);
         hits("a");
         node.advance(Duration.ofMinutes(2));
         assertThat(run(0).state()).isEqualTo(RunState.BLOCKED);

@@ -60,9 +60,10 @@ final class StaleRetry {
     }
 
     private boolean goesOnRegardless(StepRecord step) {
-        return switch (step.kind()) {
-            case "sleep", "next", "each" -> !rule.flow().exclusive();
-            default -> step.kind().equals(Undo.BEGUN);
+        return switch (StepKind.of(step)) {
+            case SLEEP, NEXT, EACH -> !rule.flow().exclusive();
+            case UNDOING -> true;
+            default -> false;
         };
     }
 

@@ -589,7 +589,7 @@ public final class EmbeddedStore implements JournalStore {
             writer.close();
         } catch (SQLException | IOException e) {
             throw new KontorException(
-                    Code.STORE_NOT_CLOSED, "the store could not be closed cleanly: " + e.getMessage(), e);
+                    Code.STORE_STOPPED, "the store could not be closed cleanly: " + e.getMessage(), e);
         } finally {
             release(lock);
         }

@@ -130,7 +130,7 @@ public final class LogWriter {
 
     private static KontorException refused(String trouble) {
         return new KontorException(
-                Code.STORE_NOT_CLOSED,
+                Code.STORE_STOPPED,
                 "the store takes no writes since " + trouble
                         + ". Fix the cause and restart the node; nothing that was acknowledged is lost");
     }
