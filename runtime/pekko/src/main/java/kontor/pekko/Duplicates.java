@@ -142,7 +142,7 @@ final class Duplicates {
 
     /** Fails with KON-1409 if a message differs from its stored original. */
     void refuseConflict(Message given, LoggedMessage original) {
-        if (!SameContent.test(given, node.model().translate(original.message()))) {
+        if (!SameContent.repeats(given, original.message(), node.model())) {
             throw conflict(given);
         }
     }

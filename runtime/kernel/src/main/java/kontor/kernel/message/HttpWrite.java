@@ -7,16 +7,20 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import kontor.kernel.entity.CommandTranslation;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.EntityCommand.FieldChange;
 import kontor.kernel.model.Fit;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Problem;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
+import kontor.kernel.model.Translation;
 import kontor.kernel.model.WebhookWords;
+import kontor.kernel.personal.Erasure;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Change;
 import org.jspecify.annotations.Nullable;
@@ -104,6 +108,29 @@ public final class HttpWrite {
                 noun, id, Json.object().put("op", deletes ? "delete" : FORGET).put(FORGET, true), asked);
     }
 
+    /** Translates a write of any release into the names of a model. */
+    static Message translate(Message write, Model model) {
+        var noun = model.noun(write.data().path("noun").asText());
+        if (noun == null || write.hash().equals(Erasure.HASH)) {
+            return write;
+        }
+        var data = write.data().<ObjectNode>deepCopy().put("noun", noun.name());
+        if (data.has("entity")) {
+            data.set("entity", Translation.value(noun.shape(), data.get("entity")));
+        }
+        if (data.has("changes")) {
+            var changes = Json.list();
+            CommandTranslation.changes(noun, changes(data.get("changes")))
+                    .forEach(change -> changes.add(json(change.field(), change.kind(), change.value())));
+            data.set("changes", changes);
+        }
+        return write.as(TYPE, data);
+    }
+
+    private static JsonNode json(String field, Change.Kind kind, JsonNode value) {
+        return Json.object().put("field", field).put("kind", kind.name()).set("value", value);
+    }
+
     private static void change(NounModel noun, String name, JsonNode value, ArrayNode changes, List<Problem> problems) {
         var pointer = "/" + Fit.escape(name);
         var field = noun.shape().field(name);
@@ -134,10 +161,7 @@ public final class HttpWrite {
         }
         var fit = Fit.field(given, operand(field, kind), at);
         problems.addAll(fit.problems());
-        changes.add(Json.object()
-                .put("field", field.name())
-                .put("kind", (fit.value().isNull() ? Change.Kind.CLEAR : kind).name())
-                .<ObjectNode>set("value", fit.value()));
+        changes.add(json(field.name(), fit.value().isNull() ? Change.Kind.CLEAR : kind, fit.value()));
     }
 
     private static FieldShape operand(FieldShape field, Change.Kind kind) {

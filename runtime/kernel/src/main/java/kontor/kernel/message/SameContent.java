@@ -3,6 +3,7 @@ package kontor.kernel.message;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import kontor.kernel.model.Equivalence;
+import kontor.kernel.model.Model;
 import kontor.kernel.personal.Erasure;
 
 /**
@@ -22,6 +23,13 @@ public final class SameContent {
                 || a.type().equals(b.type())
                         && a.subject().equals(b.subject())
                         && (b.hash().equals(Erasure.HASH) || Equivalence.test(comparableData(a), comparableData(b)));
+    }
+
+    /** Returns whether a message repeats a stored one, which may have the names of another release. */
+    public static boolean repeats(Message given, Message stored, Model model) {
+        return test(
+                given,
+                HttpWrite.TYPE.equals(stored.type()) ? HttpWrite.translate(stored, model) : model.translate(stored));
     }
 
     // The exact bytes of a call differ whenever the same body is written another way.

@@ -43,10 +43,15 @@ public record Operator(String url) {
 
     /** Returns the response or the problem. If the node is temporarily unavailable, retries under the same key. */
     public JsonNode call(String method, String path, String body) {
+        return call(method, path, body, UUID.randomUUID().toString());
+    }
+
+    /** Calls with an idempotency key of the test's. */
+    public JsonNode call(String method, String path, String body, String key) {
         var isBatch = path.equals("/events") && body.startsWith("[");
         var request = HttpRequest.newBuilder(URI.create(url + path))
                 .header("content-type", isBatch ? "application/cloudevents-batch+json" : "application/json")
-                .header("idempotency-key", UUID.randomUUID().toString())
+                .header("idempotency-key", key)
                 .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
                 .timeout(Patience.USUAL)
                 .build();

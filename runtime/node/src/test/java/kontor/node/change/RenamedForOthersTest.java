@@ -171,6 +171,26 @@ final class RenamedForOthersTest {
     }
 
     @Test
+    void aWriteThatIsRepeatedAfterARenameIsADuplicateUnlessItDiffers() throws Exception {
+        begin(FIRST);
+        desk.call("POST", "/db/Parcel/p1", "{" + OLD + "}", "made");
+        desk.call("PATCH", "/db/Parcel/p1", "{'label':'two','size':'small'}", "changed");
+        stage.close();
+        begin(RENAMED);
+
+        assertThat(List.of(
+                        desk.call("POST", "/db/Parcel/p1", "{" + OLD + "}", "made"),
+                        desk.call("PATCH", "/db/Packet/p1", "{'title':'two','size':'little'}", "changed")))
+                .allSatisfy(answer ->
+                        assertThat(answer.has("code")).as("%s", answer).isFalse());
+        assertThat(desk.get("/db/Packet/p1/history").get("items")).hasSize(2);
+        assertThat(desk.call("PATCH", "/db/Parcel/p1", "{'label':'three','size':'small'}", "changed")
+                        .path("code")
+                        .asText())
+                .isEqualTo("KON-1409");
+    }
+
+    @Test
     void aGateOfARenamedConstantStaysOneGateAlsoWithoutTheAnnotation() throws Exception {
         begin(FIRST);
         var first = desk.send("Parcel.stacked", "{'id':'p1','size':'small'}");

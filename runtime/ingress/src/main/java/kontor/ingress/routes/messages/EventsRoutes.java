@@ -141,8 +141,7 @@ public final class EventsRoutes {
             refusals.collect(i, () -> {
                 var before = Futures.await(context.store().message(message.source(), message.id()));
                 if (before.isPresent()
-                        && !SameContent.test(
-                                message, context.model().translate(before.get().message()))) {
+                        && !SameContent.repeats(message, before.get().message(), context.model())) {
                     throw Refusal.at(
                             Code.ID_REUSED,
                             "/id",
