@@ -19,6 +19,8 @@ import kontor.sdk.Rule;
 import kontor.sdk.words.Event;
 import kontor.testkit.words.$;
 import kontor.testkit.words.Tally.Hit;
+import kontor.testkit.words.Tally.Take;
+import kontor.testkit.words.Tally.Taken;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +52,20 @@ class FlowBatchTest {
                     tell("second " + texts(all));
                 })
                 .batch(3, minutes(1));
+    }
+
+    static final class Asking implements Business {
+        final Rule asks = onBatch(
+                        $.Tally.hit,
+                        all -> all.forEach(hit -> kontor.sdk.Do.send($.Tally.take, new Take(hit.tally(), 0))))
+                .batch(3, minutes(1))
+                .retry(Retry.never());
+        final Rule answers = on($.Tally.take, take -> {
+                    tell("begin " + take.tally());
+                    tell("end " + take.tally());
+                    return new Taken(1);
+                })
+                .retry(Retry.never());
     }
 
     private static void send(FlowStage stage, Event<Hit> verb, String texts) {
@@ -110,6 +126,19 @@ class FlowBatchTest {
             send(stage, $.Tally.echoed, "x bad y");
             takeOutAndRetry(stage);
             assertThat(stage.accepted).containsExactly("x", "y");
+        });
+    }
+
+    @Test
+    void aCommandWhoseRunHasFailedIsNotSentAgainUnasked() {
+        FlowStage.withoutCrash(Asking.class, stage -> {
+            stage.downFor = "end x";
+            send(stage, $.Tally.hit, "x y z");
+            stage.downFor = null;
+            stage.operate("z", Operation.CANCEL);
+            stage.operate("x", Operation.RETRY);
+            assertThat(stage.accepted).containsExactly("begin x");
+            assertThat(stage.run("x").error().code()).isEqualTo("KON-5302");
         });
     }
 

@@ -90,8 +90,7 @@ final class EarlierWork {
     /** Whether a batch may have had an effect with this step, or would wait again without it. */
     static boolean counts(StepRecord step) {
         var role = role(StepKind.of(step));
-        return StepKind.UNDOING.is(step)
-                || ((role == Role.EFFECT || role == Role.PAUSE) && !(step.outcome() instanceof Outcome.Refused));
+        return StepKind.UNDOING.is(step) || ((role == Role.EFFECT || role == Role.PAUSE) && !wasRefused(step));
     }
 
     private static Role role(StepKind kind) {
@@ -102,6 +101,12 @@ final class EarlierWork {
             case SLEEP -> Role.PAUSE;
             case ROW, BATCH, PAYLOADS, CLOCK, CALENDAR, UNDO, UNDOING, UNDONE, DISCARDED -> Role.NONE;
         };
+    }
+
+    // A command whose run has failed was not refused: it may be done in part, and an operator may complete it.
+    private static boolean wasRefused(StepRecord step) {
+        return step.outcome() instanceof Outcome.Refused(var code, var _)
+                && (!StepKind.ASK.is(step) || Refusals.isAnswer(code, true));
     }
 
     // --- collecting
@@ -118,9 +123,7 @@ final class EarlierWork {
                 doubtAll();
             } else if (StepKind.BATCH.is(step)) {
                 lineup = ++count;
-            } else if (lineup >= 0
-                    && role(StepKind.of(step)) != Role.NONE
-                    && !(step.outcome() instanceof Outcome.Refused)) {
+            } else if (lineup >= 0 && role(StepKind.of(step)) != Role.NONE && !wasRefused(step)) {
                 add(run, step, lineup);
             }
         }
