@@ -7,6 +7,7 @@ import static kontor.testkit.FlowStage.tell;
 import static kontor.testkit.FlowStage.withCrashAtEveryStep;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.sdk.Business;
@@ -191,6 +192,23 @@ class FlowForgettingTest {
             stage.after(minutes(11));
             assertThat(stage.accepted).containsExactly("Name-bob");
             assertThat(stage.states("ann", "bob")).containsOnly(COMPLETED);
+        });
+    }
+
+    @Test
+    void aSupersededRunNamesTheLateMessageThatWasExecutedForIt() {
+        FlowStage.withoutCrash(Debounced.class, stage -> {
+            stage.send("ann", $.Guest.moved, new Seat("ann", "Name-ann", "t"));
+            stage.losesEnvelopes = true;
+            stage.send("bob", $.Guest.moved, new Seat("bob", "Name-bob", "t"));
+            stage.after(Duration.ofMillis(100));
+            stage.losesEnvelopes = false;
+            stage.send("cyd", $.Guest.moved, new Seat("cyd", "Name-cyd", "t"));
+            stage.forget("cyd");
+            stage.after(minutes(2));
+            assertThat(stage.accepted).containsExactly("Name-bob");
+            assertThat(stage.run("ann").result().get("supersededBy").asText())
+                    .isEqualTo(stage.run("bob").id());
         });
     }
 

@@ -29,6 +29,8 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Run;
 import kontor.sdk.words.Verb;
 import kontor.testkit.memory.MemoryStore;
+import kontor.testkit.virtual.Chance;
+import kontor.testkit.virtual.Point;
 import kontor.testkit.virtual.VirtualNode;
 import kontor.testkit.virtual.Witness;
 
@@ -44,6 +46,9 @@ final class FlowStage {
     /** The partner answers 503 to requests that contain this; null while it is up. */
     String downFor;
 
+    /** Whether shards lose what they send each other, until they repeat it. */
+    boolean losesEnvelopes;
+
     private final Set<String> keys = new HashSet<>();
     private final Map<String, String> steps = new HashMap<>();
     private final Model model;
@@ -52,8 +57,26 @@ final class FlowStage {
     private FlowStage(Model model, CrashAt chance) {
         this.model = model;
         store = new MemoryStore(model, SHAPE.shards());
-        node = new VirtualNode(SHAPE, model, store, this::partner, chance, Witness.NONE, Rehearsal.START);
+        node = new VirtualNode(SHAPE, model, store, this::partner, new Faults(chance), Witness.NONE, Rehearsal.START);
         node.awaitIdle();
+    }
+
+    private final class Faults implements Chance {
+        private final CrashAt crash;
+
+        Faults(CrashAt crash) {
+            this.crash = crash;
+        }
+
+        @Override
+        public Fate fate(Point point) {
+            return crash.fate(point);
+        }
+
+        @Override
+        public Passage passage() {
+            return losesEnvelopes ? Passage.IS_LOST : Passage.ARRIVES;
+        }
     }
 
     /** Plays a story without a crash, and once more for each point at which the node can die. No permit may be left. */

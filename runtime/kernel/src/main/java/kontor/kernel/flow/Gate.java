@@ -123,7 +123,7 @@ final class Gate {
             // A run that was admitted has been told whom it has superseded.
             var older = entry.state() == State.HOLDING ? null : entry.supersedes();
             if (older != null) {
-                host.send(older.shard(), new GateSignal.Settle(older, GateSignal.Settle.Fate.IS_CANCELLED, null));
+                host.send(older.shard(), new GateSignal.Settle(older, GateSignal.Settle.Fate.IS_CANCELLED, null, null));
             }
         }
     }

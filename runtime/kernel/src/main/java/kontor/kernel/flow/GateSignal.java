@@ -53,9 +53,15 @@ public sealed interface GateSignal {
     /**
      * To a superseded run: the run in its place has ended. It travels by way of the gate, behind the {@link Supersede}.
      *
+     * @param by that run; null if it never learnt of this one. A late message may have come between this run and the one
+     *     that first superseded it
      * @param turn releases the turn of that run, once this one is next in the queue
      */
-    record Settle(Superseded to, Fate fate, @Nullable Leave turn) implements GateSignal {
+    record Settle(
+            Superseded to,
+            Fate fate,
+            @Nullable String by,
+            @Nullable Leave turn) implements GateSignal {
         /** The consequence for the superseded run. */
         public enum Fate {
             COMPLETES,

@@ -45,7 +45,7 @@ final class Debounces {
     /** Cancels the predecessor of a run that was cancelled before it knew of it. */
     void cancel(@Nullable Superseded older, Out out) {
         if (older != null) {
-            send(older, Fate.IS_CANCELLED, null, out);
+            send(older, Fate.IS_CANCELLED, null, null, out);
         }
     }
 
@@ -53,14 +53,14 @@ final class Debounces {
     void ended(RunRecord run, Superseded older, Out out) {
         var code = run.error() == null ? "" : run.error().code();
         if (Code.PERSON_FORGOTTEN.is(code) || Code.FORGOTTEN_WITH_WORK_LEFT.is(code)) {
-            send(older, Fate.EXECUTES, passes.takeTurn(run.id()), out);
+            send(older, Fate.EXECUTES, run.id(), passes.takeTurn(run.id()), out);
         } else {
-            send(older, run.state() == RunState.COMPLETED ? Fate.COMPLETES : Fate.IS_CANCELLED, null, out);
+            send(older, run.state() == RunState.COMPLETED ? Fate.COMPLETES : Fate.IS_CANCELLED, run.id(), null, out);
         }
     }
 
-    private void send(Superseded older, Fate fate, @Nullable Leave turn, Out out) {
-        passes.send(older.gate().shard(settings.shards()), new Settle(older, fate, turn), out);
+    private void send(Superseded older, Fate fate, @Nullable String by, @Nullable Leave turn, Out out) {
+        passes.send(older.gate().shard(settings.shards()), new Settle(older, fate, by, turn), out);
     }
 
     void settle(Settle signal, Out out) {
@@ -73,7 +73,8 @@ final class Debounces {
             if (signal.fate() == Fate.EXECUTES) {
                 passes.next(pass.reinstated(), out);
             } else {
-                passes.due(pass.in(signal.fate() == Fate.COMPLETES ? Status.ENDING : Status.DROPPED), out);
+                var named = signal.by() == null ? pass : pass.supersededBy(signal.by());
+                passes.due(named.in(signal.fate() == Fate.COMPLETES ? Status.ENDING : Status.DROPPED), out);
                 settled.add(pass.run());
             }
         }
@@ -88,7 +89,8 @@ final class Debounces {
         var pass = run == null ? null : passes.of(run);
         if (pass != null && pass.supersedes() != null) {
             passes.save(pass.superseding(null), out);
-            send(pass.supersedes(), pass.status() == Status.ENDING ? Fate.COMPLETES : Fate.IS_CANCELLED, null, out);
+            var fate = pass.status() == Status.ENDING ? Fate.COMPLETES : Fate.IS_CANCELLED;
+            send(pass.supersedes(), fate, pass.run(), null, out);
         }
         return run != null;
     }
