@@ -39,6 +39,7 @@ import kontor.sdk.Rule;
 import kontor.sdk.spi.Run;
 import kontor.sdk.words.Event;
 import kontor.testkit.memory.MemoryStore;
+import kontor.testkit.simulation.Dice;
 import kontor.testkit.virtual.VirtualNode;
 import kontor.testkit.virtual.Witness;
 import kontor.testkit.words.$;
@@ -139,7 +140,7 @@ class FlowSimulationTest {
                     case 1, 2, 3 -> operate();
                     case 4 ->
                         setClocks(
-                                dice.clocksJump
+                                dice.clocksJump()
                                         ? List.of(-86_400, -4, 4, 86_400).get(random.nextInt(4))
                                         : 0);
                     default -> submit();
@@ -237,7 +238,7 @@ class FlowSimulationTest {
                     .as("rows that are left")
                     .isEmpty();
             // A start is seen when it is written, which may be 50 seconds late, several times over.
-            for (int i = 2; i < throttledStarts.size() && !dice.clocksJump; i++) {
+            for (int i = 2; i < throttledStarts.size() && !dice.clocksJump(); i++) {
                 assertThat(Duration.between(throttledStarts.get(i - 2), throttledStarts.get(i)))
                         .isGreaterThan(PERIOD.minusMinutes(3));
             }

@@ -1,31 +1,19 @@
 package kontor.testkit;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.File;
-import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
-import javax.tools.ToolProvider;
+import kontor.testkit.simulation.PlantedBug;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * The simulator finds known bugs. Each is put into a copy of the kernel's source, which is compiled and loaded in place of the
- * class that ships; so the shipped code has no switch for it.
- */
+/** The simulator finds known bugs of the kernel. */
 @Tag("slow")
 class PlantedBugsTest {
     private static final Path KERNEL = Path.of("../kernel/src/main/java/kontor/kernel");
-    private static final String CLASS_PATH = System.getProperty("java.class.path");
 
     /** Where the search begins for a bug that few seeds find. It only saves time: all seeds of a build are tried if need be. */
     private static final Map<Bug, Integer> FIRST_SEED = Map.of(
@@ -35,17 +23,6 @@ class PlantedBugsTest {
             Bug.ANSWER_THAT_LEAVES_TOO_EARLY, 15,
             Bug.STEP_OF_A_LOST_RUN, 15,
             Bug.STAMP_OF_THE_WALL_CLOCK, 58);
-
-    /** Everything but Kontor is loaded and compiled once for all bugs. */
-    private static final ClassLoader LIBRARIES = new ClassLoader(null) {
-        @Override
-        protected Class<?> findClass(String name) throws ClassNotFoundException {
-            if (name.startsWith("kontor.")) {
-                throw new ClassNotFoundException(name);
-            }
-            return PlantedBugsTest.class.getClassLoader().loadClass(name);
-        }
-    };
 
     @TempDir
     Path folder;
@@ -94,13 +71,7 @@ class PlantedBugsTest {
     @ParameterizedTest
     @EnumSource(Bug.class)
     void isFoundWithinTheSeedsOfABuild(Bug bug) throws Exception {
-        plant(bug);
-        var thread = Thread.currentThread();
-        var own = thread.getContextClassLoader();
-        // Never closed: that would also close the jars that the JVM has cached for the tests next to this one.
-        var loader = loader();
-        try {
-            thread.setContextClassLoader(loader);
+        new PlantedBug(KERNEL.resolve(bug.file + ".java"), bug.right, bug.wrong).plant(folder, loader -> {
             var simulate = loader.loadClass(SimulatorTest.class.getName()).getDeclaredMethod("simulate", long.class);
             simulate.setAccessible(true);
             assertThatThrownBy(() -> {
@@ -113,35 +84,6 @@ class PlantedBugsTest {
                     .hasCauseInstanceOf(AssertionError.class)
                     .satisfies(found -> System.err.println(
                             bug + ": " + found.getMessage().lines().findFirst().orElseThrow()));
-        } finally {
-            thread.setContextClassLoader(own);
-        }
-    }
-
-    private void plant(Bug bug) throws IOException {
-        var file = KERNEL.resolve(bug.file + ".java");
-        var source = Files.readString(file);
-        assertThat(source).containsOnlyOnce(bug.right);
-        var copy = Files.writeString(folder.resolve(file.getFileName()), source.replace(bug.right, bug.wrong));
-        assertThat(ToolProvider.getSystemJavaCompiler()
-                        .run(
-                                null,
-                                null,
-                                null,
-                                "-proc:none",
-                                "-cp",
-                                CLASS_PATH,
-                                "-d",
-                                folder.toString(),
-                                copy.toString()))
-                .isZero();
-    }
-
-    private URLClassLoader loader() throws IOException {
-        var urls = new ArrayList<>(List.of(folder.toUri().toURL()));
-        for (var entry : CLASS_PATH.split(File.pathSeparator)) {
-            urls.add(Path.of(entry).toUri().toURL());
-        }
-        return new URLClassLoader(urls.toArray(URL[]::new), LIBRARIES);
+        });
     }
 }

@@ -32,6 +32,7 @@ import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.sdk.words.Event;
 import kontor.testkit.memory.MemoryStore;
+import kontor.testkit.simulation.Dice;
 import kontor.testkit.virtual.Submission;
 import kontor.testkit.virtual.VirtualNode;
 import kontor.testkit.virtual.Witness;
@@ -120,7 +121,7 @@ final class Simulation implements Witness {
         dice.calm();
         setClocks(Duration.ZERO);
         // A wait of three hours may have begun a day ahead.
-        node.advanceTo(START.plus(Duration.ofHours(dice.clocksJump ? 33 : 9)).plusSeconds(300));
+        node.advanceTo(START.plus(Duration.ofHours(dice.clocksJump() ? 33 : 9)).plusSeconds(300));
     }
 
     private void act() {
@@ -139,7 +140,7 @@ final class Simulation implements Witness {
     }
 
     private void jump() {
-        if (!dice.clocksJump) {
+        if (!dice.clocksJump()) {
             return;
         }
         var offset = Duration.ofSeconds(List.of(-86_400, -4, 0, 4, 86_400).get(random.nextInt(5)));

@@ -350,7 +350,7 @@ final class Verdict {
                 .toList();
         assertThat(times).as("ticks").doesNotHaveDuplicates();
         // A clock that is set back before the schedule's beginning comes to earlier ticks, too.
-        assertThat(times.stream().filter(time -> !simulation.dice.clocksJump || time.isAfter(Simulation.START)))
+        assertThat(times.stream().filter(time -> !simulation.dice.clocksJump() || time.isAfter(Simulation.START)))
                 .as("ticks")
                 .isEqualTo(cron.between(Simulation.START, simulation.node.now(), ALL));
         var ticks = times.size();

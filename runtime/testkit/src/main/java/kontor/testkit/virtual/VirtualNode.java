@@ -75,6 +75,17 @@ public final class VirtualNode {
         context.releases.put(release, code);
     }
 
+    /**
+     * Returns the node that starts when this one has died: with other code, or on a store that was opened again or restored. It knows
+     * neither the releases nor the submissions of this one, which must not be used any more.
+     */
+    public VirtualNode successor(Model model, Store store) {
+        var next = new VirtualNode(shape, model, store, context.outside, context.chance, context.witness, now());
+        next.epoch = epoch;
+        next.crash();
+        return next;
+    }
+
     // --- parts
 
     VirtualShard shard(int number) {
@@ -157,7 +168,7 @@ public final class VirtualNode {
         var message = submission.message();
         var known = context.join(context.store.message(message.source(), message.id()));
         if (known.isPresent()) {
-            var same = SameContent.test(known.get().message(), message);
+            var same = SameContent.repeats(message, known.get().message(), context.model);
             submission.answer(same ? new Result.Duplicate(message) : new Result.Conflict(message));
         } else {
             shardOf(submission).tell(new ShardCommand.Submit(List.of(message), false, submission));

@@ -1,4 +1,4 @@
-package kontor.testkit;
+package kontor.testkit.simulation;
 
 import java.time.Duration;
 import java.util.List;
@@ -10,7 +10,7 @@ import kontor.testkit.virtual.Point;
 import org.jspecify.annotations.Nullable;
 
 /** Seeded chance: the order of tasks, crashes, lost and duplicated commands, and a store that is late or refuses. */
-final class Dice implements Chance {
+public final class Dice implements Chance {
     private final SplittableRandom random;
     private final double shardDies;
     private final double nodeDies;
@@ -19,11 +19,10 @@ final class Dice implements Chance {
     private final double late;
     private final double refused;
     private final int window;
-    final boolean clocksJump;
+    private final boolean clocksJump;
     private boolean faulty = true;
-    int crashes;
 
-    Dice(long seed) {
+    public Dice(long seed) {
         this.random = new SplittableRandom(seed);
         this.shardDies = random.nextDouble() < 0.5 ? 0 : random.nextDouble() * 0.02;
         this.nodeDies = random.nextDouble() < 0.5 ? 0 : random.nextDouble() * 0.005;
@@ -35,21 +34,27 @@ final class Dice implements Chance {
         this.clocksJump = random.nextBoolean();
     }
 
-    SplittableRandom random() {
+    public SplittableRandom random() {
         return random;
     }
 
     /** From now on nothing fails any more. */
-    void calm() {
+    public void calm() {
         faulty = false;
     }
 
-    boolean calmly() {
+    public boolean calmly() {
         return !faulty;
     }
 
-    boolean losesShards() {
-        return shardDies > 0 || lost > 0;
+    /** Whether the simulation should move clocks. */
+    public boolean clocksJump() {
+        return clocksJump;
+    }
+
+    /** Whether the store always answers at once, so that work takes no virtual time. */
+    public boolean isPunctual() {
+        return late == 0;
     }
 
     @Override
@@ -68,9 +73,7 @@ final class Dice implements Chance {
             return Fate.GOES_ON;
         }
         var dice = random.nextDouble();
-        var fate = dice < nodeDies ? Fate.NODE_DIES : dice < nodeDies + shardDies ? Fate.SHARD_DIES : Fate.GOES_ON;
-        crashes += fate == Fate.GOES_ON ? 0 : 1;
-        return fate;
+        return dice < nodeDies ? Fate.NODE_DIES : dice < nodeDies + shardDies ? Fate.SHARD_DIES : Fate.GOES_ON;
     }
 
     @Override
