@@ -62,13 +62,18 @@ public record Sources(Map<String, String> files) {
         return new Sources(all);
     }
 
-    /** Builds a new jar in a folder. */
-    public Path jar(Path folder) {
+    /** Builds a new jar in a folder. Beside the sdk, its sources see the class path entries of the given classes. */
+    public Path jar(Path folder, Class<?>... uses) {
         try {
             var work = Files.createTempDirectory(folder, "release");
             var classes = Files.createDirectory(work.resolve("classes"));
             var arguments = new ArrayList<>(List.of(
-                    "-d", classes.toString(), "-cp", classPath(), "-processor", VocabularyProcessor.class.getName()));
+                    "-d",
+                    classes.toString(),
+                    "-cp",
+                    classPath(uses),
+                    "-processor",
+                    VocabularyProcessor.class.getName()));
             for (var entry : files.entrySet()) {
                 var file = classes.resolve(entry.getKey());
                 Files.createDirectories(file.getParent());
@@ -87,8 +92,8 @@ public record Sources(Map<String, String> files) {
     }
 
     // Opening all of the node's jars would take longer than the compilation.
-    private static String classPath() {
-        return Stream.of(Business.class, Nullable.class)
+    private static String classPath(Class<?>... uses) {
+        return Stream.concat(Stream.of(Business.class, Nullable.class), Stream.of(uses))
                 .map(type -> Path.of(URI.create(type.getProtectionDomain()
                                 .getCodeSource()
                                 .getLocation()

@@ -1,0 +1,113 @@
+package kontor.node.simulation;
+
+import static kontor.sdk.Do.minutes;
+import static kontor.sdk.Do.newId;
+import static kontor.sdk.Do.on;
+import static kontor.sdk.Do.onBatch;
+import static kontor.sdk.Do.send;
+import static kontor.sdk.Do.sleep;
+import static kontor.sdk.Do.undo;
+
+import java.util.List;
+import java.util.function.Function;
+import kontor.kernel.model.Json;
+import kontor.sdk.Rule;
+import kontor.sdk.builtin.$;
+import kontor.sdk.builtin.Email.Mail;
+import kontor.sdk.spi.Run;
+import kontor.sdk.words.Command;
+import kontor.sdk.words.Event;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the scripts of a drawn release into rules. Each effect is named by the tag of its job and the label of its step. */
+public final class Rules {
+    /** The release whose business is being constructed. */
+    static final ScopedValue<Release> RELEASE = ScopedValue.newInstance();
+
+    /** Begins the entry that takes another one back. */
+    static final String UNDONE = "-";
+
+    private final List<Step> steps;
+    private final Words words;
+
+    /** What a rule tells the partner: an effect for each job, and the names. */
+    record Order(List<String> effects, List<String> names) {}
+
+    private Rules(List<Step> steps, Words words) {
+        this.steps = steps;
+        this.words = words;
+    }
+
+    public static <P> Rule listening(int number, Event<P> event, Words words) {
+        var script = RELEASE.get().rules().get(number);
+        var body = new Rules(script.steps(), words);
+        var rule = script.options().collect() == Options.Collect.BATCH
+                ? onBatch(event, all -> body.run(all.stream().map(Rules::job).toList()))
+                : on(event, one -> body.run(List.of(job(one))));
+        return script.options().applyTo(rule, RELEASE.get().sharedPermits(), Rules::job);
+    }
+
+    public static <P, R> Rule answering(Command<P, R> command, Function<String, R> answer, Words words) {
+        var script = RELEASE.get().rules().get(Release.ANSWERER);
+        var body = new Rules(script.steps(), words);
+        var rule = on(command, one -> {
+            body.run(List.of(job(one)));
+            return answer.apply("a quote for " + job(one).name());
+        });
+        return script.options().applyTo(rule, RELEASE.get().sharedPermits(), Rules::job);
+    }
+
+    private static Job job(Object payload) {
+        return Job.of(Json.of(payload));
+    }
+
+    static String effect(String tag, String label) {
+        return tag + ":" + label;
+    }
+
+    static String labelOfRow(Step step, String member) {
+        return step.label() + "@" + member;
+    }
+
+    private void run(List<Job> jobs) {
+        for (var step : steps) {
+            switch (step.kind()) {
+                case BOOK -> jobs.forEach(job -> book(job, step.label()));
+                case RESERVE -> jobs.forEach(job -> reserve(job, step.label()));
+                case CALL -> call(jobs, step.label(), Job::name);
+                case LOOK_UP -> call(jobs, step.label(), job -> words.nameOf(job.member()));
+                case MAIL -> jobs.forEach(job -> mail(job, step.label()));
+                case PASS_ON -> jobs.forEach(job -> words.passOn(following(job, step, "from " + job.name())));
+                case ASK -> jobs.forEach(job -> words.ask(following(job, step, "")));
+                case EACH -> words.eachMember((member, name) -> call(jobs, labelOfRow(step, member), _ -> name));
+                case SLEEP -> sleep(minutes(3));
+                case WAIT -> words.awaitBell(jobs.getFirst().member(), minutes(40));
+            }
+        }
+    }
+
+    private void book(Job job, String label) {
+        words.book(job.key(), effect(job.tag(), label));
+    }
+
+    private void reserve(Job job, String label) {
+        book(job, label);
+        undo(() -> words.book(job.key(), UNDONE + effect(job.tag(), label)));
+    }
+
+    private static void call(List<Job> jobs, String label, Function<Job, @Nullable String> name) {
+        var effects = jobs.stream().map(job -> effect(job.tag(), label)).toList();
+        var names = jobs.stream().map(job -> String.valueOf(name.apply(job))).toList();
+        Run.current().call(Partners.CONNECTOR, "order", new Order(effects, names), Order.class);
+    }
+
+    private static void mail(Job job, String label) {
+        send($.Email.send, Mail.text("desk@example.com", effect(job.tag(), label), "Dear " + job.name()));
+    }
+
+    // A run that is retried after its compensation sends again, so the tag needs an id of its own.
+    private static Job following(Job job, Step step, String note) {
+        var tag = effect(job.tag(), step.label()) + ">" + Integer.toHexString(newId().hashCode());
+        return new Job(job.member(), job.name(), job.key(), tag, note);
+    }
+}
