@@ -24,6 +24,7 @@ import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.Translation;
 import kontor.kernel.port.Store.Aggregation;
 import kontor.kernel.run.RunHost.EntityAnswer;
+import kontor.kernel.webhook.ForwardRule;
 import kontor.kernel.where.Filters;
 import kontor.sdk.Allowance;
 import kontor.sdk.Embedding;
@@ -109,6 +110,10 @@ public final class KernelRun implements Run {
     }
 
     private Message input() {
+        // The steps that queue an event for subscriptions name its type, and must be the same after a rename.
+        if (!ForwardRule.readsData(ticket.run())) {
+            return steps.message();
+        }
         return rule.flow().collect() instanceof FlowControl.Batch
                 ? BatchInput.load(ticket, steps, host)
                 : steps.code().translate(steps.message());

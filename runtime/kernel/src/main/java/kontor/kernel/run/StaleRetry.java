@@ -69,10 +69,17 @@ final class StaleRetry {
 
     private Optional<String> newerRun() {
         var own = host.model().translate(ticket.message());
+        // The log has each message under the name that it was accepted with.
+        return host.model().lineage().spellings(own.type()).stream()
+                .flatMap(type -> newerRun(own, type).stream())
+                .findFirst();
+    }
+
+    private Optional<String> newerRun(Message own, String type) {
         var key = keyOf(own);
         String cursor = null;
         do {
-            var page = host.await(host.store().messages(own.type(), own.accepted(), PAGE, cursor));
+            var page = host.await(host.store().messages(type, own.accepted(), PAGE, cursor));
             for (var logged : page.items()) {
                 var run = logged.message().accepted().isAfter(own.accepted()) ? completedRun(logged) : null;
                 if (run != null && key != null && key.equals(keyOf(logged.message()))) {
