@@ -44,11 +44,13 @@ final class StaleRetry {
         }
     }
 
-    // A run that has slept or waited gave up its order itself, and one that compensates must finish that.
+    // A run that has slept or waited gave up its order itself, and one that compensates must finish that. A batch from
+    // before the rule debounced has messages of other keys.
     private boolean mayBeStale() {
         return rule.flow().collect() instanceof FlowControl.Debounce
                 && !rule.options().parallel()
                 && ticket.run().row() == null
+                && !BatchSteps.isInBatch(ticket.steps())
                 && hasReleasedTurn(ticket.run())
                 && ticket.steps().stream().noneMatch(this::goesOnRegardless);
     }

@@ -24,9 +24,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node dies with work under way, and comes back with other names for a noun and its verb. */
+/** A node dies with work under way, and comes back with other names or options. */
 @Tag("slow")
-class RenameUnderWayTest {
+class ReleaseUnderWayTest {
     private static final Script CALLS = script(Collect.NOTHING);
     private static final Release FIRST =
             new Release("first", false, 1, List.of(script(Collect.DEBOUNCE), CALLS, CALLS, CALLS));
@@ -68,18 +68,44 @@ class RenameUnderWayTest {
             edit(site, "new", 0);
             site.deploy(RENAMED);
 
-            var failed =
-                    await(site.store().runs(RunState.FAILED, null, 1, null)).items();
-            site.node().operate(failed.getFirst().id(), Operation.RETRY);
-            site.node().advance(Duration.ofMinutes(1));
+            retry(site);
 
             assertThat(partners.taken()).extracting(Taken::effect).containsExactly("new:call");
         }
     }
 
+    @Test
+    void aFailedBatchIsNotSupersededWhenItsRuleHasComeToDebounce() {
+        var batching = new Release("batching", false, 1, List.of(script(Collect.BATCH), CALLS, CALLS, CALLS));
+        try (partners;
+                var site = new Site(folder, new Club(Club.jars()), batching, partners, Chance.NONE, Witness.NONE)) {
+            partners.fail(1);
+            send(site, "ann", "old");
+            send(site, "bob", "other");
+            site.node().advance(Duration.ofMinutes(1));
+            site.deploy(FIRST);
+            edit(site, "new", 0);
+
+            retry(site);
+
+            assertThat(partners.taken()).extracting(Taken::effect).contains("other:call");
+        }
+    }
+
+    private static void send(Site site, String member, String tag) {
+        new Clients(site).send(tag, "first", Json.of(new Job(member, "Name", "key", tag, "")));
+        site.node().awaitIdle();
+    }
+
+    private static void retry(Site site) {
+        var failed = await(site.store().runs(RunState.FAILED, null, 1, null)).items();
+        site.node().operate(failed.getFirst().id(), Operation.RETRY);
+        site.node().advance(Duration.ofMinutes(1));
+    }
+
     private void edit(Site site, String tag, double failing) {
         partners.fail(failing);
-        new Clients(site).send(tag, "first", Json.of(new Job("ann", "Ann", "key", tag, "")));
+        send(site, "ann", tag);
         site.node().advance(Duration.ofMinutes(1));
     }
 
