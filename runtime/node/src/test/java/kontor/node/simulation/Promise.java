@@ -1,6 +1,6 @@
 package kontor.node.simulation;
 
-/** What must hold after every history. */
+/** The promises that hold after every history. */
 enum Promise {
     /** An acknowledged message is stored, has its run, and is a duplicate when it is sent again. */
     NO_MESSAGE_IS_LOST,

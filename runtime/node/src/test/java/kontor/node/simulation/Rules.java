@@ -30,7 +30,7 @@ public final class Rules {
     private final List<Step> steps;
     private final Words words;
 
-    /** What a rule tells the partner: an effect for each job, and the names. */
+    /** A request to the partner: an effect for each job, and the names. */
     record Order(List<String> effects, List<String> names) {}
 
     private Rules(List<Step> steps, Words words) {

@@ -18,7 +18,7 @@ final class Simulator {
 
     private final Club club;
 
-    /** What a seed has drawn and done, and the promises that it has broken. */
+    /** The business and history of a seed, and the promises that it has broken. */
     record Report(long seed, String history, List<Broken> broken) {
         @Override
         public String toString() {

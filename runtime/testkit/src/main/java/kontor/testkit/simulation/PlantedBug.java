@@ -40,7 +40,7 @@ public record PlantedBug(Path source, String right, String wrong) {
         void in(ClassLoader faulty) throws Exception;
     }
 
-    /** Compiles the bug into a folder, and searches for it with all of Kontor's classes loaded anew. */
+    /** Compiles the bug into a folder, and searches for it with all of Kontor's classes loaded again. */
     public void plant(Path folder, Search search) throws Exception {
         compile(folder);
         var thread = Thread.currentThread();

@@ -1,4 +1,7 @@
-/** The parts that Kontor's own simulations share: seeded faults, and bugs that are planted to test a simulation. */
+/**
+ * The parts that Kontor's own simulations share: seeded faults, and bugs that are planted to test a simulation. Begin with
+ * {@link Dice}.
+ */
 @NullMarked
 package kontor.testkit.simulation;
 
