@@ -110,12 +110,16 @@ final class BatchInput {
         var mayQuote = departed.stream().anyMatch(Roster::isForgotten)
                 || !(lineup.after().isEmpty() || host.model().personal().isEmpty());
         var work = new EarlierWork(new Mentions(roster().present(), departed), mayQuote);
+        var match = new StepMatch(steps.code());
         for (var run : lineup.after()) {
-            host.await(host.store().parked(run)).ifPresentOrElse(found -> work.add(run, found.steps()), work::doubtAll);
+            host.await(host.store().parked(run))
+                    .ifPresentOrElse(found -> work.add(run, match.inOwnNames(found.steps())), work::doubtAll);
         }
         work.add(
                 ticket.run().id(),
-                ticket.steps().stream().filter(step -> step.index() < start).toList());
+                match.inOwnNames(ticket.steps().stream()
+                        .filter(step -> step.index() < start)
+                        .toList()));
         return work;
     }
 }

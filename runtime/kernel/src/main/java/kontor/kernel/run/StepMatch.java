@@ -12,6 +12,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Translation;
 import kontor.kernel.model.VerbModel;
+import kontor.kernel.personal.Erasure;
 import kontor.kernel.where.FilterTranslation;
 import kontor.kernel.where.Wanted;
 import org.jspecify.annotations.Nullable;
@@ -32,13 +33,41 @@ final class StepMatch {
         var noun = nounOf(recorded);
         return noun == null
                 ? code.lineage().spellings(recorded.target()).contains(target)
-                : target.equals(noun.name()
-                        + recorded.target().substring(nounName(recorded).length()));
+                : target.equals(ownTarget(recorded));
     }
 
     /** Whether they do it with the same values. */
     boolean isSameRequest(StepRecord recorded, JsonNode request) {
         return Equivalence.test(recorded.request(), request) || Equivalence.test(translated(recorded), request);
+    }
+
+    /** Returns steps of any release in the names of this code. */
+    List<StepRecord> inOwnNames(List<StepRecord> steps) {
+        return code.lineage().parts().isEmpty()
+                ? steps
+                : steps.stream().map(this::inOwnNames).toList();
+    }
+
+    private StepRecord inOwnNames(StepRecord step) {
+        return new StepRecord(
+                step.index(),
+                step.kind(),
+                ownTarget(step),
+                step.hash(),
+                step.hash().equals(Erasure.HASH) ? step.request() : translated(step),
+                step.outcome(),
+                step.startedAt(),
+                step.endedAt(),
+                step.attempts());
+    }
+
+    private String ownTarget(StepRecord step) {
+        var noun = nounOf(step);
+        if (noun != null) {
+            return noun.name() + step.target().substring(nounName(step).length());
+        }
+        var verb = code.verb(step.target());
+        return verb == null ? step.target() : verb.name();
     }
 
     private static String nounName(StepRecord step) {

@@ -92,6 +92,27 @@ class ReleaseUnderWayTest {
         }
     }
 
+    @Test
+    void aBatchThatLosesAMessageRepeatsNothingThatItDidUnderTheOldNames() {
+        var steps = List.of(new Step(Kind.EACH, "row"), new Step(Kind.SLEEP, "sleep"));
+        var rules = List.of(new Script(script(Collect.BATCH).options(), steps), CALLS, CALLS, CALLS);
+        var first = new Release("first", false, 1, rules);
+        try (partners;
+                var site = new Site(folder, new Club(Club.jars()), first, partners, Chance.NONE, Witness.NONE)) {
+            partners.fail(0);
+            new Clients(site).create("cyd", "Cyd");
+            send(site, "ann", "stays");
+            send(site, "bob", "leaves");
+            site.node().advance(Duration.ofMinutes(1));
+            site.deploy(new Release("renamed", true, 1, rules));
+
+            await(site.store().forget("Patron", "bob"));
+            site.node().advance(Duration.ofHours(1));
+
+            assertThat(partners.taken()).extracting(Taken::effect).containsExactly("stays:row@cyd", "leaves:row@cyd");
+        }
+    }
+
     private static void send(Site site, String member, String tag) {
         new Clients(site).send(tag, "first", Json.of(new Job(member, "Name", "key", tag, "")));
         site.node().awaitIdle();
