@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 class DrawnBusinessesTest {
+    private static final int SEEDS = 40;
     private static final int LONG_SEEDS = 1_000;
 
     private final Simulator simulator = new Simulator(Club.jars());
@@ -20,7 +21,7 @@ class DrawnBusinessesTest {
     @Test
     void everyPromiseHoldsWhereFeaturesMeet() throws IOException {
         var only = Long.getLong("kontor.seed");
-        var usual = "long".equals(System.getProperty("kontor.chaos")) ? LONG_SEEDS : Simulator.SEEDS;
+        var usual = "long".equals(System.getProperty("kontor.chaos")) ? LONG_SEEDS : SEEDS;
         var seeds = only == null ? LongStream.range(0, Long.getLong("kontor.seeds", usual)) : LongStream.of(only);
         for (long seed : seeds.toArray()) {
             var report = simulator.play(seed);

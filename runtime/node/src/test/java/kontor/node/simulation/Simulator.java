@@ -10,9 +10,6 @@ import kontor.node.simulation.Promise.Broken;
 
 /** Plays seeds, each in a folder of its own. */
 final class Simulator {
-    /** The number of seeds that a build plays. */
-    static final int SEEDS = 40;
-
     /** A history waits for each of its many writes, and no fault of the disk is simulated: memory serves better where it is mounted. */
     private static final Path MEMORY = Path.of("/dev/shm");
 
