@@ -42,7 +42,7 @@ final class Compensations {
         return isReplaying()
                 && Code.STALLED.is(Undo.error(marker()).code())
                 && steps.stream()
-                        .noneMatch(step -> step.index() >= next && step.kind().equals(Undo.REGISTERED));
+                        .noneMatch(step -> step.index() >= next && StepKind.UNDO.is(step));
     }
 
     void register(Task compensation) {
