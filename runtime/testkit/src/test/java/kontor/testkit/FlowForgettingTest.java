@@ -195,6 +195,29 @@ class FlowForgettingTest {
         });
     }
 
+    static final class Overtaken implements Business {
+        final Rule slow = on($.Guest.served, seat -> {
+                    if (seat.id().equals("cyd")) {
+                        sleep(minutes(10));
+                    }
+                    tell(seat.name());
+                })
+                .debounce(minutes(1), Seat::table);
+    }
+
+    @Test
+    void butNeverAfterANewerOneThatHasOvertakenTheSleeper() {
+        withCrashAtEveryStep(Overtaken.class, stage -> {
+            seat(stage, $.Guest.served);
+            stage.send("dan", $.Guest.served, new Seat("dan", "Name-dan", "t"));
+            stage.after(minutes(2));
+            stage.forget("cyd");
+            stage.after(minutes(20));
+            assertThat(stage.accepted).containsExactly("Name-dan");
+            assertThat(stage.states("ann", "bob")).containsOnly(COMPLETED);
+        });
+    }
+
     @Test
     void aSupersededRunNamesTheLateMessageThatWasExecutedForIt() {
         FlowStage.withoutCrash(Debounced.class, stage -> {

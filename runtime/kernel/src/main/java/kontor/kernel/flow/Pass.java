@@ -135,10 +135,9 @@ public record Pass(
         return new Pass(run, rule, route, held, Status.SUPERSEDED, terms, result, supersedes);
     }
 
-    /** Returns the pass of a superseded run that executes after all. It is not debounced again. */
-    public Pass reinstated() {
-        var alone =
-                new Terms(terms.lane(), terms.priority(), null, terms.start(), terms.throttled(), terms.exclusive());
+    /** Returns the pass of a superseded run that executes after all. It is not debounced again, and starts as {@code start}. */
+    public Pass reinstated(String start) {
+        var alone = new Terms(terms.lane(), terms.priority(), null, start, terms.throttled(), terms.exclusive());
         return new Pass(run, rule, route, held, Status.QUEUED, alone, null, supersedes);
     }
 

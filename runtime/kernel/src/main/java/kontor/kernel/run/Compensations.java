@@ -41,8 +41,7 @@ final class Compensations {
     boolean areAllOfStalledBody(int next) {
         return isReplaying()
                 && Code.STALLED.is(Undo.error(marker()).code())
-                && steps.stream()
-                        .noneMatch(step -> step.index() >= next && StepKind.UNDO.is(step));
+                && steps.stream().noneMatch(step -> step.index() >= next && StepKind.UNDO.is(step));
     }
 
     void register(Task compensation) {

@@ -14,7 +14,7 @@ import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A debounced run that continues after it had failed or was blocked. It released its turn then, and a gate keeps nothing about runs that
+ * A debounced run that continues after it had failed, was blocked or was superseded. It released its turn then, and a gate keeps nothing about runs that
  * have left. So the log is searched for a newer message of its key, while the run holds the turn again.
  */
 final class StaleRetry {
@@ -51,8 +51,13 @@ final class StaleRetry {
                 && !rule.options().parallel()
                 && ticket.run().row() == null
                 && !BatchSteps.isInBatch(ticket.steps())
-                && hasReleasedTurn(ticket.run())
+                && (hasReleasedTurn(ticket.run()) || mayBeReinstated())
                 && ticket.steps().stream().noneMatch(this::goesOnRegardless);
+    }
+
+    // Its successor was forgotten, and may have slept. After a crash before its first step, any run looks like this.
+    private boolean mayBeReinstated() {
+        return !ticket.first() && ticket.steps().isEmpty() && ticket.run().error() == null;
     }
 
     private static boolean hasReleasedTurn(RunRecord run) {

@@ -71,7 +71,8 @@ final class Debounces {
         var pass = passes.of(signal.to().run());
         if (pass != null && pass.status() == Status.SUPERSEDED) {
             if (signal.fate() == Fate.EXECUTES) {
-                passes.next(pass.reinstated(), out);
+                // As a retry, it looks for a newer message that has run meanwhile.
+                passes.next(pass.reinstated(LoadedRun.Start.RETRY.name()), out);
             } else {
                 var named = signal.by() == null ? pass : pass.supersededBy(signal.by());
                 passes.due(named.in(signal.fate() == Fate.COMPLETES ? Status.ENDING : Status.DROPPED), out);
