@@ -3,8 +3,8 @@ package kontor.testkit.simulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
-import kontor.kernel.port.Store;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.testkit.virtual.Chance;
 import kontor.testkit.virtual.Point;
 import org.jspecify.annotations.Nullable;
@@ -107,7 +107,7 @@ public final class Dice implements Chance {
 
     @Override
     public @Nullable KontorException refusal() {
-        var codes = List.of("KON-3503", Store.DISK_FULL, "KON-3502");
+        var codes = List.of(Code.STORE_OVERLOADED, Code.DISK_FULL, Code.CASSANDRA_UNREACHABLE);
         return happens(refused) ? new KontorException(codes.get(random.nextInt(codes.size())), "by chance") : null;
     }
 
