@@ -70,6 +70,9 @@ final class ImportCommand extends NodeCommand {
             description = "The file for refused rows and their reasons; next to the input by default.")
     private @Nullable Path refused;
 
+    @Option(names = "--sheet", paramLabel = "NAME", description = "The sheet of a workbook that has several.")
+    private @Nullable String sheet;
+
     @Option(names = "--id", paramLabel = "COLUMN", description = "The column whose values are the ids.")
     private @Nullable String id;
 
@@ -167,7 +170,7 @@ final class ImportCommand extends NodeCommand {
         }
         var charset = encoding == null ? null : encoding.charset();
         return new ImportOptions(
-                charset, separator, decimal, dates, yearsFrom, zone, lists, fields, skipped, skipUnknown, id);
+                charset, separator, decimal, dates, yearsFrom, zone, lists, fields, skipped, skipUnknown, id, sheet);
     }
 
     // --- uploading

@@ -58,7 +58,9 @@ record ImportColumn(int index, String name, Field field, CellParser parser) {
 
     /** Inspects a cell in the first pass, before any is parsed. */
     void inspect(JsonNode cell, boolean escaped) {
-        if (isRead(cell)) {
+        if (cell instanceof TypedCell typed) {
+            inspect(typed);
+        } else if (isRead(cell)) {
             var text = text(cell, escaped);
             if (!text.isEmpty()) {
                 parser.inspect(text);
@@ -66,8 +68,19 @@ record ImportColumn(int index, String name, Field field, CellParser parser) {
         }
     }
 
+    private void inspect(TypedCell cell) {
+        try {
+            inspect(cell.as(field.shape()), false);
+        } catch (CellFormatException _) {
+            // Its row is refused in the second pass.
+        }
+    }
+
     /** Parses a cell, or throws {@link CellFormatException}. */
     JsonNode value(JsonNode cell, boolean escaped) {
+        if (cell instanceof TypedCell typed) {
+            return value(typed.as(field.shape()), false);
+        }
         if (!isRead(cell)) {
             return cell;
         }

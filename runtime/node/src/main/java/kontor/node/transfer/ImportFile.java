@@ -71,12 +71,9 @@ public final class ImportFile {
         if (Files.size(file) == 0) {
             throw new Unclear(file + " is empty");
         }
-        refuseWorkbook(file);
-        var text = TextInput.of(file, options.encoding());
         var columns = new ColumnMapper(fields, options);
-        var table = isTable(file, text)
-                ? CsvTable.of(text, options.separator(), columns::isKnown)
-                : JsonTable.of(text, columns::isRecord);
+        var workbook = Workbooks.table(file, options, columns::isKnown, questions);
+        var table = workbook == null ? textTable(file, options, columns) : workbook;
         if (table.header().isEmpty()) {
             throw new Unclear(file + " is empty");
         }
@@ -85,14 +82,11 @@ public final class ImportFile {
         return opened;
     }
 
-    private static void refuseWorkbook(Path file) throws IOException {
-        try (var in = Files.newInputStream(file)) {
-            var start = in.readNBytes(4);
-            int first = start.length < 4 ? 0 : (start[0] & 0xff) << 8 | (start[1] & 0xff);
-            if (first == 0x504b || first == 0xd0cf) {
-                throw new Unclear(file + " is a workbook; save it as CSV UTF-8 and import that file");
-            }
-        }
+    private static Table textTable(Path file, ImportOptions options, ColumnMapper columns) throws IOException {
+        var text = TextInput.of(file, options.encoding());
+        return isTable(file, text)
+                ? CsvTable.of(text, options.separator(), columns::isKnown)
+                : JsonTable.of(text, columns::isRecord);
     }
 
     private static boolean isTable(Path file, TextInput text) throws IOException {
@@ -138,13 +132,17 @@ public final class ImportFile {
         if (row.cell(columns.id()).isNull() || id.isEmpty()) {
             return new Item(row, null, "it has no id");
         }
-        var strange = table.isText() ? whyNotData(row, id) : null;
+        var strange = table.isGrid() ? whyNotData(row, id) : null;
         if (strange != null) {
             return new Item(row, null, strange);
         }
+        if (row.cell(columns.id()) instanceof TypedCell typed && typed.whyNoText() != null) {
+            return new Item(row, null, table.cellName(row.line(), columns.id()) + ": " + typed.whyNoText());
+        }
         var before = ids.before(id, row.line());
         if (before != null) {
-            return new Item(row, null, "the id '" + id + "' is in line " + before + " already; keep one of the two");
+            return new Item(
+                    row, null, "the id '" + id + "' is in " + table.place(before) + " already; keep one of the two");
         }
         var entity = Json.object().put("id", id);
         var problems = new ArrayList<String>();
@@ -152,7 +150,7 @@ public final class ImportFile {
             try {
                 put(entity, column, row.cell(column.index()));
             } catch (CellFormatException e) {
-                problems.add(column.name() + ": " + e.getMessage());
+                problems.add(table.cellName(row.line(), column.index()) + ": " + e.getMessage());
             }
         }
         return problems.isEmpty() ? new Item(row, entity, null) : new Item(row, null, String.join("; ", problems));
@@ -195,6 +193,11 @@ public final class ImportFile {
     /** Describes the detected format: encoding and separator. */
     public String told() {
         return table.description();
+    }
+
+    /** Names a row for a message, such as {@code line 7}. */
+    public String place(Item item) {
+        return table.place(item.line());
     }
 
     /** Describes how each mapped column is interpreted. */

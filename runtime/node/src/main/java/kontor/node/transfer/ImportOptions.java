@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param skipped the names of columns to skip
  * @param skipUnknown whether to skip every column that matches no field
  * @param id the id column
+ * @param sheet the sheet of a workbook
  */
 public record ImportOptions(
         @Nullable Charset encoding,
@@ -33,7 +34,8 @@ public record ImportOptions(
         Map<String, String> fields,
         Set<String> skipped,
         boolean skipUnknown,
-        @Nullable String id) {
+        @Nullable String id,
+        @Nullable String sheet) {
     /** No options: everything is detected. */
     public static final ImportOptions NONE =
             new ImportOptions(null, null, null, null, null, null, null, Map.of(), Set.of(), false, null);
@@ -46,6 +48,22 @@ public record ImportOptions(
         if (decimal != null && decimal != '.' && decimal != ',') {
             throw new Unclear("--decimal is '" + decimal + "'; expected . or ,");
         }
+    }
+
+    /** Options that choose no sheet. */
+    public ImportOptions(
+            @Nullable Charset encoding,
+            @Nullable Character separator,
+            @Nullable Character decimal,
+            @Nullable String dates,
+            @Nullable Integer firstYear,
+            @Nullable ZoneId zone,
+            @Nullable Character lists,
+            Map<String, String> fields,
+            Set<String> skipped,
+            boolean skipUnknown,
+            @Nullable String id) {
+        this(encoding, separator, decimal, dates, firstYear, zone, lists, fields, skipped, skipUnknown, id, null);
     }
 
     DateTimeParser.Hints times() {

@@ -22,6 +22,21 @@ interface Table {
     /** Returns whether all cells are text, in which a leading apostrophe escapes a formula. */
     boolean isText();
 
+    /** Returns whether the file has lines of cells, among which there may be titles, totals and notes. */
+    default boolean isGrid() {
+        return isText();
+    }
+
+    /** Names a row for a message, such as {@code line 7}. */
+    default String place(long line) {
+        return "line " + line;
+    }
+
+    /** Names a cell for a message about its row. */
+    default String cellName(long line, int column) {
+        return header().get(column);
+    }
+
     /** Returns a writer of rows in this file's format, with an extra column for the reason. */
     RefusedRows.Sink sink(Path file) throws IOException;
 
@@ -29,7 +44,7 @@ interface Table {
      * A row of the file.
      *
      * @param line the line on which it begins
-     * @param cells a value for each column, JSON null if there is none
+     * @param cells a value for each column, JSON null if there is none; a workbook has {@link TypedCell}s
      * @param source the original object, if the file is JSON
      */
     record Row(long line, List<JsonNode> cells, @Nullable JsonNode source) {

@@ -50,7 +50,7 @@ public final class ImportTally {
     private void refuse(Item item, String reason) {
         if (refused() <= MAX_PRINTED_REFUSALS) {
             progress.clear();
-            err.println("line " + item.line() + ": " + Text.plain(reason));
+            err.println(Text.plain(input.place(item) + ": " + reason));
         } else if (refused() == MAX_PRINTED_REFUSALS + 1) {
             progress.clear();
             err.println("…");
