@@ -24,6 +24,7 @@ import kontor.kernel.port.Futures;
 import kontor.kernel.port.Meters.Called;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Tracing;
+import kontor.kernel.run.OwnCode;
 import kontor.kernel.run.Resumption;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunTrace;
@@ -190,10 +191,10 @@ final class PekkoRunHost implements RunHost {
         node.status().meters().began(kind);
     }
 
-    // A connector call gets its own spans, one for each attempt.
+    // A connector call and a business's own code get their own spans, one for each attempt.
     @Override
     public void stepped(StepRecord step) {
-        if (traces.isRecorded() && !StepKind.CALL.is(step)) {
+        if (traces.isRecorded() && !StepKind.of(step).callsOutside()) {
             traces.spans().over(traces.trace().step(step));
         }
     }
@@ -404,6 +405,42 @@ final class PekkoRunHost implements RunHost {
             return measured(connector, operation, request, key);
         } finally {
             call.complete(null);
+        }
+    }
+
+    @Override
+    public OwnCode.Ending execute(OwnCode code) {
+        awaitDurable();
+        var body = new BodyThread(code, runs.registerCall(execution.run));
+        execution.body = body;
+        // The attempt may have ended before its body was registered.
+        if (execution.over || execution.cancelled) {
+            body.interrupt();
+        }
+        long began = System.nanoTime();
+        var from = clock();
+        var ending = body.await();
+        execution.body = null;
+        report(code, ending, from, System.nanoTime() - began);
+        if (execution.over || (execution.cancelled && !(ending instanceof OwnCode.Ending.Returned))) {
+            checkpoint(NOTHING);
+        }
+        return ending;
+    }
+
+    private void report(OwnCode code, OwnCode.Ending ending, Instant from, long nanos) {
+        var error = switch (ending) {
+            case OwnCode.Ending.Returned _ -> null;
+            case OwnCode.Ending.Refused _ -> Code.REFUSED_BY_RULE.id();
+            case OwnCode.Ending.Failed failed -> failed.code();
+            case OwnCode.Ending.Faulty faulty -> faulty.code();
+        };
+        var outcome = error == null ? Called.DONE : Code.REFUSED_BY_RULE.is(error) ? Called.REFUSED : Called.FAILED;
+        node.status().meters().executed(code.kind().word(), code.name(), outcome, nanos);
+        if (traces.isRecorded()) {
+            var place = traces.trace().call(code.key(), from);
+            var name = code.kind().word() + " " + code.name();
+            traces.spans().over(traces.trace().called(place, name, from, from.plusNanos(nanos), error));
         }
     }
 

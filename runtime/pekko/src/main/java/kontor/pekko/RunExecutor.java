@@ -59,6 +59,9 @@ final class RunExecutor {
         /** The thread that executes the body; null before it begins. */
         volatile @Nullable Thread thread;
 
+        /** The body of the step of own code that it waits for. */
+        volatile @Nullable BodyThread body;
+
         volatile @Nullable PekkoRunHost host;
         volatile @Nullable Cancellable timeout;
         private @Nullable CompletableFuture<Void> recording;
@@ -66,6 +69,13 @@ final class RunExecutor {
         Execution(String run, long token) {
             this.run = run;
             this.token = token;
+        }
+
+        void interruptBody() {
+            var atWork = body;
+            if (atWork != null) {
+                atWork.interrupt();
+            }
         }
 
         synchronized CompletableFuture<Void> record() {
@@ -129,6 +139,7 @@ final class RunExecutor {
 
     /** Notes that an attempt was ended from outside its thread, which may go on. */
     void leave(Execution execution) {
+        execution.interruptBody();
         stalled.leave(execution);
     }
 
@@ -179,6 +190,7 @@ final class RunExecutor {
         var execution = executions.get(run);
         if (execution != null) {
             execution.cancelled = true;
+            execution.interruptBody();
         }
     }
 
@@ -187,6 +199,7 @@ final class RunExecutor {
         var execution = executions.get(run);
         if (execution != null && execution.token == token && executions.remove(run, execution)) {
             execution.over = true;
+            execution.interruptBody();
             var timeout = execution.timeout;
             if (timeout != null) {
                 timeout.cancel();
@@ -199,6 +212,8 @@ final class RunExecutor {
     void close() {
         open = false;
         var ending = List.copyOf(executions.values());
+        // A business's own code is waited for like a limited call.
+        ending.stream().filter(execution -> execution.body != null).forEach(execution -> execution.limited = true);
         ending.forEach(execution -> forget(execution.run, execution.token));
         ending.forEach(stalled::leave);
         limitedCalls = CompletableFuture.allOf(

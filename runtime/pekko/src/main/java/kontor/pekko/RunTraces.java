@@ -127,13 +127,8 @@ final class RunTraces {
     void ended(End end) {
         switch (end) {
             case End.Returned _ -> over("returned", null);
-            case End.Threw(var code, var _) -> {
-                LOG.warn(
-                        "an attempt has failed with {}; see GET /runs/{}",
-                        code,
-                        trace.run().id());
-                over("threw", code);
-            }
+            case End.Threw(var code, var _) -> threw(code);
+            case End.Postponed(var code, var _, var _) -> threw(code);
             case End.Stopped(var code, var _) -> {
                 LOG.info("stopped with {}; see GET /runs/{}", code, trace.run().id());
                 over("stopped", code);
@@ -148,6 +143,14 @@ final class RunTraces {
                 over("unreachable", Code.UNREACHABLE.id());
             }
         }
+    }
+
+    private void threw(String code) {
+        LOG.warn(
+                "an attempt has failed with {}; see GET /runs/{}",
+                code,
+                trace.run().id());
+        over("threw", code);
     }
 
     void cancelled() {

@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import kontor.sdk.Lambdas.Answer;
 import kontor.sdk.Lambdas.Body;
+import kontor.sdk.Lambdas.StepBody;
+import kontor.sdk.Lambdas.StepTask;
 import kontor.sdk.Lambdas.Task;
 import kontor.sdk.Lambdas.Test;
 import kontor.sdk.spi.Collector;
 import kontor.sdk.spi.Run;
+import kontor.sdk.spi.StepPolicy;
 import kontor.sdk.words.Action;
 import kontor.sdk.words.AnyOf;
 import kontor.sdk.words.Awaitable;
@@ -24,6 +27,7 @@ import kontor.sdk.words.Noun;
 import kontor.sdk.words.Schedule;
 import kontor.sdk.words.Trigger;
 import kontor.sdk.words.Where;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The verbs of the language, for {@code import static kontor.sdk.Do.*;}.
@@ -375,6 +379,69 @@ public final class Do {
      */
     public static <E> void each(Noun<E> noun, Where<E> where, Body<E> body) {
         Run.current().each(noun, where, body);
+    }
+
+    // --- own code
+
+    /**
+     * Executes any Java as a recorded step: {@code step("phone", String.class, key -> Phones.format(number))}.
+     *
+     * <p>The body runs at least once, always with the same idempotency key, and never again once its result is recorded
+     * as JSON. An exception retries the run without passing through the rule; {@link #refuse} is final. No other word
+     * may be used inside the body.
+     */
+    public static <T extends @Nullable Object> T step(String name, Class<T> type, StepBody<T> body) {
+        return Run.current().step(name, StepPolicy.OF_RULE, type, body);
+    }
+
+    /** Executes a step whose body is interrupted, and has failed, if an attempt takes longer than the timeout. */
+    public static <T extends @Nullable Object> T step(String name, Class<T> type, Duration timeout, StepBody<T> body) {
+        return Run.current().step(name, new StepPolicy(timeout, null), type, body);
+    }
+
+    /**
+     * Executes a step with a retry policy in place of the rule's. When its attempts are used up, the step throws a
+     * {@link KontorException} (KON-2513), which the rule may catch.
+     */
+    public static <T extends @Nullable Object> T step(String name, Class<T> type, Retry retry, StepBody<T> body) {
+        return Run.current().step(name, new StepPolicy(null, retry), type, body);
+    }
+
+    /** Executes a step with a timeout for each attempt, and a retry policy of its own. */
+    public static <T extends @Nullable Object> T step(
+            String name, Class<T> type, Duration timeout, Retry retry, StepBody<T> body) {
+        return Run.current().step(name, new StepPolicy(timeout, retry), type, body);
+    }
+
+    /** Executes any Java as a recorded step without a result: {@code step("crm", key -> crm.post(bill, key))}. */
+    public static void step(String name, StepTask body) {
+        step(name, Void.class, withoutResult(body));
+    }
+
+    /** Executes a step without a result, with a timeout for each attempt. */
+    public static void step(String name, Duration timeout, StepTask body) {
+        step(name, Void.class, timeout, withoutResult(body));
+    }
+
+    /** Executes a step without a result, with a retry policy of its own. */
+    public static void step(String name, Retry retry, StepTask body) {
+        step(name, Void.class, retry, withoutResult(body));
+    }
+
+    /**
+     * Executes a step without a result, with a timeout for each attempt and a retry policy of its own:
+     * {@code step("crm", seconds(30), Retry.times(3), key -> crm.post(bill, key))}.
+     */
+    public static void step(String name, Duration timeout, Retry retry, StepTask body) {
+        step(name, Void.class, timeout, retry, withoutResult(body));
+    }
+
+    @SuppressWarnings("NullAway") // Void has only null.
+    private static StepBody<Void> withoutResult(StepTask body) {
+        return key -> {
+            body.run(key);
+            return null;
+        };
     }
 
     // --- values

@@ -28,6 +28,18 @@ public final class Lambdas {
         void run() throws Exception;
     }
 
+    /** The body of a step with a result. It gets the step's idempotency key, and may block. */
+    @FunctionalInterface
+    public interface StepBody<T extends @Nullable Object> {
+        T run(String key) throws Throwable;
+    }
+
+    /** The body of a step without a result. It gets the step's idempotency key, and may block. */
+    @FunctionalInterface
+    public interface StepTask {
+        void run(String key) throws Throwable;
+    }
+
     /**
      * Computes a payload's key for flow control: a string, a number, an enum constant or a record. Null is the empty
      * key. The function must be pure.

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Connector;
+import kontor.kernel.run.OwnCode;
 import kontor.testkit.virtual.Outside;
 import kontor.testkit.virtual.Witness.Call;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,16 @@ public final class OutsideWorld implements Outside {
     public JsonNode call(Call call) throws Exception {
         calls.add(call);
         return answered(call);
+    }
+
+    @Override
+    public OwnCode.Ending execute(Call call, OwnCode code) {
+        calls.add(call);
+        var name = call.connector() + "." + call.operation();
+        var answer = answers.get(name);
+        return answer == null
+                ? code.execute()
+                : code.executeInstead(() -> answer.to(call.request(), counts.merge(name, 1, Integer::sum)));
     }
 
     /** Returns the embedding for a given entity. The call is not recorded. */

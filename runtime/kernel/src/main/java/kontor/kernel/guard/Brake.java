@@ -58,7 +58,12 @@ public final class Brake {
 
     /** Is called by a thread that has left the business's code. */
     public static void release() {
-        if (applied && STOPPING.remove(Thread.currentThread())) {
+        release(Thread.currentThread());
+    }
+
+    /** Forgets a thread that has left the business's code. */
+    public static void release(Thread thread) {
+        if (applied && STOPPING.remove(thread)) {
             settle();
         }
     }

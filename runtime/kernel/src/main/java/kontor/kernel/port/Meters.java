@@ -37,6 +37,9 @@ public interface Meters {
     /** A call to a connector has returned or failed. */
     default void called(String connector, String operation, Called outcome, long nanos) {}
 
+    /** An attempt at a step of a business's own code has ended. A rule may compute the name, so names are not bounded. */
+    default void executed(String kind, String name, Called outcome, long nanos) {}
+
     /** An entity's event is durable. */
     default void written(String noun) {}
 

@@ -2,6 +2,8 @@ package kontor.kernel.run;
 
 import java.util.ArrayList;
 import java.util.List;
+import kontor.kernel.message.Outcome.Refused;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +30,7 @@ final class AbandonedCalls {
 
     private static List<StepRecord> calls(List<StepRecord> steps, int from, int until) {
         return steps.stream()
-                .filter(step -> StepKind.CALL.is(step) && step.index() >= from && step.index() < until)
+                .filter(step -> StepKind.of(step).callsOutside() && step.index() >= from && step.index() < until)
                 .toList();
     }
 
@@ -44,7 +46,13 @@ final class AbandonedCalls {
             earlier = counterpart(passes.get(pass), call);
         }
         made.add(call);
-        return earlier == null || earlier.outcome() != null ? null : earlier;
+        return earlier != null && isUnsettled(earlier) ? earlier : null;
+    }
+
+    // An attempt that has failed may have had its effect.
+    private static boolean isUnsettled(StepRecord step) {
+        return step.outcome() == null
+                || (step.outcome() instanceof Refused(var code, var _) && Code.STEP_GAVE_UP.is(code));
     }
 
     // By its request; if that has changed, as it does with a new id in it, by its place among the calls of its

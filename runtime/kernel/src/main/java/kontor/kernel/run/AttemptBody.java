@@ -61,7 +61,8 @@ interface AttemptBody {
                                 + "; answer with a part, or with ids of entities");
     }
 
-    private static String detail(Exception refusal) {
+    /** Returns the message of a refusal, shortened to what can be stored. */
+    static String detail(Exception refusal) {
         var detail = String.valueOf(refusal.getMessage());
         // A character has at most six bytes in JSON.
         return Sizes.ofText(detail) <= Limits.DETAIL

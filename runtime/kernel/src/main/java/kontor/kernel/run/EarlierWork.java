@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.personal.Erasure;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,7 +96,7 @@ final class EarlierWork {
 
     private static Role role(StepKind kind) {
         return switch (kind) {
-            case CREATE, UPSERT, UPDATE, DELETE, WRITE, FORGET, EMBED, EACH, SEND, ASK, NEXT, CALL, UNKNOWN ->
+            case CREATE, UPSERT, UPDATE, DELETE, WRITE, FORGET, EMBED, EACH, SEND, ASK, NEXT, CALL, STEP, UNKNOWN ->
                 Role.EFFECT;
             case GET, FIND, CREATED_AT, LIST, SEARCH, COUNT, SUM, MIN, MAX, COUNT_BY, SUM_BY, ARRIVED -> Role.READ;
             case SLEEP -> Role.PAUSE;
@@ -106,6 +107,7 @@ final class EarlierWork {
     // A command whose run has failed was not refused: it may be done in part, and an operator may complete it.
     private static boolean wasRefused(StepRecord step) {
         return step.outcome() instanceof Outcome.Refused(var code, var _)
+                && !Code.STEP_GAVE_UP.is(code)
                 && (!StepKind.ASK.is(step) || Refusals.isAnswer(code, true));
     }
 
@@ -172,6 +174,10 @@ final class EarlierWork {
         var same = byAction.get(action);
         if (same == null) {
             return new Verdict.New();
+        }
+        if (kind.isOwnCode()) {
+            // No record says which messages its body has worked on.
+            return new Verdict.Unsure();
         }
         var exact = first(same.stream().filter(one -> one.hash.equals(hash)).toList());
         return switch (role(kind)) {

@@ -31,6 +31,7 @@ import kontor.sdk.Embedding;
 import kontor.sdk.Found;
 import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.Body;
+import kontor.sdk.Lambdas.StepBody;
 import kontor.sdk.Lambdas.Task;
 import kontor.sdk.Lambdas.Test;
 import kontor.sdk.Rate;
@@ -39,6 +40,7 @@ import kontor.sdk.Unless;
 import kontor.sdk.spi.Aggregate;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Run;
+import kontor.sdk.spi.StepPolicy;
 import kontor.sdk.words.Action;
 import kontor.sdk.words.Awaitable;
 import kontor.sdk.words.Change;
@@ -71,6 +73,7 @@ public final class KernelRun implements Run {
     private final EntitySteps entities;
     private final ModelSteps models;
     private final QuerySteps queries;
+    private final OwnSteps own;
 
     private KernelRun(Ticket ticket, RuleModel rule, Model code, RunHost host, @Nullable Trial trial) {
         this.ticket = ticket;
@@ -82,6 +85,7 @@ public final class KernelRun implements Run {
         this.entities = new EntitySteps(ticket, rule, host, steps);
         this.models = new ModelSteps(host, steps);
         this.queries = new QuerySteps(host, steps);
+        this.own = new OwnSteps(rule, host, steps);
     }
 
     /** Runs the rule's body on the calling thread. Never returns: the host is told how the attempt ended. */
@@ -328,6 +332,12 @@ public final class KernelRun implements Run {
     @Override
     public <T> T call(String connector, String operation, Object request, Class<T> reply) {
         return value(steps.call(connector, operation, Json.of(request), reply), reply);
+    }
+
+    @Override
+    public <T extends @Nullable Object> T step(String name, StepPolicy policy, Class<T> type, StepBody<T> body) {
+        OwnCode.Work work = attempt -> attempt.stored(body.run(attempt.key()));
+        return own.take(new OwnStep(StepKind.STEP, name, policy, type, work), type);
     }
 
     // --- models, aggregates, rates

@@ -110,6 +110,14 @@ public interface RunHost {
      */
     JsonNode connector(String name, String operation, JsonNode request, String key) throws Exception;
 
+    /**
+     * Executes a business's own code on another thread, once the shard's log is durable. The host interrupts it at its
+     * timeout, and when the run is cancelled.
+     */
+    default OwnCode.Ending execute(OwnCode code) {
+        throw new UnsupportedOperationException(getClass().getName() + " executes no steps of own code");
+    }
+
     /** A run's progress since its last record: its steps, the messages that they sent, and the code that it has chosen. */
     record Progress(
             List<StepRecord> steps,
@@ -171,6 +179,9 @@ public interface RunHost {
                 this(code.id(), detail);
             }
         }
+
+        /** A step with its own retry policy has failed. The run is retried after the pause, whatever its rule's policy is. */
+        record Postponed(String code, String detail, Duration pause) implements End {}
 
         /** The run must stop: its code does not fit its record, it passed a limit, or its author refused. */
         record Stopped(String code, String detail) implements End {

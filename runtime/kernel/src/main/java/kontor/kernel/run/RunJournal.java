@@ -198,7 +198,7 @@ final class RunJournal {
     }
 
     private boolean writesEntity() {
-        return kind != StepKind.CALL && kind.repeated() == StepKind.Repeated.IF_REFUSED;
+        return !kind.callsOutside() && kind.repeated() == StepKind.Repeated.IF_REFUSED;
     }
 
     private void requireConsent() {
@@ -386,7 +386,12 @@ final class RunJournal {
 
     /** Adds the current step with an outcome that the run has observed: no later effect may precede its record. */
     void addObserved(Outcome outcome, Instant startedAt, int attempts) {
-        add(new StepRecord(index, kind.word(), target, hash, request, outcome, startedAt, host.clock(), attempts));
+        addObserved(request, outcome, startedAt, attempts);
+    }
+
+    /** Adds the current step with an observed outcome, and with notes in its request. */
+    void addObserved(JsonNode noted, Outcome outcome, Instant startedAt, int attempts) {
+        add(new StepRecord(index, kind.word(), target, hash, noted, outcome, startedAt, host.clock(), attempts));
         observed = true;
     }
 

@@ -47,6 +47,8 @@ public enum StepKind {
     PAYLOADS("payloads", Request.VALUE, Answer.PAYLOADS, Repeated.NEVER, Shown.AS_TARGET),
 
     CALL("call", Request.VALUE, Answer.VALUE, Repeated.IF_REFUSED, Shown.AS_RULE),
+    /** A business's own code. Its request holds the idempotency key. */
+    STEP("step", Request.OWN, Answer.VALUE, Repeated.IF_REFUSED, Shown.AS_RULE),
     SLEEP("sleep", Request.OWN, Answer.VALUE, Repeated.NEVER, Shown.AS_RULE),
     CLOCK("clock", Request.VALUE, Answer.VALUE, Repeated.NEVER, Shown.AS_RULE),
     CALENDAR("calendar", Request.VALUE, Answer.VALUE, Repeated.NEVER, Shown.AS_RULE),
@@ -143,6 +145,16 @@ public enum StepKind {
     /** Whether a step is of this kind. */
     public boolean is(StepRecord step) {
         return word.equals(step.kind());
+    }
+
+    /** Whether the step executes a business's own code: its target is the author's name for it, and its input is unknown. */
+    public boolean isOwnCode() {
+        return this == STEP;
+    }
+
+    /** Whether the step works outside the node, at least once and under an idempotency key. */
+    public boolean callsOutside() {
+        return this == CALL || isOwnCode();
     }
 
     /** The name that is stored, hashed and shown. */

@@ -30,6 +30,9 @@ final class StepMatch {
         if (!kind.is(recorded)) {
             return false;
         }
+        if (kind.isOwnCode()) {
+            return target.equals(recorded.target());
+        }
         var noun = nounOf(recorded);
         return noun == null
                 ? code.lineage().spellings(recorded.target()).contains(target)
@@ -49,6 +52,9 @@ final class StepMatch {
     }
 
     private StepRecord inOwnNames(StepRecord step) {
+        if (StepKind.of(step).isOwnCode()) {
+            return step;
+        }
         return new StepRecord(
                 step.index(),
                 step.kind(),

@@ -365,7 +365,7 @@ final class Steps {
     Outcome call(String connector, String operation, JsonNode request, Class<?> reply, UnaryOperator<Outcome> check) {
         var target = connector + "." + operation;
         var before = journal.begin(StepKind.CALL, target, request);
-        var replaced = levels.isOwn() ? calls.replaced(target) : null;
+        var replaced = replaced(target);
         if (before != null && before.outcome() != null) {
             return before.outcome();
         }
@@ -377,6 +377,12 @@ final class Steps {
         var outcome = check.apply(called(journal.index(), connector, operation, request, attempt));
         journal.addObserved(shown(outcome, reply), started, attempts);
         return outcome;
+    }
+
+    /** Notes the call that has begun, and returns the unsettled step of a compensated pass that it replaces. */
+    @Nullable
+    StepRecord replaced(String target) {
+        return levels.isOwn() ? calls.replaced(target) : null;
     }
 
     /** Calls a connector within a step; if the call fails, the attempt ends. */

@@ -33,7 +33,8 @@ final class RunCompletion {
 
     void ended(LoadedRun loaded, End end, Instant now, Out out) {
         // Without an error, the run has advanced since its last failure: that one has used up none of these attempts.
-        if (loaded.run.error() == null && (end instanceof End.Threw || end instanceof End.Unreachable)) {
+        var isRetried = end instanceof End.Threw || end instanceof End.Postponed || end instanceof End.Unreachable;
+        if (loaded.run.error() == null && isRetried) {
             loaded.run = loaded.run.starting(1, loaded.run.fingerprint());
         }
         switch (end) {
@@ -45,6 +46,8 @@ final class RunCompletion {
             }
             case End.Stopped(var code, var detail) -> failed(loaded, new Refused(code, detail), now, out);
             case End.Threw(var code, var detail) -> threw(loaded, new Refused(code, detail), now, out);
+            case End.Postponed(var code, var detail, var pause) ->
+                retry(loaded, new Refused(code, detail), pause, now, out);
             case End.Blocked(var code, var detail) -> runs.block(loaded, new Refused(code, detail), out);
             case End.Undone(var error) -> runs.end(loaded, failOrRefuse(loaded, error), error, null, now, out);
             case End.Unreachable(var detail) -> {
@@ -64,7 +67,12 @@ final class RunCompletion {
             failed(loaded, error, now, out);
             return;
         }
-        var pause = retry.pause(loaded.run.attempts()).toMillis();
+        retry(loaded, error, retry.pause(loaded.run.attempts()), now, out);
+    }
+
+    private void retry(LoadedRun loaded, Refused error, Duration least, Instant now, Out out) {
+        var rule = model.get().ruleOf(loaded.run);
+        var pause = least.toMillis();
         pause += (long) (pause * jitter.getAsDouble() / 2);
         if (rule != null && rule.options().inOrder()) {
             pause = Math.min(pause, MAX_IN_ORDER_PAUSE.toMillis());

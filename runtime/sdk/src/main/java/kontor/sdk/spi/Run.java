@@ -12,8 +12,8 @@ import java.util.random.RandomGenerator;
 import kontor.sdk.Allowance;
 import kontor.sdk.Embedding;
 import kontor.sdk.Found;
-import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.Body;
+import kontor.sdk.Lambdas.StepBody;
 import kontor.sdk.Lambdas.Task;
 import kontor.sdk.Lambdas.Test;
 import kontor.sdk.Rate;
@@ -38,13 +38,10 @@ public interface Run {
     /** The run of the current thread, bound while a rule's body executes. */
     ScopedValue<Run> CURRENT = ScopedValue.newInstance();
 
-    /** Returns the run of the current thread. Refused (KON-1101) outside a rule's body. */
+    /** Returns the run of the current thread. Refused (KON-1101) outside a rule's body, (KON-2511) inside a step's. */
     static Run current() {
         if (!CURRENT.isBound()) {
-            throw new KontorException(
-                    Code.WORD_OUTSIDE_RULE,
-                    "a verb (send, db, now, sleep, ...) was used outside a rule's body, or on a thread that the body"
-                            + " started itself: use it directly inside on(...) or every(...)");
+            throw MisplacedWord.refusal();
         }
         return CURRENT.get();
     }
@@ -142,6 +139,11 @@ public interface Run {
 
     /** Calls an external service through a connector, at least once and with the same idempotency key each time. */
     <T> T call(String connector, String operation, Object request, Class<T> reply);
+
+    /** Executes a business's own code, at least once and with the same idempotency key each time. */
+    default <T extends @Nullable Object> T step(String name, StepPolicy policy, Class<T> type, StepBody<T> body) {
+        throw new UnsupportedOperationException(getClass().getName() + " executes no steps of own code");
+    }
 
     // --- language models and semantic search
 

@@ -13,6 +13,7 @@ import jdk.management.VirtualThreadSchedulerMXBean;
 import kontor.kernel.guard.BodyWatch;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.port.CallAttempt;
+import kontor.kernel.run.OwnCode;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.run.RunHost.Progress;
@@ -68,6 +69,8 @@ final class RunThread {
         record Entity(EntityRequest request) implements Request {}
 
         record Call(Witness.Call call, @Nullable CallAttempt attempt) implements Request {}
+
+        record Own(OwnCode code) implements Request {}
 
         record Died(Throwable cause) implements Request {}
     }

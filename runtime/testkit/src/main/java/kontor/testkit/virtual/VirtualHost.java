@@ -15,6 +15,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.CallAttempt;
 import kontor.kernel.port.Store;
+import kontor.kernel.run.OwnCode;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.shard.Incarnation;
 import kontor.testkit.virtual.RunThread.Request;
@@ -128,6 +129,11 @@ final class VirtualHost implements RunHost {
             finish(NOTHING, new End.Unreachable(String.valueOf(e.getCause())));
             throw e;
         }
+    }
+
+    @Override
+    public OwnCode.Ending execute(OwnCode code) {
+        return (OwnCode.Ending) Objects.requireNonNull(thread.ask(new Request.Own(code)));
     }
 
     @Override

@@ -12,8 +12,10 @@ import kontor.kernel.entity.DirectCreate;
 import kontor.kernel.entity.EntityInput;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Outcome;
+import kontor.kernel.model.Json;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.CallAttempt;
+import kontor.kernel.run.OwnCode;
 import kontor.kernel.run.Resumption;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunHost.End;
@@ -162,6 +164,7 @@ final class VirtualRuns {
             case Request.Query _ -> throw new IllegalStateException("a query is answered where the body is resumed");
             case Request.Call(var call, var attempt) ->
                 whenDurable(thread, () -> shard.task(() -> call(thread, call, attempt)));
+            case Request.Own(var code) -> whenDurable(thread, () -> shard.task(() -> execute(thread, code)));
             case Request.Died(var cause) -> throw new IllegalStateException("the body of run " + run + " died", cause);
         }
     }
@@ -262,6 +265,18 @@ final class VirtualRuns {
         context.timers.at(
                 context.now().plus(RunHost.PATIENCE),
                 shard.alive(() -> answered(run, token, asked, VirtualHost.UNREACHABLE)));
+    }
+
+    private void execute(RunThread thread, OwnCode code) {
+        var call =
+                new Witness.Call(code.kind().word(), code.name(), Json.object().put("key", code.key()), code.key());
+        var name = call.connector() + "." + call.operation();
+        context.point(Point.Kind.BEFORE_CALL, shard.number, name);
+        var ending = OwnBodies.execute(code, () -> context.outside.execute(call, code));
+        context.witness.called(
+                call, ending instanceof OwnCode.Ending.Returned(var value) ? value : null, context.now());
+        context.point(Point.Kind.AFTER_CALL, shard.number, name);
+        scheduleResume(thread, ending);
     }
 
     private void call(RunThread thread, Witness.Call call, @Nullable CallAttempt attempt) {

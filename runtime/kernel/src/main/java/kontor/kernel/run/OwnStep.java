@@ -1,0 +1,17 @@
+package kontor.kernel.run;
+
+import kontor.sdk.spi.StepPolicy;
+
+/**
+ * A step that executes a business's own code, as a rule asks for it.
+ *
+ * @param kind one that {@linkplain StepKind#isOwnCode is own code}
+ * @param name identifies the step, together with its kind and its place in the run
+ * @param type the class of its result
+ */
+record OwnStep(StepKind kind, String name, StepPolicy policy, Class<?> type, OwnCode.Work work) {
+    /** Returns the step as errors name it. */
+    String title() {
+        return kind.word() + " '" + name + "'";
+    }
+}

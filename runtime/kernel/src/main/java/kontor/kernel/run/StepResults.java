@@ -1,0 +1,141 @@
+package kontor.kernel.run;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.lang.reflect.RecordComponent;
+import java.util.Collection;
+import java.util.Map;
+import kontor.kernel.Limits;
+import kontor.kernel.guard.Thrown;
+import kontor.kernel.model.Equivalence;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Sizes;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the result of a business's own code into JSON, and proves at once that a replay can read it. */
+final class StepResults {
+    private static final String ADVICE =
+            "; return text, a number, a record or an array of records, such as Offer[].class";
+
+    private StepResults() {}
+
+    /** Returns the JSON of a result, exactly as a store returns it. */
+    static JsonNode stored(@Nullable Object result, OwnStep step) {
+        var json = written(result, step);
+        String problem;
+        try {
+            json = Json.parseOwn(Json.bytes(json));
+            problem = difference(result, Json.as(json, step.type()), json);
+        } catch (RuntimeException | StackOverflowError e) {
+            problem = reason(e);
+        }
+        if (problem != null) {
+            throw unusable(step, "cannot be read back as " + step.type().getSimpleName() + ": " + problem);
+        }
+        return json;
+    }
+
+    /** Converts a record, a map or JSON to the class of the step's result. */
+    static @Nullable Object converted(@Nullable Object answer, OwnStep step) {
+        try {
+            return step.type() == Void.class ? null : Json.as(Json.of(answer), step.type());
+        } catch (RuntimeException e) {
+            throw unusable(step, "cannot be taken from the rehearsal's answer: " + reason(e));
+        }
+    }
+
+    private static JsonNode written(@Nullable Object result, OwnStep step) {
+        JsonNode json;
+        try {
+            json = Json.of(result);
+        } catch (RuntimeException | StackOverflowError e) {
+            throw unusable(step, "cannot be stored as JSON: " + reason(e));
+        }
+        long bytes = Sizes.of(json);
+        var what = "the result of " + step.title();
+        if (Sizes.isTooDeep(json, bytes)) {
+            throw new KontorException(Code.STEP_TOO_LARGE, Sizes.tooDeep(what));
+        }
+        if (bytes > Limits.VALUE) {
+            throw new KontorException(
+                    Code.STEP_TOO_LARGE,
+                    Limits.exceeded(what, bytes, Limits.VALUE) + "; keep it elsewhere, and return its address");
+        }
+        return json;
+    }
+
+    private static @Nullable String difference(@Nullable Object result, @Nullable Object back, JsonNode json) {
+        var lost = lostClass(result, back);
+        if (lost != null) {
+            return lost;
+        }
+        return isSame(json, Json.of(back)) ? null : "it comes back with other values";
+    }
+
+    // A set may come back in another order.
+    private static boolean isSame(JsonNode a, JsonNode b) {
+        return Equivalence.test(a, b) || Sizes.of(a) == Sizes.of(b);
+    }
+
+    /** Describes a part that comes back as another class, as a record in a plain {@code List.class} does. */
+    private static @Nullable String lostClass(@Nullable Object value, @Nullable Object back) {
+        if (value == null || back == null) {
+            return null;
+        }
+        return switch (value) {
+            case Number _ when back instanceof Number -> null;
+            case CharSequence _ when back instanceof CharSequence -> null;
+            case Collection<?> all when back instanceof Collection<?> others -> lostClass(all, others);
+            case Map<?, ?> all when back instanceof Map<?, ?> others -> lostClass(all.values(), others.values());
+            case Object[] all
+            when back instanceof Object[] others ->
+                lostClass(java.util.Arrays.asList(all), java.util.Arrays.asList(others));
+            case Record record when back.getClass() == record.getClass() -> lostComponent(record, back);
+            case JsonNode _ when back instanceof JsonNode -> null;
+            default ->
+                value.getClass().isInstance(back) || back.getClass().isInstance(value)
+                        ? null
+                        : value.getClass().getSimpleName() + " comes back as "
+                                + back.getClass().getSimpleName();
+        };
+    }
+
+    private static @Nullable String lostClass(Collection<?> values, Collection<?> back) {
+        var others = back.iterator();
+        for (var value : values) {
+            var lost = others.hasNext() ? lostClass(value, others.next()) : null;
+            if (lost != null) {
+                return lost;
+            }
+        }
+        return null;
+    }
+
+    private static @Nullable String lostComponent(Record record, Object back) {
+        for (var component : record.getClass().getRecordComponents()) {
+            var lost = lostClass(read(component, record), read(component, back));
+            if (lost != null) {
+                return lost;
+            }
+        }
+        return null;
+    }
+
+    private static @Nullable Object read(RecordComponent component, Object record) {
+        try {
+            var accessor = component.getAccessor();
+            return accessor.trySetAccessible() ? accessor.invoke(record) : null;
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static String reason(Throwable thrown) {
+        return Excerpts.brief(Thrown.describe(thrown).lines().findFirst().orElse(""));
+    }
+
+    private static KontorException unusable(OwnStep step, String problem) {
+        return new KontorException(Code.STEP_RESULT_UNUSABLE, "the result of " + step.title() + " " + problem + ADVICE);
+    }
+}

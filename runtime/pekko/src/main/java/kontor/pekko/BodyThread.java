@@ -1,0 +1,104 @@
+package kontor.pekko;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import kontor.kernel.guard.Brake;
+import kontor.kernel.run.OwnCode;
+import kontor.kernel.run.OwnCode.Ending;
+import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
+
+/**
+ * Executes the body of a step beside its run's thread, which waits. The thread is virtual, because an interrupt then also ends a
+ * read from a socket. It inherits the run's context class loader.
+ */
+final class BodyThread {
+    private static final Logger LOG = LoggerFactory.getLogger(BodyThread.class);
+
+    /** An interrupted body has this long to end by itself. Then its loops are stopped, and its run goes on without it. */
+    private static final Duration GRACE = Duration.ofSeconds(5);
+
+    /** The next attempt waits no longer for a body that nothing stops. */
+    private static final Duration GIVEN_UP = Duration.ofSeconds(30);
+
+    private final OwnCode code;
+    private final Thread thread;
+    private final CompletableFuture<Ending> ending = new CompletableFuture<>();
+    private final CompletableFuture<Void> exited = new CompletableFuture<>();
+    private final CompletableFuture<Void> gone;
+
+    /** Why the body was interrupted; null while it was not. */
+    private volatile @Nullable Ending interruption;
+
+    /** Prepares a body; {@code gone} is completed once its thread has ended, or was given up. */
+    BodyThread(OwnCode code, CompletableFuture<Void> gone) {
+        this.code = code;
+        this.gone = gone;
+        var logContext = MDC.getCopyOfContextMap();
+        this.thread = Thread.ofVirtual().name(code.title()).unstarted(() -> execute(logContext));
+    }
+
+    private void execute(@Nullable Map<String, String> logContext) {
+        try {
+            if (logContext != null) {
+                MDC.setContextMap(logContext);
+            }
+            var ended = interruption == null ? code.execute() : null;
+            var reason = interruption;
+            // A result counts even if it is late: the effect has happened.
+            ending.complete(reason == null || ended instanceof Ending.Returned ? ended : reason);
+        } finally {
+            exited.complete(null);
+            gone.complete(null);
+            ending.complete(new Ending.Failed(Code.STEP_FAILED.id(), code.title() + " ended without a result"));
+        }
+    }
+
+    /** Starts the body, and waits for its end, or for the end of its grace. */
+    Ending await() {
+        thread.start();
+        var timeout = code.timeout();
+        if (timeout != null) {
+            var inTime = ending.thenApply(_ -> true)
+                    .completeOnTimeout(false, TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
+            if (!inTime.join()) {
+                interrupt(code.timedOut());
+            }
+        }
+        return ending.join();
+    }
+
+    /** Interrupts the body, because its run was cancelled or its attempt is over. */
+    void interrupt() {
+        interrupt(new Ending.Failed(Code.STEP_FAILED.id(), code.title() + " was interrupted"));
+    }
+
+    private synchronized void interrupt(Ending reason) {
+        if (interruption != null || gone.isDone()) {
+            return;
+        }
+        interruption = reason;
+        // Not on the caller's thread, which may be an actor's: an interrupt closes channels, and that can block.
+        Thread.startVirtualThread(thread::interrupt);
+        CompletableFuture.delayedExecutor(GRACE.toMillis(), TimeUnit.MILLISECONDS)
+                .execute(() -> stop(reason));
+        var _ = gone.completeOnTimeout(null, GIVEN_UP.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void stop(Ending reason) {
+        var stack = thread.getStackTrace();
+        if (ending.complete(reason) && stack.length > 0) {
+            LOG.warn("a step of run {} goes on after its interrupt, at {}; it is given up", code.run(), stack[0]);
+            if (Brake.mayStop(stack)) {
+                Brake.apply(thread);
+                thread.interrupt();
+                var _ = exited.thenRun(() -> Brake.release(thread));
+            }
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package kontor.testkit.virtual;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import kontor.kernel.guard.BodyWatch;
+import kontor.kernel.run.OwnCode;
+import kontor.kernel.run.OwnCode.Ending;
+
+/** Executes the body of a step while the driver waits. It takes no virtual time, so its timeout counts in real time. */
+final class OwnBodies {
+    /** The time for which the story waits for an interrupted body, so that the next attempt does not overlap with it. */
+    private static final Duration GRACE = Duration.ofSeconds(5);
+
+    private OwnBodies() {}
+
+    static Ending execute(OwnCode code, Supplier<Ending> body) {
+        var ending = new FutureTask<>(body::get);
+        var thread = Thread.ofVirtual().name(code.title()).start(ending);
+        try {
+            var limit = VirtualWorkers.isDebugged()
+                    ? Duration.ofDays(1)
+                    : Objects.requireNonNullElse(code.timeout(), BodyWatch.LIMIT);
+            try {
+                return ending.get(TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS);
+            } catch (TimeoutException e) {
+                thread.interrupt();
+                return thread.join(GRACE) && ending.get() instanceof Ending.Returned late ? late : code.timedOut();
+            }
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(code.title() + " died", e.getCause());
+        } catch (InterruptedException e) {
+            thread.interrupt();
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("the rehearsal was interrupted", e);
+        }
+    }
+}
