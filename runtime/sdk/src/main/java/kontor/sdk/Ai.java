@@ -22,7 +22,7 @@ public final class Ai {
     }
 
     /**
-     * Returns a copy that uses another model, such as {@code gpt-5}. The configuration selects the model's provider.
+     * Returns a copy that uses another model, such as {@code large}. The configuration maps the name to a provider's model.
      */
     public Ai model(String name) {
         return new Ai(name, maxTokens);

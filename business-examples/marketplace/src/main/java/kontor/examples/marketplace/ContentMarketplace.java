@@ -53,11 +53,9 @@ public final class ContentMarketplace implements Business {
                     }
 
                     // Review application
-                    var review = ai.model("gpt-5")
-                            .generate(
-                                    "Review this creator application and decide if they should be approved: "
-                                            + application,
-                                    Review.class);
+                    var review = ai.generate(
+                            "Review this creator application and decide if they should be approved: " + application,
+                            Review.class);
 
                     if (review.approved()) {
                         var creator = db.create($.Creator, creator(application));
@@ -95,11 +93,10 @@ public final class ContentMarketplace implements Business {
                     Upload.keep(content);
 
                     // Generate metadata with AI
-                    var metadata = ai.model("claude-sonnet-4.5")
-                            .generate(
-                                    Upload.beginning(content.text())
-                                            + "\n\nAnalyze this content and generate title, description, tags, and category",
-                                    CreativeWork.class);
+                    var metadata = ai.generate(
+                            Upload.beginning(content.text())
+                                    + "\n\nAnalyze this content and generate title, description, tags, and category",
+                            CreativeWork.class);
 
                     db.update(
                             $.Content,
@@ -230,10 +227,9 @@ public final class ContentMarketplace implements Business {
             each($.Content, where($.Content.status.is(PUBLISHED), $.Content.price.exists()), item -> {
                 var metrics = Metrics.of(item);
 
-                var recommendation = ai.model("gpt-5")
-                        .generate(
-                                "Recommend optimal pricing for this content based on metrics: " + metrics.json(),
-                                PriceRecommendation.class);
+                var recommendation = ai.generate(
+                        "Recommend optimal pricing for this content based on metrics: " + metrics.json(),
+                        PriceRecommendation.class);
 
                 var price = cents(recommendation.price()).max(money("0.00"));
                 if (metrics.isFar(price)) {

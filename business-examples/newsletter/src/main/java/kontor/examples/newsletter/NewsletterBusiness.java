@@ -31,7 +31,7 @@ public final class NewsletterBusiness implements Business {
     // Content creation
     final Rule content = every($.Weekly, () -> {
         // AI generates draft
-        var draft = ai.model("gpt-5").maxTokens(2000).generate("Write a newsletter about this week in AI", Draft.class);
+        var draft = ai.maxTokens(2000).generate("Write a newsletter about this week in AI", Draft.class);
         var article = db.create($.Article, new Article(newId(), draft.headline(), draft.text(), DRAFT));
 
         // Queue for review

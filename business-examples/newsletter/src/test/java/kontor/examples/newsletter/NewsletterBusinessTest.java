@@ -96,7 +96,7 @@ class NewsletterBusinessTest {
                         .satisfies(call -> {
                             assertThat(call.request().path("prompt").asText())
                                     .contains("Write a newsletter about this week in AI");
-                            assertThat(call.request().path("model").asText()).isEqualTo("gpt-5");
+                            assertThat(call.request().hasNonNull("model")).isFalse();
                             assertThat(call.request().path("maxTokens").asInt()).isEqualTo(2000);
                             assertThat(call.request().path("schema").toString()).contains("headline", "text");
                         }));

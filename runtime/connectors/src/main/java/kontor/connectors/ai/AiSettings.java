@@ -75,6 +75,7 @@ public record AiSettings(
      * @param limit the parameter name for its output token limit
      * @param reasoningTokens the tokens that its models may use for reasoning, on top of the answer's limit; 0 to learn this from
      *     their answers
+     * @param contextTokens the size of the context that Ollama loads its models with; 0 for the server's own setting
      */
     public record Provider(
             Kind kind,
@@ -82,7 +83,19 @@ public record AiSettings(
             @Nullable String key,
             Structured structured,
             Limit limit,
-            int reasoningTokens) {
+            int reasoningTokens,
+            int contextTokens) {
+        /** A provider that decides on the size of the context itself. */
+        public Provider(
+                Kind kind,
+                @Nullable String url,
+                @Nullable String key,
+                Structured structured,
+                Limit limit,
+                int reasoningTokens) {
+            this(kind, url, key, structured, limit, reasoningTokens, 0);
+        }
+
         /** A provider whose limits are detected automatically. */
         public Provider(Kind kind, @Nullable String url, @Nullable String key, Structured structured) {
             this(kind, url, key, structured, Limit.AUTO, 0);
@@ -98,7 +111,7 @@ public record AiSettings(
             OPENAI("https://api.openai.com/v1"),
             /** Anthropic's messages. */
             ANTHROPIC("https://api.anthropic.com/v1"),
-            /** Ollama through its chat completions. */
+            /** Ollama's own API, which is served beside its chat completions. */
             OLLAMA("http://localhost:11434/v1");
 
             private final String vendor;
@@ -150,6 +163,11 @@ public record AiSettings(
         /** Whether it is the vendor itself, not another server with the same API. */
         public boolean isVendor() {
             return base().equals(kind.vendor);
+        }
+
+        /** Whether its vendor's retirements apply. Azure, routers and proxies may serve a name for longer. */
+        boolean followsRetirements() {
+            return kind == Kind.ANTHROPIC ? isVendor() : isAt(base(), OPENAI);
         }
 
         /** Returns the base URL for display, without a password. */

@@ -2,6 +2,7 @@ package kontor.connectors.ai;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.langchain4j.data.message.ChatMessage;
 import dev.langchain4j.http.client.jdk.JdkHttpClientBuilder;
 import dev.langchain4j.model.anthropic.AnthropicChatModel;
 import dev.langchain4j.model.chat.ChatModel;
@@ -11,14 +12,15 @@ import dev.langchain4j.model.chat.request.ResponseFormat;
 import dev.langchain4j.model.chat.request.ResponseFormatType;
 import dev.langchain4j.model.chat.request.json.JsonRawSchema;
 import dev.langchain4j.model.chat.request.json.JsonSchema;
-import dev.langchain4j.model.chat.response.ChatResponse;
 import dev.langchain4j.model.openai.OpenAiChatModel;
 import dev.langchain4j.model.openai.OpenAiChatRequestParameters;
-import dev.langchain4j.model.output.FinishReason;
 import dev.langchain4j.model.output.TokenUsage;
 import java.net.http.HttpClient;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +29,7 @@ import kontor.connectors.ai.AiSettings.Provider;
 import kontor.connectors.ai.AiSettings.Provider.Kind;
 import kontor.connectors.ai.AiSettings.Provider.Structured;
 import kontor.connectors.ai.AiSettings.Served;
+import kontor.connectors.ai.Reply.Stop;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Tracing;
 import org.jspecify.annotations.Nullable;
@@ -34,17 +37,26 @@ import org.jspecify.annotations.Nullable;
 /** Calls one provider's models through langchain4j. It does not retry failures: the run does. */
 final class Chat {
     private static final Duration CONNECT = Duration.ofSeconds(10);
+    // Its other limit, 24 optional members, is never reached: a strict schema requires all of them.
+    private static final int ANTHROPIC_UNIONS = 16;
 
     private final Provider provider;
     private final Duration timeout;
     private final ChatModel model;
+    private final @Nullable Ollama ollama;
     private final TokenLimits limits;
+    private final Set<ModelSchema> refusedSchemas = ConcurrentHashMap.newKeySet();
+
+    private record ModelSchema(String model, JsonNode schema) {}
 
     Chat(Provider provider, Duration timeout) {
         this.provider = provider;
         this.timeout = timeout;
         this.limits = new TokenLimits(provider);
         this.model = provider.kind() == Kind.ANTHROPIC ? anthropic(provider, timeout) : openAi(provider, timeout);
+        this.ollama = provider.kind() == Kind.OLLAMA
+                ? new Ollama(provider, http(timeout).build())
+                : null;
     }
 
     private static ChatModel openAi(Provider provider, Duration timeout) {
@@ -79,19 +91,17 @@ final class Chat {
     /** Calls the model, and returns {@code {"value", "model", "inputTokens", "outputTokens", "cost"}}. */
     ObjectNode ask(ModelRequest question, Served served) throws Exception {
         var errors = new ModelErrors(served, provider);
-        var strict = bound(question);
-        var promptSchema = strict.isPresent() ? null : question.schema();
         var spent = new TokenUsage(0, 0);
+        var misfits = 0;
         while (true) {
-            var request = ChatRequest.builder()
-                    .messages(ChatMessages.messages(question, promptSchema))
-                    .parameters(parameters(question, served, strict.orElse(null)))
-                    .build();
-            var response = response(request, served, errors);
-            if (response.isPresent()) {
-                spent = TokenUsage.sum(spent, response.get().tokenUsage());
-                if (!limits.widen(question, served, response.get())) {
-                    return answer(question, served, response.get(), spent, errors);
+            var reply = reply(question, served, errors).orElse(null);
+            if (reply != null) {
+                spent = TokenUsage.sum(spent, reply.usage());
+                // Anthropic advises to discard an answer that it could not make fit, and to ask again.
+                var again = reply.stop() == Stop.MISFIT ? ++misfits == 1 : limits.widen(question, served, reply);
+                if (!again) {
+                    requireComplete(question, reply, errors);
+                    return answer(question, served, reply, spent);
                 }
             }
         }
@@ -99,28 +109,50 @@ final class Chat {
 
     // Runs on its own thread: the client's timeout covers only the first line of the response, and some servers stall
     // after it.
-    // Returns empty if the request must be repeated with the other name of the token limit.
-    private Optional<ChatResponse> response(ChatRequest request, Served served, ModelErrors errors) throws Exception {
-        var call = new FutureTask<>(Tracing.here(() -> model.chat(request)));
+    // Returns empty if the request must be repeated, with the other name of the token limit or the schema in the
+    // prompt.
+    private Optional<Reply> reply(ModelRequest question, Served served, ModelErrors errors) throws Exception {
+        var strict = bound(question, served).orElse(null);
+        var messages = ChatMessages.messages(question, strict == null ? question.schema() : null);
+        var call = new FutureTask<>(Tracing.here(() -> send(question, served, messages, strict)));
         Thread.ofVirtual().name("ai").start(call);
         try {
-            return Optional.of(call.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
+            var reply = call.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            if ((ollama != null || reply.fromOllama()) && Ollama.hasCut(messages, reply, provider.contextTokens())) {
+                throw errors.promptCut();
+            }
+            return Optional.of(reply);
         } catch (TimeoutException e) {
             throw errors.retryable("has not answered within " + timeout.toMillis() + " ms (ai.timeout)");
         } catch (ExecutionException e) {
-            if (limits.rename(served, e.getCause())) {
-                return Optional.empty();
+            if (strict != null && ModelErrors.refusesSchema(e.getCause())) {
+                refusedSchemas.add(new ModelSchema(served.name(), strict));
+            } else if (!limits.rename(served, e.getCause())) {
+                throw errors.of(e.getCause());
             }
-            throw errors.of(e.getCause());
+            return Optional.empty();
         } finally {
             call.cancel(true);
         }
     }
 
-    private Optional<ObjectNode> bound(ModelRequest question) {
-        return question.schema() == null || provider.structured() == Structured.PROMPT
-                ? Optional.empty()
-                : StrictSchema.of(question.schema());
+    private Reply send(ModelRequest question, Served served, List<ChatMessage> messages, @Nullable ObjectNode strict) {
+        var own = ollama == null
+                ? Optional.<Reply>empty()
+                : ollama.chat(served.name(), messages, strict, limits.limit(question, served));
+        return own.orElseGet(() -> Reply.of(model.chat(ChatRequest.builder()
+                .messages(messages)
+                .parameters(parameters(question, served, strict))
+                .build())));
+    }
+
+    private Optional<ObjectNode> bound(ModelRequest question, Served served) {
+        if (question.schema() == null || provider.structured() == Structured.PROMPT) {
+            return Optional.empty();
+        }
+        return StrictSchema.of(question.schema())
+                .filter(strict -> provider.kind() != Kind.ANTHROPIC || StrictSchema.unions(strict) <= ANTHROPIC_UNIONS)
+                .filter(strict -> !refusedSchemas.contains(new ModelSchema(served.name(), strict)));
     }
 
     ChatRequestParameters parameters(ModelRequest question, Served served, @Nullable ObjectNode strict) {
@@ -149,30 +181,30 @@ final class Chat {
                 .build();
     }
 
-    private ObjectNode answer(
-            ModelRequest question, Served served, ChatResponse response, TokenUsage spent, ModelErrors errors)
-            throws Exception {
-        var reason = response.finishReason();
-        if (reason == FinishReason.LENGTH) {
-            throw errors.truncated(question.maxTokens(), TokenLimits.reasoningTokens(response));
+    private static void requireComplete(ModelRequest question, Reply reply, ModelErrors errors) throws Exception {
+        var failure = switch (reply.stop()) {
+            case COMPLETE -> reply.text().isBlank() ? errors.retryable("answers nothing") : null;
+            case LIMIT -> errors.truncated(question.maxTokens(), reply.thought());
+            case CONTEXT_FULL -> errors.contextFull();
+            case REFUSED -> errors.refusal(null);
+            case MISFIT -> errors.misfit();
+            case UNFINISHED -> errors.unfinished(reply.reason());
+        };
+        if (failure != null) {
+            throw failure;
         }
-        // Anthropic's finish reasons that have no constant here are refusals.
-        if (reason == FinishReason.CONTENT_FILTER
-                || reason == FinishReason.OTHER && provider.kind() == Kind.ANTHROPIC) {
-            throw errors.refusal(null);
-        }
-        var text = response.aiMessage().text();
-        if (text == null || text.isBlank()) {
-            throw errors.retryable("answers nothing");
-        }
-        var known = response.tokenUsage() != null;
+    }
+
+    private static ObjectNode answer(ModelRequest question, Served served, Reply reply, TokenUsage spent) {
+        var known = reply.usage() != null;
         var input = known ? spent.inputTokenCount() : null;
         var output = known ? spent.outputTokenCount() : null;
-        var model = response.modelName();
-        JsonNode value = question.schema() == null ? Json.of(text) : ChatMessages.json(text);
+        JsonNode value = question.schema() == null
+                ? Json.of(reply.text())
+                : StrictSchema.respelled(ChatMessages.json(reply.text()), question.schema());
         return Json.object()
                 .<ObjectNode>set("value", value)
-                .put("model", model == null ? served.name() : model)
+                .put("model", reply.model() == null ? served.name() : reply.model())
                 .put("inputTokens", input)
                 .put("outputTokens", output)
                 .put("cost", served.cost(input, output));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.langchain4j.exception.ContentFilteredException;
 import dev.langchain4j.exception.HttpException;
 import java.io.IOException;
+import java.util.regex.Pattern;
 import kontor.connectors.ai.AiSettings.Provider;
 import kontor.connectors.ai.AiSettings.Served;
 import kontor.kernel.model.Json;
@@ -24,6 +25,10 @@ final class ModelErrors {
     private static final int TOO_MANY = 429;
     private static final int SERVER = 500;
     private static final int MAX_EXCERPT = 300;
+    private static final Pattern SCHEMA_REFUSED = Pattern.compile(
+            "(?i)invalid schema|schema is too complex|grammar is too large|schemas? contains? too many");
+    private static final Pattern TOO_LONG =
+            Pattern.compile("(?i)(exceeds|longer than) the [^.]*context (length|size|window)|prompt is too long");
 
     private final Served served;
     private final Provider provider;
@@ -50,6 +55,9 @@ final class ModelErrors {
 
     private Exception http(HttpException failure) {
         var status = failure.statusCode();
+        if (TOO_LONG.matcher(reason(failure)).find()) {
+            return tooLong("is refused (HTTP " + status + ": " + errorMessage(failure) + ")");
+        }
         return switch (status) {
             case UNAUTHORIZED, FORBIDDEN ->
                 new KontorException(
@@ -64,13 +72,46 @@ final class ModelErrors {
                         Code.UNKNOWN_MODEL,
                         describeProvider() + " does not know the model '" + served.name() + "' (HTTP 404: "
                                 + errorMessage(failure)
-                                + "); fix its name in ai.models or ai.default, or the url of the provider");
+                                + "); fix its name in ai.models or ai.default, or the url of the provider"
+                                + retirement());
             case TIMEOUT, TOO_MANY -> retryable("answers HTTP " + status + ": " + errorMessage(failure));
             default ->
                 status >= BAD_REQUEST && status < SERVER
                         ? refused(status, failure)
                         : retryable("answers HTTP " + status + ": " + errorMessage(failure));
         };
+    }
+
+    private String retirement() {
+        var vendor = Vendor.thatRetired(served.name());
+        return vendor == null ? "" : ". Its vendor has retired this model; a current one is " + vendor.current();
+    }
+
+    /** Whether the provider cannot enforce the request's schema. Not all of the providers' limits are published. */
+    static boolean refusesSchema(@Nullable Throwable failure) {
+        var http = find(failure, HttpException.class);
+        return http != null
+                && http.statusCode() == BAD_REQUEST
+                && SCHEMA_REFUSED.matcher(reason(http)).find();
+    }
+
+    /** The provider has dropped a part of the prompt, and answered the rest. */
+    KontorException promptCut() {
+        return tooLong(
+                "was cut by Ollama, whose context is too small for it; OLLAMA_CONTEXT_LENGTH sets that at the server");
+    }
+
+    private KontorException tooLong(String what) {
+        return new KontorException(
+                Code.MODEL_REQUEST_REFUSED,
+                "the prompt for the model '" + served.name() + "' " + what + "; " + contextAdvice());
+    }
+
+    private String contextAdvice() {
+        return "shorten the prompt, or "
+                + (provider.kind() == Provider.Kind.OLLAMA
+                        ? "raise ai.providers." + served.provider() + ".context-tokens"
+                        : "use a model with a larger context");
     }
 
     private KontorException refused(int status, HttpException failure) {
@@ -101,6 +142,29 @@ final class ModelErrors {
                         + "; allow more with ai.maxTokens(...), or ask for less");
     }
 
+    /** The answer was truncated before it reached its limit. */
+    KontorException contextFull() {
+        return new KontorException(
+                Code.MODEL_ANSWER_CUT,
+                "the answer of the model '" + served.name()
+                        + "' was cut, because it has filled the context window together" + " with the prompt; "
+                        + contextAdvice());
+    }
+
+    /** The provider has twice failed to enforce the schema. */
+    KontorException misfit() {
+        return new KontorException(
+                Code.MODEL_ANSWER_MISFIT,
+                "the model '" + served.name()
+                        + "' twice found no answer that fits the record; let the prompt ask for the"
+                        + " record's fields, and make those optional that the input may lack");
+    }
+
+    /** The answer was interrupted: the run is retried. */
+    IOException unfinished(String reason) {
+        return retryable("has not finished its answer" + (reason.isEmpty() ? "" : " (" + clean(reason) + ")"));
+    }
+
     /** A transient failure: the run is retried. */
     IOException retryable(String what) {
         return new IOException(describeProvider() + " " + what);
@@ -114,11 +178,13 @@ final class ModelErrors {
         return AiSettings.variable(served.provider()) + "_KEY";
     }
 
-    // The providers answer {"error": {"message": "..."}}.
+    // The providers answer {"error": {"message": "..."}}, Ollama {"error": "..."}.
     private String errorMessage(HttpException failure) {
         var body = reason(failure);
         try {
-            var message = Json.parse(body).at("/error/message").asText();
+            var error = Json.parse(body).path("error");
+            var message =
+                    error.isTextual() ? error.asText() : error.path("message").asText();
             return clean(message.isBlank() ? body : message);
         } catch (KontorException e) {
             return clean(body);

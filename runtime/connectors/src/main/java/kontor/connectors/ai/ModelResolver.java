@@ -39,21 +39,47 @@ final class ModelResolver {
         return Objects.requireNonNull(reachable.get(served.provider()));
     }
 
-    /** Resolves a name. One that no provider serves falls back to the default model, which is logged once. */
+    /**
+     * Resolves a name. One that no provider serves, or that its vendor has retired, falls back to the default model, which is logged
+     * once.
+     */
     Served find(@Nullable String name) {
+        var served = configured(name);
+        if (!isRetired(served)) {
+            return served;
+        }
+        var other = fallback == null || isRetired(fallback) ? successor(served.name()) : fallback;
+        return other == null ? served : inPlaceOf(served.name(), other);
+    }
+
+    private boolean isRetired(Served served) {
+        return Vendor.thatRetired(served.name()) != null && provider(served).followsRetirements();
+    }
+
+    private @Nullable Served successor(@Nullable String name) {
+        var vendor = name == null ? null : Vendor.thatRetired(name);
+        return vendor == null ? null : named(vendor.current());
+    }
+
+    private Served inPlaceOf(@Nullable String name, Served other) {
+        if (name != null && warned.add(name)) {
+            LOG.warn(
+                    "{} the model '{}'; {} answers in its place. ai.models in conf/kontor.conf maps models to providers",
+                    Vendor.thatRetired(name) == null ? "no configured provider serves" : "its vendor has retired",
+                    name,
+                    other.name());
+        }
+        return other;
+    }
+
+    private Served configured(@Nullable String name) {
         var named = name == null ? null : named(name);
         if (named != null) {
             return named;
         }
-        if (fallback != null) {
-            if (name != null && warned.add(name)) {
-                LOG.warn(
-                        "no configured provider serves the model '{}'; {} answers in its place. ai.models in"
-                                + " conf/kontor.conf maps models to providers",
-                        name,
-                        fallback.name());
-            }
-            return fallback;
+        var other = fallback == null ? successor(name) : fallback;
+        if (other != null) {
+            return other.name().equals(name) ? other : inPlaceOf(name, other);
         }
         var only = only();
         if (name != null && only != null) {
@@ -82,6 +108,11 @@ final class ModelResolver {
     private @Nullable Served fallback() {
         if (settings.model() == null) {
             var known = known();
+            // The user's own entry for a retired name comes before the built-in successor.
+            known().stream()
+                    .map(Vendor::thatRetired)
+                    .filter(Objects::nonNull)
+                    .forEach(vendor -> known.remove(vendor.current()));
             return known.size() == 1 ? settings.models().get(known.first()) : null;
         }
         var named = named(settings.model());

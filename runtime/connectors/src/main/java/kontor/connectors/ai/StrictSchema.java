@@ -1,6 +1,7 @@
 package kontor.connectors.ai;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,36 @@ final class StrictSchema {
         return bound instanceof ObjectNode object && object.path("properties").isObject() && narrow(object)
                 ? Optional.of(object)
                 : Optional.empty();
+    }
+
+    /** Returns the number of places that allow several types, at any depth. */
+    static int unions(JsonNode schema) {
+        var unions = schema.path("anyOf").isArray() ? 1 : 0;
+        for (var inner : schema) {
+            unions += unions(inner);
+        }
+        return unions;
+    }
+
+    /** Returns an answer with its constants spelled as in the schema: Anthropic does not enforce their case. */
+    static JsonNode respelled(JsonNode answer, JsonNode schema) {
+        if (schema.path("anyOf").isArray()) {
+            return respelled(answer, schema.path("anyOf").path(0));
+        }
+        if (answer instanceof ObjectNode object) {
+            object.properties()
+                    .forEach(member -> member.setValue(respelled(
+                            member.getValue(), schema.path("properties").path(member.getKey()))));
+        } else if (answer instanceof ArrayNode list) {
+            for (int i = 0; i < list.size(); i++) {
+                list.set(i, respelled(list.get(i), schema.path("items")));
+            }
+        }
+        var alike = schema.path("enum")
+                .valueStream()
+                .filter(constant -> constant.asText().equalsIgnoreCase(answer.textValue()))
+                .toList();
+        return alike.size() == 1 ? alike.getFirst() : answer;
     }
 
     private static boolean narrow(ObjectNode schema) {

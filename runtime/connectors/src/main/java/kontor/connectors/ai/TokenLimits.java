@@ -1,15 +1,13 @@
 package kontor.connectors.ai;
 
 import dev.langchain4j.exception.HttpException;
-import dev.langchain4j.model.chat.response.ChatResponse;
-import dev.langchain4j.model.openai.OpenAiTokenUsage;
-import dev.langchain4j.model.output.FinishReason;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import kontor.connectors.ai.AiSettings.Provider;
 import kontor.connectors.ai.AiSettings.Provider.Kind;
 import kontor.connectors.ai.AiSettings.Provider.Limit;
 import kontor.connectors.ai.AiSettings.Served;
+import kontor.connectors.ai.Reply.Stop;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,11 +63,9 @@ final class TokenLimits {
     }
 
     /** Raises the allowance if the model was cut off while reasoning. Returns whether to repeat the request. */
-    boolean widen(ModelRequest question, Served served, ChatResponse response) {
+    boolean widen(ModelRequest question, Served served, Reply reply) {
         var allowance = allowance(served);
-        if (response.finishReason() != FinishReason.LENGTH
-                || allowance >= MAX_ALLOWANCE
-                || !isCutThinking(question, response)) {
+        if (reply.stop() != Stop.LIMIT || allowance >= MAX_ALLOWANCE || !isCutThinking(question, reply)) {
             return false;
         }
         allowances.merge(served.name(), allowance < FIRST_ALLOWANCE ? FIRST_ALLOWANCE : MAX_ALLOWANCE, Math::max);
@@ -77,22 +73,9 @@ final class TokenLimits {
     }
 
     // The answer itself had not reached its limit yet.
-    private static boolean isCutThinking(ModelRequest question, ChatResponse response) {
-        var text = response.aiMessage().text();
-        var thought = reasoningTokens(response);
-        var written =
-                response.tokenUsage() == null ? null : response.tokenUsage().outputTokenCount();
-        return text == null
-                || text.isBlank()
-                || thought > 0 && written != null && written - thought < question.maxTokens();
-    }
-
-    /** Returns the number of reasoning tokens, as far as the provider reports them. */
-    static int reasoningTokens(ChatResponse response) {
-        return response.tokenUsage() instanceof OpenAiTokenUsage usage
-                        && usage.outputTokensDetails() != null
-                        && usage.outputTokensDetails().reasoningTokens() != null
-                ? usage.outputTokensDetails().reasoningTokens()
-                : 0;
+    private static boolean isCutThinking(ModelRequest question, Reply reply) {
+        var written = reply.usage() == null ? null : reply.usage().outputTokenCount();
+        return reply.text().isBlank()
+                || reply.thought() > 0 && written != null && written - reply.thought() < question.maxTokens();
     }
 }

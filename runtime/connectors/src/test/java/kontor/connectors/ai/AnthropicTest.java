@@ -114,6 +114,99 @@ class AnthropicTest {
     }
 
     @Test
+    void anAnswerThatFillsTheContextWindowWasCutAndNotRefused() {
+        answers(text("A warm"), "model_context_window_exceeded");
+
+        assertThatThrownBy(() -> ask(null))
+                .hasMessageContaining("shorten the prompt")
+                .asString()
+                .startsWith("KON-4407");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pause_turn", "tool_use", "a_later_reason"})
+    void anInterruptedAnswerLetsTheRunRetry(String stop) {
+        answers(text("A warm"), stop);
+
+        assertThatThrownBy(() -> ask(null))
+                .isInstanceOf(IOException.class)
+                .hasMessageEndingWith("has not finished its answer (" + stop + ")");
+    }
+
+    @Test
+    void anAnswerThatCouldNotBeMadeToFitIsAskedForOnceMore() {
+        answers("[]", "schema_enforcement_failed");
+
+        assertThatThrownBy(() -> ask(REVIEW)).asString().startsWith("KON-2424");
+        SERVER.verify(2, postRequestedFor(urlEqualTo(METHOD)));
+    }
+
+    @Test
+    void anAnswerThatIsCutAfterLongThinkingGetsMoreTokens() throws Exception {
+        answers(text("A warm lamp."), "end_turn");
+        SERVER.stubFor(post(urlEqualTo(METHOD))
+                .withRequestBody(matchingJsonPath("$.max_tokens", equalTo("300")))
+                .willReturn(okJson("""
+                        {"content":[{"type":"thinking","thinking":"","signature":"x"},{"type":"text","text":"A warm"}],
+                         "stop_reason":"max_tokens",
+                         "usage":{"input_tokens":9,"output_tokens":300,"output_tokens_details":{"thinking_tokens":298}}}""")));
+
+        assertThat(ask(null).path("value").asText()).isEqualTo("A warm lamp.");
+    }
+
+    // One optional field holds a list of records with the others.
+    private static JsonNode withOptionalFields(int count) {
+        var inner = Json.object().put("type", "object");
+        for (int i = 1; i < count; i++) {
+            inner.withObject("properties").set("field" + i, REVIEW.at("/properties/reason"));
+        }
+        return Json.parse("""
+                {"type":"object","properties":{"rows":{"anyOf":[{"type":"array","items":%s},{"type":"null"}]}}}""".formatted(inner));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"16, true", "17, false"})
+    void aRecordWithTooManyOptionalFieldsHasItsSchemaInThePrompt(int fields, boolean enforced) throws Exception {
+        answers(text("{}"), "end_turn");
+
+        ask(withOptionalFields(fields));
+
+        assertThat(SERVER.getAllServeEvents()).singleElement().satisfies(call -> {
+            var body = Json.parse(call.getRequest().getBodyAsString());
+            assertThat(body.has("output_config")).isEqualTo(enforced);
+            assertThat(body.at("/system/0/text").asText().contains("field15")).isNotEqualTo(enforced);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Schema is too complex for compilation.", "The compiled grammar is too large"})
+    void aSchemaThatIsRefusedAsTooComplexGoesIntoThePromptFromThenOn(String message) throws Exception {
+        answers(text("{\"approved\":true}"), "end_turn");
+        SERVER.stubFor(post(urlEqualTo(METHOD))
+                .withRequestBody(matchingJsonPath("$.output_config"))
+                .willReturn(aResponse().withStatus(400).withBody("{\"error\":{\"message\":\"" + message + "\"}}")));
+        var connector = connector(SERVER, Kind.ANTHROPIC, KEY, Structured.SCHEMA);
+
+        for (int i = 0; i < 2; i++) {
+            assertThat(ModelServer.ask(connector, REVIEW).at("/value/approved").asBoolean())
+                    .isTrue();
+        }
+        SERVER.verify(3, postRequestedFor(urlEqualTo(METHOD)));
+    }
+
+    @Test
+    void constantsInAnotherCaseAreSpelledAsInTheRecord() throws Exception {
+        answers(text("{\"moods\":[\"Glad\",\"Sad\",\"odd\"],\"note\":\"Glad\"}"), "end_turn");
+
+        var answer = ask(Json.parse("""
+                {"type":"object","properties":{"note":{"type":"string"},"moods":{"anyOf":[
+                 {"type":"array","items":{"type":"string","enum":["GLAD","SAD","sad"]}},{"type":"null"}]}}}"""));
+
+        assertThat(answer.get("value"))
+                .isEqualTo(Json.parse("{\"moods\":[\"GLAD\",\"Sad\",\"odd\"],\"note\":\"Glad\"}"));
+    }
+
+    @Test
     void aRefusalIsRefused() {
         answers("[]", "refusal");
         assertThatThrownBy(() -> ask(REVIEW)).asString().startsWith("KON-4408");

@@ -134,7 +134,7 @@ class OpenAiTest {
     }
 
     @Test
-    void ollamaNeedsNoKey() throws Exception {
+    void anOllamaWhoseProxyForwardsOnlyTheseNeedsNoKey() throws Exception {
         answers("{\"approved\":true,\"score\":1,\"reason\":\"fine\"}", "stop");
 
         ModelServer.ask(connector(SERVER, Kind.OLLAMA, null, Structured.SCHEMA), REVIEW);
@@ -147,7 +147,7 @@ class OpenAiTest {
     @Test
     void openAiItselfGetsTheTokenLimitUnderItsNewName() {
         var question = new ModelRequest("Review this", null, null, 300, null);
-        var served = new Served("openai", "gpt-5", null, null);
+        var served = new Served("openai", "gpt-6-luna", null, null);
         for (var url : Arrays.asList(null, "https://api.openai.com/", "https://api.openai.com/v1")) {
             var chat = new Chat(new Provider(Kind.OPENAI, url, KEY, Structured.SCHEMA), Duration.ofSeconds(1));
 
@@ -155,7 +155,7 @@ class OpenAiTest {
                     .isInstanceOfSatisfying(OpenAiChatRequestParameters.class, parameters -> {
                         assertThat(parameters.maxCompletionTokens()).isEqualTo(300);
                         assertThat(parameters.maxOutputTokens()).isNull();
-                        assertThat(parameters.modelName()).isEqualTo("gpt-5");
+                        assertThat(parameters.modelName()).isEqualTo("gpt-6-luna");
                     });
         }
     }
@@ -288,6 +288,16 @@ class OpenAiTest {
                 .hasToString(
                         "KON-4407 the answer of the model 'model-1' is longer than maxTokens = 300 and was cut; allow"
                                 + " more with ai.maxTokens(...), or ask for less");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tool_calls", "function_call", "error", "abort"})
+    void anInterruptedAnswerLetsTheRunRetry(String finish) {
+        answers("A warm", finish);
+
+        assertThatThrownBy(() -> ask(null))
+                .isInstanceOf(IOException.class)
+                .hasMessageEndingWith("has not finished its answer (" + finish + ")");
     }
 
     @Test

@@ -27,11 +27,13 @@ final class AiSection {
             providers.put(name, provider(source, name, at(ai.getConfig("providers"), name)));
         }
         var models = new LinkedHashMap<String, Served>();
-        for (var name : ConfigSource.names(ai.getConfig("models"))) {
-            models.put(name, served(name, at(ai.getConfig("models"), name), providers));
+        var model = source.textOrNull("KONTOR_AI_MODEL", "ai.default");
+        var entries = FormerModels.applied(ai.getConfig("models"), model);
+        for (var name : ConfigSource.names(entries)) {
+            models.put(name, served(name, at(entries, name), providers));
         }
         return new AiSettings(
-                source.textOrNull("KONTOR_AI_MODEL", "ai.default"),
+                model,
                 providers,
                 models,
                 ai.getDuration("timeout"),
@@ -47,8 +49,9 @@ final class AiSection {
         var variables = AiSettings.variable(name);
         var url = source.variable(variables + "_URL", "ai.providers." + name + ".url");
         var structured = config.hasPath("structured") ? config.getString("structured") : "schema";
+        var kind = ConfigSource.oneOf(config.getString("kind"), "kind of ai.providers." + name, Provider.Kind.class);
         return new Provider(
-                ConfigSource.oneOf(config.getString("kind"), "kind of ai.providers." + name, Provider.Kind.class),
+                kind,
                 http(url != null ? url : text(config, "url"), name),
                 source.secretIn(variables + "_KEY", config.hasPath("key-file") ? config.getString("key-file") : ""),
                 ConfigSource.oneOf(structured, "structured of ai.providers." + name, Provider.Structured.class),
@@ -56,15 +59,27 @@ final class AiSection {
                         config.hasPath("limit") ? config.getString("limit") : "auto",
                         "limit of ai.providers." + name,
                         Provider.Limit.class),
-                reasoning(config, "ai.providers." + name));
+                tokens(config, "reasoning-tokens", "ai.providers." + name),
+                context(config, name, kind));
     }
 
-    private static int reasoning(Config config, String where) {
-        var tokens = config.hasPath("reasoning-tokens") ? config.getInt("reasoning-tokens") : 0;
+    private static int context(Config config, String name, Provider.Kind kind) {
+        var tokens = tokens(config, "context-tokens", "ai.providers." + name);
+        if (tokens > 0 && kind != Provider.Kind.OLLAMA) {
+            throw new KontorException(
+                    Code.INVALID_CONFIGURATION,
+                    "context-tokens of ai.providers." + name + " is " + tokens
+                            + ", but only Ollama lets a request choose its context; remove it, or set kind = ollama");
+        }
+        return tokens;
+    }
+
+    private static int tokens(Config config, String key, String where) {
+        var tokens = config.hasPath(key) ? config.getInt(key) : 0;
         if (tokens < 0) {
             throw new KontorException(
                     Code.INVALID_CONFIGURATION,
-                    "reasoning-tokens of " + where + " is " + tokens + "; expected 0 or more, such as 8192");
+                    key + " of " + where + " is " + tokens + "; expected 0 or more, such as 8192");
         }
         return tokens;
     }
@@ -93,7 +108,7 @@ final class AiSection {
                 real == null ? name : real,
                 price(config, "input-price"),
                 price(config, "output-price"),
-                reasoning(config, "ai.models." + name));
+                tokens(config, "reasoning-tokens", "ai.models." + name));
     }
 
     private static @Nullable String text(Config config, String key) {

@@ -16,6 +16,8 @@ import kontor.connectors.ai.AiSettings.Provider.Structured;
 import kontor.connectors.ai.AiSettings.Served;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AiSectionTest {
     @TempDir
@@ -35,7 +37,7 @@ class AiSectionTest {
         assertThat(ai.offline()).isEqualTo(Offline.ANSWERS);
         assertThat(ai.providers()).containsOnlyKeys("openai", "anthropic", "ollama");
         assertThat(ai.providers().values()).allMatch(provider -> provider.key() == null && provider.url() == null);
-        assertThat(ai.models()).containsKeys("gpt-5", "claude-sonnet-4.5");
+        assertThat(ai.models()).containsOnlyKeys("gpt-6.1-terra", "claude-sonnet-5-6");
     }
 
     @Test
@@ -84,6 +86,35 @@ class AiSectionTest {
         var ai = from("kontor.ai.providers.my-gpu { kind = openai }", Map.of("KONTOR_MY_GPU_KEY", "k"));
 
         assertThat(ai.providers().get("my-gpu")).isEqualTo(new Provider(Kind.OPENAI, null, "k", Structured.SCHEMA));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fae7243", "1aa8919"})
+    void theRetiredEntriesInAnEarlierReleasesFileAreIgnored(String release) {
+        var file = Path.of("../compatibility/released", release, "kontor.conf");
+
+        assertThat(NodeConfig.load(file, Map.of()).connectors().ai().models())
+                .containsOnlyKeys("gpt-6.1-terra", "claude-sonnet-5-6");
+    }
+
+    @Test
+    void anOwnEntryOrDefaultWithARetiredNameKeepsItsMeaning() throws IOException {
+        var ai = from("kontor.ai.models.gpt-5.name = our-deployment", Map.of("KONTOR_AI_MODEL", "claude-sonnet-4.5"));
+
+        assertThat(ai.models().get("gpt-5"))
+                .isEqualTo(new Served("openai", "our-deployment", new BigDecimal("1.25"), BigDecimal.TEN, 25_000));
+        assertThat(ai.models().get("claude-sonnet-4.5"))
+                .isEqualTo(new Served("anthropic", "claude-sonnet-4-5", new BigDecimal("3"), new BigDecimal("15")));
+    }
+
+    @Test
+    void onlyOllamaHasASizeOfItsContext() throws IOException {
+        assertThat(from("kontor.ai.providers.ollama.context-tokens = 16384", Map.of())
+                        .providers())
+                .hasEntrySatisfying(
+                        "ollama", ollama -> assertThat(ollama.contextTokens()).isEqualTo(16_384));
+        assertThatThrownBy(() -> from("kontor.ai.providers.openai.context-tokens = 16384", Map.of()))
+                .hasMessageContaining("only Ollama lets a request choose its context");
     }
 
     @Test
