@@ -111,6 +111,7 @@ public final class KontorNode implements AutoCloseable {
             opened.push(vendors::close);
             var deployments = new Deployments(config, store, candidate);
             opened.push(deployments::close);
+            Logs.strike(deployments.provisions().secrets());
             var webhooks = new NodeWebhooks(config.connectors().webhooks(), store, deployments.live(), cluster != null);
             opened.push(webhooks::close);
             var pekko = PekkoNode.start(

@@ -5,6 +5,7 @@ import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.OutputStreamAppender;
+import kontor.kernel.provision.Secrets;
 import kontor.node.config.LogForm;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +24,16 @@ final class Logs {
             if (root.getAppender(APPENDER) instanceof ConsoleAppender<ILoggingEvent> lines) {
                 encode(lines, context);
             }
+        }
+    }
+
+    /** Keeps secrets out of the log from now on. */
+    static void strike(Secrets secrets) {
+        if (!secrets.names().isEmpty()
+                && LoggerFactory.getILoggerFactory() instanceof LoggerContext context
+                && context.getLogger(Logger.ROOT_LOGGER_NAME).getAppender(APPENDER)
+                        instanceof ConsoleAppender<ILoggingEvent> lines) {
+            lines.setEncoder(new StrikingEncoder(lines.getEncoder(), secrets));
         }
     }
 

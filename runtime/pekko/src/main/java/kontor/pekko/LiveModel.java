@@ -4,6 +4,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.model.Model;
+import kontor.kernel.provision.Provisions;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.apache.pekko.actor.setup.Setup;
@@ -26,6 +27,11 @@ public final class LiveModel extends Setup {
 
         /** Completes when the node has caught up with the deployment that was in the store at the time of the call. */
         CompletionStage<Void> catchUp();
+
+        /** The settings, secrets and resources of the releases. */
+        default Provisions provisions() {
+            return Provisions.none();
+        }
     }
 
     /** For a node that stores no releases. */

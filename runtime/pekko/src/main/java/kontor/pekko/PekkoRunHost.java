@@ -24,6 +24,7 @@ import kontor.kernel.port.Futures;
 import kontor.kernel.port.Meters.Called;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Tracing;
+import kontor.kernel.provision.Provisions;
 import kontor.kernel.run.OwnCode;
 import kontor.kernel.run.Resumption;
 import kontor.kernel.run.RunHost;
@@ -156,6 +157,11 @@ final class PekkoRunHost implements RunHost {
     @Override
     public Model release(String id) {
         return node.models().releases().load(id, model);
+    }
+
+    @Override
+    public Provisions provisions() {
+        return node.models().releases().provisions();
     }
 
     @Override

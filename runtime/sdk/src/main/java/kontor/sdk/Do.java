@@ -7,13 +7,16 @@ import java.time.Period;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import kontor.sdk.Lambdas.Answer;
 import kontor.sdk.Lambdas.Body;
+import kontor.sdk.Lambdas.Opener;
 import kontor.sdk.Lambdas.StepBody;
 import kontor.sdk.Lambdas.StepTask;
 import kontor.sdk.Lambdas.Task;
 import kontor.sdk.Lambdas.Test;
 import kontor.sdk.spi.Collector;
+import kontor.sdk.spi.InsideStep;
 import kontor.sdk.spi.Run;
 import kontor.sdk.spi.StepPolicy;
 import kontor.sdk.words.Action;
@@ -442,6 +445,37 @@ public final class Do {
             body.run(key);
             return null;
         };
+    }
+
+    /** Returns a value of {@code kontor.settings} as text; see {@link #setting(String, Class)}. */
+    public static String setting(String name) {
+        return setting(name, String.class);
+    }
+
+    /**
+     * Returns a value of {@code kontor.settings}: {@code setting("vat", BigDecimal.class)}. It is a recorded step, so a
+     * later change does not disturb this run. Inside the body of a step it returns the current value.
+     */
+    public static <T> T setting(String name, Class<T> type) {
+        var step = InsideStep.current();
+        return step == null ? Run.current().setting(name, type) : step.setting(name, type);
+    }
+
+    /**
+     * Returns a secret of {@code kontor.secrets}. Only the body of a step and the opener of a {@link #resource} may ask
+     * for it (KON-2520). It is struck from errors, and refused in a step's result (KON-2521).
+     */
+    public static String secret(String name) {
+        return InsideStep.required("secret(\"" + name + "\")").secret(name);
+    }
+
+    /**
+     * Declares a client or a pool, in a field: {@code final Supplier<Crm> crm = resource(() -> new Crm(secret("crm")));}.
+     * The first step that calls {@code get()} opens it, and all steps of the release on that node share it. If it is
+     * {@link AutoCloseable}, it is closed when the release is no longer used.
+     */
+    public static <T> Supplier<T> resource(Opener<T> opener) {
+        return new ReleaseResource<>(opener);
     }
 
     // --- values

@@ -40,6 +40,12 @@ public final class Lambdas {
         void run(String key) throws Throwable;
     }
 
+    /** Opens a client or a pool. It may do whatever the body of a step may. */
+    @FunctionalInterface
+    public interface Opener<T> {
+        T open() throws Exception;
+    }
+
     /**
      * Computes a payload's key for flow control: a string, a number, an enum constant or a record. Null is the empty
      * key. The function must be pure.

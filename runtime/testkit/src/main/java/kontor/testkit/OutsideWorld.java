@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Connector;
+import kontor.kernel.provision.Provisions;
 import kontor.kernel.run.OwnCode;
 import kontor.testkit.virtual.Outside;
 import kontor.testkit.virtual.Witness.Call;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class OutsideWorld implements Outside {
     private final Map<String, Answer> answers;
     private final Map<String, Connector> connectors;
+    private final Provisions provisions;
     private final Map<String, Integer> counts = new HashMap<>();
     private final List<Call> calls = new ArrayList<>();
     private final RateCounter rates = new RateCounter();
@@ -41,6 +43,11 @@ public final class OutsideWorld implements Outside {
     }
 
     OutsideWorld(Map<String, Answer> answers, Map<String, Connector> connectors) {
+        this(answers, connectors, Provisions.none());
+    }
+
+    OutsideWorld(Map<String, Answer> answers, Map<String, Connector> connectors, Provisions provisions) {
+        this.provisions = provisions;
         this.answers = new LinkedHashMap<>(answers);
         this.connectors = connectors;
     }
@@ -48,6 +55,11 @@ public final class OutsideWorld implements Outside {
     /** Sets the clock by which uses are counted against rates. */
     void time(Supplier<Instant> clock) {
         time = clock;
+    }
+
+    @Override
+    public Provisions provisions() {
+        return provisions;
     }
 
     List<Call> calls() {

@@ -44,6 +44,7 @@ public final class Rehearsal {
     private final List<StoryEvent> events = new ArrayList<>();
     private final Map<String, OutsideWorld.Answer> answers = new LinkedHashMap<>();
     private final Map<String, Connector> connectors = new LinkedHashMap<>();
+    private final RehearsalProvisions provisions = new RehearsalProvisions();
     private final ExportedRuns exported;
     private @Nullable Instant start;
     private boolean crashing;
@@ -154,6 +155,20 @@ public final class Rehearsal {
         return this;
     }
 
+    /** Sets what {@code setting(name, …)} reads: a text as in the configuration, a number, a list or a record. */
+    public Rehearsal withSetting(String name, Object value) {
+        provisions.setting(name, value);
+        played = null;
+        return this;
+    }
+
+    /** Sets what {@code secret(name)} returns. */
+    public Rehearsal withSecret(String name, String value) {
+        provisions.secret(name, value);
+        played = null;
+        return this;
+    }
+
     // --- the outcome
 
     private Rehearsed end() {
@@ -176,11 +191,13 @@ public final class Rehearsal {
 
     private Playthrough perform(CrashAt chance) {
         var from = start != null ? start : Objects.requireNonNullElse(exported.time(), START);
-        var playthrough = new Playthrough(model, new OutsideWorld(answers, connectors), chance, from);
-        exported.writeTo(playthrough.store());
-        playthrough.play(
-                Stream.concat(exported.rows().stream(), events.stream()).toList());
-        return playthrough;
+        return provisions.during(provided -> {
+            var playthrough = new Playthrough(model, new OutsideWorld(answers, connectors, provided), chance, from);
+            exported.writeTo(playthrough.store());
+            playthrough.play(
+                    Stream.concat(exported.rows().stream(), events.stream()).toList());
+            return playthrough;
+        });
     }
 
     private void crash(int point, List<String> without) {

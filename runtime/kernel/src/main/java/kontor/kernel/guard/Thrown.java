@@ -1,6 +1,7 @@
 package kontor.kernel.guard;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Describes what a business's code has thrown, and where. Any method of its exception may throw in turn. */
@@ -14,10 +15,15 @@ public final class Thrown {
 
     /** Returns an exception's class, its message, and the place in the author's code where it was thrown. */
     public static String describe(Throwable thrown) {
+        return describe(thrown, UnaryOperator.identity());
+    }
+
+    /** Describes an exception; the text passes a filter before it is shortened. */
+    public static String describe(Throwable thrown, UnaryOperator<String> filter) {
         try {
             // The error of a static initialiser says nothing without its cause.
             var cause = thrown instanceof LinkageError ? thrown.getCause() : null;
-            var text = cause == null ? line(thrown) : line(thrown) + ", caused by " + line(cause);
+            var text = filter.apply(cause == null ? line(thrown) : line(thrown) + ", caused by " + line(cause));
             return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH);
         } catch (Throwable unreadable) {
             return thrown.getClass().getSimpleName();

@@ -10,11 +10,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import kontor.kernel.builtin.BuiltIn;
 import kontor.kernel.model.Deployment;
 import kontor.kernel.model.Lineage;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.ModelBuilder;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.provision.Need;
 import kontor.kernel.release.Manifest;
 import kontor.kernel.where.Wanted;
 import kontor.sdk.Business;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class BusinessCode {
     private final Wires wires;
     private final Model model;
+    private final List<Need> needs;
     private final List<DeterminismLint.Finding> findings = new ArrayList<>();
     private final Map<String, Facts> byFingerprint = new HashMap<>();
     private final Map<String, CheckThenAct.Finding> races = new HashMap<>();
@@ -50,8 +53,16 @@ public final class BusinessCode {
         this.wires = new Wires(
                 indexes.stream().<Class<?>>map(BusinessCode::vocabulary).toList());
         var code = new RuleCode(classes);
+        var own = BusinessClasses.of(businesses, classes);
+        this.needs = NeedScan.of(
+                own,
+                businesses.stream()
+                        .filter(type -> type != BuiltIn.class)
+                        .findFirst()
+                        .map(Class::getClassLoader)
+                        .orElse(null));
         this.model = ModelBuilder.build(indexes, businesses, lambda -> analyze(code.read(lambda)))
-                .in(new Deployment("", 0, Lineage.NONE, Map.of(), WaitScan.awaited(businesses, classes, wires)));
+                .in(new Deployment("", 0, Lineage.NONE, Map.of(), WaitScan.awaited(own, wires)));
     }
 
     private static Class<?> vocabulary(Index index) {
@@ -96,6 +107,11 @@ public final class BusinessCode {
     /** Returns the model of this code, without other releases. */
     public Model model() {
         return model;
+    }
+
+    /** Returns the names that the code expects in the configuration. */
+    public List<Need> needs() {
+        return needs;
     }
 
     /** Returns the places that would behave differently on replay. */

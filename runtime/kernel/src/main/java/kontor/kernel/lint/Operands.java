@@ -49,6 +49,11 @@ final class Operands {
 
         /** The result of a call; the receiver is the first argument.  */
         Object call(InvokeInstruction call, List<Object> arguments, int line);
+
+        /** The value of a constant. */
+        default Object constant(ConstantInstruction load) {
+            return UNKNOWN;
+        }
     }
 
     private Operands(Interpreter interpreter) {
@@ -80,7 +85,8 @@ final class Operands {
         switch (instruction) {
             case LoadInstruction load -> stack.push(variables.getOrDefault(load.slot(), UNKNOWN));
             case StoreInstruction store -> variables.put(store.slot(), pop(1).getFirst());
-            case ConstantInstruction _, NewObjectInstruction _ -> stack.push(UNKNOWN);
+            case ConstantInstruction load -> stack.push(interpreter.constant(load));
+            case NewObjectInstruction _ -> stack.push(UNKNOWN);
             case FieldInstruction field when field.opcode() == Opcode.GETSTATIC -> stack.push(interpreter.field(field));
             case FieldInstruction field when field.opcode() == Opcode.GETFIELD -> replace(1, interpreter.field(field));
             case InvokeInstruction call -> {

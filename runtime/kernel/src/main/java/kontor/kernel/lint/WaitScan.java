@@ -1,19 +1,14 @@
 package kontor.kernel.lint;
 
-import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
-import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.kernel.model.Model;
@@ -53,46 +48,12 @@ final class WaitScan implements Operands.Interpreter {
      * Returns the types that businesses may wait for. If the message of any wait is unknown, as in a helper that takes
      * it as a parameter, returns all types that their code mentions.
      */
-    static Set<String> awaited(
-            Collection<? extends Class<?>> businesses, Function<String, byte @Nullable []> classes, Wires wires) {
+    static Set<String> awaited(Collection<ClassModel> classes, Wires wires) {
         var scan = new WaitScan(wires);
-        var open = businesses.stream()
-                .flatMap(WaitScan::withNested)
-                .map(type -> type.getName().replace('.', '/'))
-                .collect(Collectors.toCollection(ArrayDeque::new));
-        var seen = new HashSet<>(open);
-        var homes = open.stream()
-                .map(name -> name.substring(0, name.lastIndexOf('/') + 1))
-                .filter(home -> !home.isEmpty())
-                .collect(Collectors.toSet());
-        while (!open.isEmpty()) {
-            var name = open.remove();
-            var bytes =
-                    Stream.of("java/", "kontor/sdk/", "kontor/kernel/builtin/").anyMatch(name::startsWith)
-                            ? null
-                            : classes.apply(name);
-            // A library that does not refer to the sdk is not followed.
-            if (bytes != null
-                    && (homes.stream().anyMatch(name::startsWith)
-                            || new String(bytes, StandardCharsets.ISO_8859_1).contains("kontor/sdk/"))) {
-                var type = ClassFile.of().parse(bytes);
-                type.methods().forEach(scan::read);
-                for (var entry : type.constantPool()) {
-                    if (entry instanceof MemberRefEntry member
-                            && seen.add(member.owner().asInternalName())) {
-                        open.add(member.owner().asInternalName());
-                    }
-                }
-            }
-        }
+        classes.forEach(type -> type.methods().forEach(scan::read));
         return scan.uncertain
                 ? scan.mentioned
                 : scan.waits.stream().map(Wait::type).collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private static Stream<Class<?>> withNested(Class<?> type) {
-        return Stream.concat(
-                Stream.of(type), Stream.of(type.getDeclaredClasses()).flatMap(WaitScan::withNested));
     }
 
     @Override

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import kontor.kernel.port.Store;
+import kontor.kernel.provision.Configured;
 import kontor.kernel.run.OpenRun;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,11 @@ public interface Inventory {
     boolean isLive();
 
     Catalog catalog();
+
+    /** The names in the configuration of the node that serves this store. Empty without a node, and for an older one. */
+    default Map<Configured, Set<String>> configured() {
+        return Map.of();
+    }
 
     Manifest manifest(String release);
 

@@ -2,8 +2,10 @@ package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import kontor.kernel.Limits;
+import kontor.kernel.guard.Thrown;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Sizes;
+import kontor.kernel.provision.Secrets;
 import kontor.kernel.run.RunHost.End;
 import kontor.sdk.EarlyAnswer;
 import kontor.sdk.KontorException;
@@ -15,27 +17,27 @@ interface AttemptBody {
     JsonNode run() throws Exception;
 
     /** Runs the code and returns how it ended. {@code answers} says whether a caller waits for its result. */
-    default End ended(boolean answers) {
+    default End ended(boolean answers, Secrets secrets) {
         try {
-            return answered(answers);
+            return answered(answers, secrets);
         } catch (Throwable e) {
-            return new End.Threw(Code.RULE_THREW, Excerpts.brief(e));
+            return new End.Threw(Code.RULE_THREW, Thrown.describe(e, secrets::struck));
         }
     }
 
     // Reading an early answer or a refusal calls the author's code again.
-    private End answered(boolean answers) throws Exception {
+    private End answered(boolean answers, Secrets secrets) throws Exception {
         try {
             return returned(run());
         } catch (EarlyAnswer e) {
             return early(answers, Json.of(e.answer()));
         } catch (kontor.sdk.Refusal e) {
-            return new End.Stopped(e.code(), detail(e));
+            return new End.Stopped(e.code(), detail(e, secrets));
         } catch (KontorException e) {
             // The failure of the run that answered a command is recorded, so every retry would get it again.
             return Code.Area.RUNS.has(e.code())
-                    ? new End.Stopped(e.code(), detail(e))
-                    : new End.Threw(e.code(), detail(e));
+                    ? new End.Stopped(e.code(), detail(e, secrets))
+                    : new End.Threw(e.code(), detail(e, secrets));
         }
     }
 
@@ -63,7 +65,12 @@ interface AttemptBody {
 
     /** Returns the message of a refusal, shortened to what can be stored. */
     static String detail(Exception refusal) {
-        var detail = String.valueOf(refusal.getMessage());
+        return detail(refusal, Secrets.NONE);
+    }
+
+    /** Returns the message of a refusal by a business's code, without secrets. */
+    static String detail(Exception refusal, Secrets secrets) {
+        var detail = secrets.struck(String.valueOf(refusal.getMessage()));
         // A character has at most six bytes in JSON.
         return Sizes.ofText(detail) <= Limits.DETAIL
                 ? detail

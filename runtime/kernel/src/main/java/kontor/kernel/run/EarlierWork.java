@@ -98,7 +98,8 @@ final class EarlierWork {
         return switch (kind) {
             case CREATE, UPSERT, UPDATE, DELETE, WRITE, FORGET, EMBED, EACH, SEND, ASK, NEXT, CALL, STEP, UNKNOWN ->
                 Role.EFFECT;
-            case GET, FIND, CREATED_AT, LIST, SEARCH, COUNT, SUM, MIN, MAX, COUNT_BY, SUM_BY, ARRIVED -> Role.READ;
+            case GET, FIND, CREATED_AT, LIST, SEARCH, COUNT, SUM, MIN, MAX, COUNT_BY, SUM_BY, ARRIVED, SETTING ->
+                Role.READ;
             case SLEEP -> Role.PAUSE;
             case ROW, BATCH, PAYLOADS, CLOCK, CALENDAR, UNDO, UNDOING, UNDONE, DISCARDED -> Role.NONE;
         };

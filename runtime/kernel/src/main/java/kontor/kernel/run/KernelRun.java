@@ -340,6 +340,11 @@ public final class KernelRun implements Run {
         return own.take(new OwnStep(StepKind.STEP, name, policy, type, work), type);
     }
 
+    @Override
+    public <T> T setting(String name, Class<T> type) {
+        return value(own.setting(name, type), type);
+    }
+
     // --- models, aggregates, rates
 
     @Override

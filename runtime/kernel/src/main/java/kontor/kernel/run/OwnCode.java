@@ -2,11 +2,16 @@ package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import kontor.kernel.guard.Thrown;
 import kontor.kernel.model.Model;
+import kontor.kernel.provision.Provisions;
+import kontor.kernel.provision.Resources;
 import kontor.sdk.KontorException;
+import kontor.sdk.Lambdas.Opener;
 import kontor.sdk.Refusal;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.InsideStep;
@@ -24,8 +29,13 @@ public final class OwnCode extends InsideStep {
     private final Model code;
     private final String key;
     private final @Nullable Duration timeout;
+    private final Provisions provisions;
+    private final Set<String> secretsRead = ConcurrentHashMap.newKeySet();
+    private final Resources.Lease resources;
 
-    OwnCode(OwnStep step, String run, Model code, String key, @Nullable Duration timeout) {
+    OwnCode(OwnStep step, String run, Model code, String key, @Nullable Duration timeout, Provisions provisions) {
+        this.provisions = provisions;
+        this.resources = provisions.resources().lease(code);
         this.step = step;
         this.run = run;
         this.code = code;
@@ -88,6 +98,23 @@ public final class OwnCode extends InsideStep {
         return step.title();
     }
 
+    @Override
+    public <T> T setting(String name, Class<T> type) {
+        return Values.of(provisions.settings().read(name, type), type);
+    }
+
+    @Override
+    public String secret(String name) {
+        var value = provisions.secrets().read(name);
+        secretsRead.add(name);
+        return value;
+    }
+
+    @Override
+    public <T> T resource(Object key, Opener<T> opener) {
+        return resources.get(key, opener);
+    }
+
     /** Executes the body on the calling thread, which must have no run. Throws nothing. */
     public Ending execute() {
         return execute(step.work());
@@ -95,7 +122,7 @@ public final class OwnCode extends InsideStep {
 
     private Ending execute(Work work) {
         enter();
-        try {
+        try (resources) {
             return new Ending.Returned(work.run(this));
         } catch (Throwable e) {
             return ending(e);
@@ -115,25 +142,26 @@ public final class OwnCode extends InsideStep {
                 Code.TIMED_OUT.id(), title() + " was at work for longer than its timeout of " + timeout);
     }
 
-    /** Returns the JSON that is recorded for a body's result. Refused for good if it is too large, or cannot be read back. */
+    /** Returns the JSON that is recorded for a body's result. Refused for good if it is too large, holds a secret, or cannot be read back. */
     public JsonNode stored(@Nullable Object result) {
-        return StepResults.stored(result, step);
+        return StepResults.stored(result, step, json -> provisions.secrets().foundIn(json, secretsRead));
     }
 
     /** Turns what a body has thrown into the text that is recorded. */
     private Ending ending(Throwable thrown) {
+        var secrets = provisions.secrets();
         if (thrown instanceof Refusal refusal) {
-            return new Ending.Refused(AttemptBody.detail(refusal));
+            return new Ending.Refused(AttemptBody.detail(refusal, secrets));
         }
         var fault = fault(thrown);
         if (fault != null) {
-            var detail = AttemptBody.detail(fault);
+            var detail = AttemptBody.detail(fault, secrets);
             return new Ending.Faulty(fault.code(), detail.contains(title()) ? detail : "in " + title() + ": " + detail);
         }
         var isRetried = thrown instanceof KontorException e && Code.fateOf(e.code()) == Code.Fate.RETRIED;
         return new Ending.Failed(
                 isRetried ? ((KontorException) thrown).code() : Code.STEP_FAILED.id(),
-                title() + " failed: " + Thrown.describe(thrown));
+                title() + " failed: " + Thrown.describe(thrown, secrets::struck));
     }
 
     // A word that is refused on another thread arrives as the cause of that thread's failure.

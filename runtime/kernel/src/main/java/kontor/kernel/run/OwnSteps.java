@@ -56,6 +56,17 @@ final class OwnSteps {
         };
     }
 
+    /** Reads a setting. One that cannot be read ends the attempt, so that a retry finds the corrected configuration. */
+    Outcome setting(String name, Class<?> type) {
+        return steps.read(StepKind.SETTING, name, Json.object(), _ -> {
+            try {
+                return new Done(host.provisions().settings().read(name, type));
+            } catch (KontorException e) {
+                throw end(new End.Threw(e.code(), AttemptBody.detail(e)));
+            }
+        });
+    }
+
     private static void requireName(OwnStep step) {
         @Nullable String name = step.name();
         if (name == null
@@ -110,11 +121,12 @@ final class OwnSteps {
                 CallAttempts.attempts(before));
         journal.addOpen(tried.notes(), tried.began(), tried.attempts());
         journal.flush();
-        return switch (host.execute(new OwnCode(step, steps.runId(), steps.code(), tried.key(), timeout(step)))) {
+        var code = new OwnCode(step, steps.runId(), steps.code(), tried.key(), timeout(step), host.provisions());
+        return switch (host.execute(code)) {
             case Ending.Returned(var value) -> recorded(new Done(value), tried);
             case Ending.Refused(var reason) -> recorded(new Refused(Code.REFUSED_BY_RULE, reason), tried);
             case Ending.Failed failed -> failed(step, failed, tried.failed());
-            case Ending.Faulty(var code, var detail) -> throw end(new End.Stopped(code, detail));
+            case Ending.Faulty faulty -> throw end(new End.Stopped(faulty.code(), faulty.detail()));
         };
     }
 

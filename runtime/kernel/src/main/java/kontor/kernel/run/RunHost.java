@@ -18,6 +18,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Problem;
 import kontor.kernel.port.Store;
+import kontor.kernel.provision.Provisions;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.sdk.KontorException;
@@ -116,6 +117,11 @@ public interface RunHost {
      */
     default OwnCode.Ending execute(OwnCode code) {
         throw new UnsupportedOperationException(getClass().getName() + " executes no steps of own code");
+    }
+
+    /** The settings, secrets and resources of the node. */
+    default Provisions provisions() {
+        return Provisions.none();
     }
 
     /** A run's progress since its last record: its steps, the messages that they sent, and the code that it has chosen. */

@@ -442,7 +442,7 @@ final class RunJournal {
             compensations.runAll();
             return Json.of(null);
         };
-        var end = all.ended(false);
+        var end = all.ended(false, host.provisions().secrets());
         if (end instanceof End.Returned) {
             unrecordedSteps.add(Undo.done(compensations.marker(), compensations.count(), next, host.clock()));
             finish(new End.Undone(Undo.error(compensations.marker())));

@@ -49,6 +49,7 @@ public enum StepKind {
     CALL("call", Request.VALUE, Answer.VALUE, Repeated.IF_REFUSED, Shown.AS_RULE),
     /** A business's own code. Its request holds the idempotency key. */
     STEP("step", Request.OWN, Answer.VALUE, Repeated.IF_REFUSED, Shown.AS_RULE),
+    SETTING("setting", Request.OWN, Answer.OWN, Repeated.ALWAYS, Shown.AS_RULE),
     SLEEP("sleep", Request.OWN, Answer.VALUE, Repeated.NEVER, Shown.AS_RULE),
     CLOCK("clock", Request.VALUE, Answer.VALUE, Repeated.NEVER, Shown.AS_RULE),
     CALENDAR("calendar", Request.VALUE, Answer.VALUE, Repeated.NEVER, Shown.AS_RULE),
@@ -86,7 +87,7 @@ public enum StepKind {
 
     /** The content of a step's answer. */
     public enum Answer {
-        /** Ids of messages or a count of rows, which are nobody's. */
+        /** Ids of messages, a count of rows or a setting, which are nobody's. */
         OWN,
         /** An entity of the target's noun, or a list of them. */
         ENTITIES,

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.lang.reflect.RecordComponent;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import kontor.kernel.Limits;
 import kontor.kernel.guard.Thrown;
 import kontor.kernel.model.Equivalence;
@@ -20,9 +22,21 @@ final class StepResults {
 
     private StepResults() {}
 
-    /** Returns the JSON of a result, exactly as a store returns it. */
-    static JsonNode stored(@Nullable Object result, OwnStep step) {
+    /**
+     * Returns the JSON of a result, exactly as a store returns it.
+     *
+     * @param secretIn returns the name of a secret that JSON contains
+     */
+    static JsonNode stored(@Nullable Object result, OwnStep step, Function<JsonNode, Optional<String>> secretIn) {
         var json = written(result, step);
+        // First, because the other refusals may quote the result.
+        var secret = secretIn.apply(json);
+        if (secret.isPresent()) {
+            throw new KontorException(
+                    Code.SECRET_IN_RESULT,
+                    "the result of " + step.title() + " contains the secret '" + secret.get()
+                            + "', and is not recorded; return it without the secret");
+        }
         String problem;
         try {
             json = Json.parseOwn(Json.bytes(json));

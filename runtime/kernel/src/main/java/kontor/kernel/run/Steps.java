@@ -420,6 +420,6 @@ final class Steps {
 
     /** Runs the body, and ends the attempt with its result. Never returns. */
     void end(boolean answers, AttemptBody body) {
-        journal.end(body.ended(answers));
+        journal.end(body.ended(answers, host.provisions().secrets()));
     }
 }

@@ -101,6 +101,10 @@ final class ConfigCheck {
             object.forEach((name, entry) -> named(at, name, entry, OF_CREDENTIALS));
         } else if (at.equals("webhooks")) {
             object.forEach((name, entry) -> named(at, name, entry, WebhookSection.KEYS));
+        } else if (at.equals(ProvisionSection.SECRETS)) {
+            object.forEach((name, entry) -> named(at, name, entry, ProvisionSection.KEYS));
+        } else if (at.equals(ProvisionSection.SETTINGS)) {
+            object.forEach((name, entry) -> setting(at + "." + name, entry));
         } else if (NAMED.contains(at)) {
             var keys = known.values().stream()
                     .flatMap(entry -> ((ConfigObject) entry).keySet().stream())
@@ -127,6 +131,14 @@ final class ConfigCheck {
                         + String.join(", ", known.stream().sorted().toList()));
             }
         });
+    }
+
+    private void setting(String at, ConfigValue value) {
+        switch (value) {
+            case ConfigObject group -> group.forEach((name, member) -> setting(at + "." + name, member));
+            case ConfigList list -> list.forEach(element -> setting(at, element));
+            default -> text(at, value);
+        }
     }
 
     // --- values

@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  *     KON-1204, because commands that only use the store do not join the cluster
  * @param report the settings that override defaults, with their origins
  * @param personal the configured keys for personal data; see {@link #personalKeys}
+ * @param provisions the settings and secrets of the businesses
  */
 public record NodeConfig(
         Environment environment,
@@ -57,7 +58,46 @@ public record NodeConfig(
         @Nullable CassandraSettings cassandra,
         @Nullable Supplier<ClusterSettings> cluster,
         ConfigReport report,
-        PersonalSettings personal) {
+        PersonalSettings personal,
+        ProvisionSettings provisions) {
+
+    /** Creates a configuration without settings and secrets for the businesses. */
+    public NodeConfig(
+            Environment environment,
+            Path data,
+            List<Path> businesses,
+            IngressSettings http,
+            NodeSettings node,
+            ConnectorSettings connectors,
+            Duration retention,
+            boolean acceptLoss,
+            boolean allowLostRules,
+            Duration shutdown,
+            TracingSettings tracing,
+            LogForm log,
+            @Nullable CassandraSettings cassandra,
+            @Nullable Supplier<ClusterSettings> cluster,
+            ConfigReport report,
+            PersonalSettings personal) {
+        this(
+                environment,
+                data,
+                businesses,
+                http,
+                node,
+                connectors,
+                retention,
+                acceptLoss,
+                allowLostRules,
+                shutdown,
+                tracing,
+                log,
+                cassandra,
+                cluster,
+                report,
+                personal,
+                ProvisionSettings.NONE);
+    }
 
     /** Creates a configuration without a report, and without settings for personal data. */
     public NodeConfig(
@@ -186,7 +226,8 @@ public record NodeConfig(
                         ? null
                         : () -> ClusterSection.read(source, "cassandra/" + cassandra.keyspace(), environment),
                 new ConfigReport(file == null ? null : file.description(), inFile, source.used(), remarks),
-                personal);
+                personal,
+                ProvisionSection.read(source));
     }
 
     // Users often write "0" to mean "forever".
@@ -284,6 +325,7 @@ public record NodeConfig(
                 cassandra,
                 cluster,
                 report,
-                personal);
+                personal,
+                provisions);
     }
 }

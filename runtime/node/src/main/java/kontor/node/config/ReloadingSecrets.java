@@ -1,7 +1,6 @@
 package kontor.node.config;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import kontor.sdk.KontorException;
@@ -9,19 +8,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Secrets that are read again while the node runs, so that a rotation needs no restart. */
-final class ReloadingSecrets implements Supplier<List<String>> {
+final class ReloadingSecrets<T> implements Supplier<T> {
     static final Duration FRESH = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(ReloadingSecrets.class);
 
-    private final Supplier<List<String>> reader;
+    private final Supplier<T> reader;
     private final LongSupplier nanos;
-    private List<String> secrets;
+    private T secrets;
     private long readAt;
     private boolean failing;
 
     /** Reads the secrets for the first time; a refusal by the reader is thrown. */
-    ReloadingSecrets(Supplier<List<String>> reader, LongSupplier nanos) {
+    ReloadingSecrets(Supplier<T> reader, LongSupplier nanos) {
         this.reader = reader;
         this.nanos = nanos;
         this.secrets = reader.get();
@@ -29,7 +28,7 @@ final class ReloadingSecrets implements Supplier<List<String>> {
     }
 
     @Override
-    public synchronized List<String> get() {
+    public synchronized T get() {
         if (nanos.getAsLong() - readAt >= FRESH.toNanos()) {
             readAt = nanos.getAsLong();
             try {

@@ -13,7 +13,7 @@ import kontor.kernel.model.Nearest;
 
 /** Knows the environment variables that a node or its launcher reads, and detects probable misspellings. */
 final class Variables {
-    /** All variables except those of model providers, {@code fetch.credentials} and webhooks. */
+    /** All variables except those of model providers, {@code fetch.credentials}, secrets and webhooks. */
     static final Set<String> KNOWN = Set.of(
             ("KONTOR_APP_VERSION KONTOR_AI_MODEL KONTOR_BUILD KONTOR_CASSANDRA_CA_FILE KONTOR_CASSANDRA_CONTACT_POINTS KONTOR_CASSANDRA_DATACENTER"
                             + " KONTOR_CASSANDRA_KEYSPACE KONTOR_CASSANDRA_PASSWORD KONTOR_CASSANDRA_PASSWORD_FILE"
@@ -59,6 +59,7 @@ final class Variables {
                 known.add(one.atKey("one").getString("one.secret-variable"));
             }
         });
+        known.addAll(ProvisionSection.variables(config));
         var remarks = new ArrayList<String>();
         for (var name : new TreeSet<>(environment.keySet())) {
             if (name.toUpperCase(Locale.ROOT).startsWith(PREFIX)

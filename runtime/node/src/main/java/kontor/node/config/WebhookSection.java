@@ -89,7 +89,7 @@ final class WebhookSection {
         return new ReceiverSettings(
                 scheme,
                 format,
-                new ReloadingSecrets(() -> secrets(scheme), System::nanoTime),
+                new ReloadingSecrets<>(() -> secrets(scheme), System::nanoTime),
                 tolerance(format),
                 ConfigSource.oneOf(text("same-body", "duplicate"), path + ".same-body", SameBody.class)
                         == SameBody.DUPLICATE,

@@ -15,6 +15,7 @@ import kontor.connectors.Renderer;
 import kontor.connectors.Templates;
 import kontor.ingress.Deployed;
 import kontor.kernel.model.Model;
+import kontor.kernel.provision.Provisions;
 import kontor.kernel.release.Catalog;
 import kontor.kernel.release.ChangeReport;
 import kontor.node.config.NodeConfig;
@@ -41,6 +42,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
     private final StoreInventory inventory;
     private final ReleaseLoader loader;
     private final LiveModel live;
+    private final Provisions provisions;
     private final ChangeReport firstReport;
     private final CompletableFuture<String> lost = new CompletableFuture<>();
     private final ScheduledExecutorService worker = Executors.newScheduledThreadPool(
@@ -54,15 +56,17 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
     public Deployments(NodeConfig config, JournalStore store, Candidate first) {
         this.config = config;
         this.store = store;
+        this.provisions = config.provisions().open();
         this.releases = new ReleaseStore(store.plain());
-        this.inventory = new StoreInventory(store, releases, true);
+        this.inventory =
+                new StoreInventory(store, releases, true, config.provisions().names());
         this.loader = new ReleaseLoader(releases, config.data());
         var result = new Rollout(config, store, releases, new StoreInventory(store, releases, false))
                 .deploy(first, () -> {});
         this.firstReport = result.report();
         this.running = running(new ReleaseLoader.Loaded(first.businesses, first.code), result.catalog());
         this.live = new LiveModel(result.model(), this);
-        LOG.info("release {} runs", first.id);
+        announce(first.id);
         every(IDLE, IDLE, this::unloadIdle);
         every(IDLE, SWEEP, () -> sweep(PekkoNode.CLOCK.instant()));
         if (config.cassandra() != null) {
@@ -163,7 +167,22 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
         running = running(release, catalog);
         live.resume(model);
         listener.accept(deployed());
-        LOG.info("release {} runs", model.release());
+        announce(model.release());
+        worker.execute(this::closeOlderResources);
+    }
+
+    private void announce(String release) {
+        config.provisions().unmet(running.release().code.needs()).forEach(LOG::warn);
+        LOG.info("release {} runs", release);
+    }
+
+    private void closeOlderResources() {
+        ResourceCloser.close(provisions.resources().retireBefore(live.get().release()));
+    }
+
+    @Override
+    public Provisions provisions() {
+        return provisions;
     }
 
     private Running running(ReleaseLoader.Loaded release, Catalog catalog) {
@@ -198,6 +217,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
     }
 
     void unloadIdle() {
+        closeOlderResources();
         loader.unloadIdle();
     }
 
@@ -218,5 +238,6 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
     @Override
     public void close() {
         worker.shutdownNow();
+        ResourceCloser.close(provisions.resources().retireAll());
     }
 }

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Store.Page;
+import kontor.kernel.provision.Configured;
 import kontor.kernel.release.Catalog;
 import kontor.kernel.release.Inventory;
 import kontor.kernel.release.Manifest;
@@ -31,6 +32,7 @@ public final class StoreInventory implements Inventory {
     private final JournalStore store;
     private final ReleaseStore releases;
     private final boolean live;
+    private final Map<Configured, Set<String>> configured;
 
     /** Creates the inventory of a store on which this process runs no node. */
     public StoreInventory(JournalStore store) {
@@ -38,6 +40,12 @@ public final class StoreInventory implements Inventory {
     }
 
     StoreInventory(JournalStore store, ReleaseStore releases, boolean hasNode) {
+        this(store, releases, hasNode, Map.of());
+    }
+
+    StoreInventory(
+            JournalStore store, ReleaseStore releases, boolean hasNode, Map<Configured, Set<String>> configured) {
+        this.configured = configured;
         this.store = store;
         this.releases = releases;
         this.live = hasNode || store.kind().equals("cassandra");
@@ -46,6 +54,11 @@ public final class StoreInventory implements Inventory {
     @Override
     public boolean isLive() {
         return live;
+    }
+
+    @Override
+    public Map<Configured, Set<String>> configured() {
+        return configured;
     }
 
     @Override

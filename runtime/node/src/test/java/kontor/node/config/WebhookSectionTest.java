@@ -71,7 +71,7 @@ class WebhookSectionTest {
     void changedSecretsCountWithoutARestartAndUnreadableOnesDoNot() {
         var content = new AtomicReference<>(List.of("old"));
         var nanos = new AtomicLong();
-        var secrets = new ReloadingSecrets(
+        var secrets = new ReloadingSecrets<>(
                 () -> {
                     if (content.get().isEmpty()) {
                         throw new KontorException("KON-1001", "the file is empty");

@@ -1,6 +1,8 @@
 package kontor.sdk.spi;
 
 import java.util.concurrent.atomic.AtomicReference;
+import kontor.sdk.KontorException;
+import kontor.sdk.Lambdas.Opener;
 import org.jspecify.annotations.Nullable;
 
 /** The step whose body the current thread executes. A thread that the body starts is inside the step too, until it ends. */
@@ -19,6 +21,27 @@ public abstract class InsideStep {
         var held = CURRENT.get();
         return held == null ? null : held.get();
     }
+
+    /** Returns the step of the current thread. Outside a step's body, the word is refused (KON-2520). */
+    public static InsideStep required(String word) {
+        var step = current();
+        if (step == null) {
+            throw new KontorException(
+                    Code.OUTSIDE_STEP,
+                    word
+                            + " was used outside the body of a step; use it in step(name, key -> …) or in resource(() -> …)");
+        }
+        return step;
+    }
+
+    /** Returns the current value of a setting. */
+    public abstract <T> T setting(String name, Class<T> type);
+
+    /** Returns the current value of a secret. */
+    public abstract String secret(String name);
+
+    /** Returns the resource that the running release has under a key, and opens it at its first use. */
+    public abstract <T> T resource(Object key, Opener<T> opener);
 
     /** Returns the id of the step's run. */
     public abstract String run();

@@ -145,6 +145,11 @@ public interface Run {
         throw new UnsupportedOperationException(getClass().getName() + " executes no steps of own code");
     }
 
+    /** Reads a setting, as a recorded step. */
+    default <T> T setting(String name, Class<T> type) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no settings");
+    }
+
     // --- language models and semantic search
 
     /** Asks a model for a value of the type: a record, or {@code String} for plain text. */

@@ -1,6 +1,7 @@
 package kontor.testkit.virtual;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import kontor.kernel.provision.Provisions;
 import kontor.kernel.run.OwnCode;
 
 /** The outside world, behind all connectors. */
@@ -12,5 +13,10 @@ public interface Outside {
     /** Executes a business's own code, or something in its place. The call's connector is the kind of the step. */
     default OwnCode.Ending execute(Witness.Call call, OwnCode code) {
         return code.execute();
+    }
+
+    /** The settings, secrets and resources. */
+    default Provisions provisions() {
+        return Provisions.none();
     }
 }

@@ -15,6 +15,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.CallAttempt;
 import kontor.kernel.port.Store;
+import kontor.kernel.provision.Provisions;
 import kontor.kernel.run.OwnCode;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.shard.Incarnation;
@@ -31,13 +32,16 @@ final class VirtualHost implements RunHost {
     private final Incarnation incarnation;
     private final Supplier<Instant> clock;
     private final RunThread thread;
+    private final Provisions provisions;
 
     VirtualHost(
             Model model,
             Map<String, Model> releases,
             Incarnation incarnation,
             Supplier<Instant> clock,
-            RunThread thread) {
+            RunThread thread,
+            Provisions provisions) {
+        this.provisions = provisions;
         this.model = model;
         this.releases = releases;
         this.incarnation = incarnation;
@@ -54,6 +58,11 @@ final class VirtualHost implements RunHost {
     public Model release(String id) {
         var kept = releases.get(id);
         return kept == null ? RunHost.super.release(id) : kept.beside(id, kept.lineage(), model);
+    }
+
+    @Override
+    public Provisions provisions() {
+        return provisions;
     }
 
     @Override

@@ -50,7 +50,13 @@ final class VirtualRuns {
         }
         var thread = new RunThread(ticket.run().id(), token, rule.options().timeout());
         threads.put(thread.run, thread);
-        var host = new VirtualHost(context.model, context.releases, shard.incarnation(), shard::lastMoment, thread);
+        var host = new VirtualHost(
+                context.model,
+                context.releases,
+                shard.incarnation(),
+                shard::lastMoment,
+                thread,
+                context.outside.provisions());
         thread.begin(() -> Resumption.execute(ticket, host));
         scheduleResume(thread, null);
         limit(rule, thread.run, token);

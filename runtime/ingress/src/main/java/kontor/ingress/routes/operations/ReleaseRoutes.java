@@ -63,8 +63,15 @@ public final class ReleaseRoutes {
     }
 
     private Reply overview() {
-        return json(
-                Map.of("catalog", inventory.catalog(), "nouns", inventory.nouns(), "openRuns", inventory.openRuns()));
+        return json(Map.of(
+                "catalog",
+                inventory.catalog(),
+                "nouns",
+                inventory.nouns(),
+                "openRuns",
+                inventory.openRuns(),
+                "configured",
+                inventory.configured()));
     }
 
     private Reply releases() {

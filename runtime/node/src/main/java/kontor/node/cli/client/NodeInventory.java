@@ -4,9 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import kontor.kernel.message.Wire;
 import kontor.kernel.port.Store.Page;
+import kontor.kernel.provision.Configured;
 import kontor.kernel.release.Catalog;
 import kontor.kernel.release.Inventory;
 import kontor.kernel.release.Manifest;
@@ -19,7 +22,11 @@ public final class NodeInventory implements Inventory {
     private final Overview overview;
     private final Map<String, Manifest> manifests = new HashMap<>();
 
-    private record Overview(Catalog catalog, List<String> nouns, Map<String, Long> openRuns) {}
+    private record Overview(
+            Catalog catalog,
+            List<String> nouns,
+            Map<String, Long> openRuns,
+            @Nullable Map<Configured, Set<String>> configured) {}
 
     public NodeInventory(NodeClient client) {
         this.client = client;
@@ -29,6 +36,11 @@ public final class NodeInventory implements Inventory {
     @Override
     public boolean isLive() {
         return true;
+    }
+
+    @Override
+    public Map<Configured, Set<String>> configured() {
+        return Objects.requireNonNullElse(overview.configured(), Map.of());
     }
 
     @Override

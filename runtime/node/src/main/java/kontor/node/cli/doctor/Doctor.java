@@ -48,6 +48,10 @@ public final class Doctor {
         checks.add(connectors(config));
         checks.add(models(config));
         var candidate = businesses(config);
+        if (candidate != null) {
+            checks.addAll(
+                    ProvisionChecks.of(config.provisions(), candidate.code().needs()));
+        }
         // A cluster node stores nothing in its data folder.
         var folder = config.cassandra() == null ? folder(config.data()) : null;
         if (folder != null) {

@@ -1,0 +1,60 @@
+package kontor.kernel.lint;
+
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the classes in which businesses may use the language. */
+final class BusinessClasses {
+    private BusinessClasses() {}
+
+    /** Returns the businesses, their nested classes, and the classes that these use. */
+    static List<ClassModel> of(Collection<? extends Class<?>> businesses, Function<String, byte @Nullable []> classes) {
+        var found = new ArrayList<ClassModel>();
+        var open = businesses.stream()
+                .flatMap(BusinessClasses::withNested)
+                .map(type -> type.getName().replace('.', '/'))
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        var seen = new HashSet<>(open);
+        var homes = open.stream()
+                .map(name -> name.substring(0, name.lastIndexOf('/') + 1))
+                .filter(home -> !home.isEmpty())
+                .collect(Collectors.toSet());
+        while (!open.isEmpty()) {
+            var name = open.remove();
+            var bytes =
+                    Stream.of("java/", "kontor/sdk/", "kontor/kernel/builtin/").anyMatch(name::startsWith)
+                            ? null
+                            : classes.apply(name);
+            // A library that does not refer to the sdk is not followed.
+            if (bytes != null
+                    && (homes.stream().anyMatch(name::startsWith)
+                            || new String(bytes, StandardCharsets.ISO_8859_1).contains("kontor/sdk/"))) {
+                var type = ClassFile.of().parse(bytes);
+                found.add(type);
+                for (var entry : type.constantPool()) {
+                    if (entry instanceof MemberRefEntry member
+                            && seen.add(member.owner().asInternalName())) {
+                        open.add(member.owner().asInternalName());
+                    }
+                }
+            }
+        }
+        return found;
+    }
+
+    private static Stream<Class<?>> withNested(Class<?> type) {
+        return Stream.concat(
+                Stream.of(type), Stream.of(type.getDeclaredClasses()).flatMap(BusinessClasses::withNested));
+    }
+}

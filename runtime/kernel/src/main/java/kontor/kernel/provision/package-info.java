@@ -1,0 +1,8 @@
+/**
+ * The settings, secrets and open clients that a node provides to a business's own code. Internal. Begin with
+ * {@link kontor.kernel.provision.Provisions}.
+ */
+@NullMarked
+package kontor.kernel.provision;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,49 @@
+package kontor.testkit;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import kontor.kernel.model.Json;
+import kontor.kernel.provision.Provisions;
+import kontor.kernel.provision.Resources;
+import kontor.kernel.provision.Secrets;
+import kontor.kernel.provision.Settings;
+
+/** The settings and secrets of a rehearsal. Its resources live for one playthrough. */
+final class RehearsalProvisions {
+    private final ObjectNode settings = Json.object();
+    private final Map<String, Supplier<String>> secrets = new HashMap<>();
+
+    void setting(String name, Object value) {
+        var group = settings;
+        var path = name.split("\\.", -1);
+        for (int i = 0; i < path.length - 1; i++) {
+            group = group.withObjectProperty(path[i]);
+        }
+        group.set(path[path.length - 1], Json.of(value));
+    }
+
+    void secret(String name, String value) {
+        secrets.put(name, () -> value);
+    }
+
+    /** Plays a story, and closes the resources that it has opened. */
+    <T> T during(Function<Provisions, T> story) {
+        var resources = new Resources();
+        try {
+            return story.apply(new Provisions(new Settings(settings), new Secrets(secrets), resources));
+        } finally {
+            resources.retireAll().forEach(retired -> close(retired.resource()));
+        }
+    }
+
+    private static void close(AutoCloseable resource) {
+        try {
+            resource.close();
+        } catch (Exception e) {
+            throw new AssertionError("the resource " + resource.getClass().getName() + " cannot be closed: " + e, e);
+        }
+    }
+}
