@@ -21,7 +21,7 @@ final class StripeSandbox {
     private static final Pattern CHARGED = Pattern.compile("ch_sandbox_[0-9a-z]+_(\\d+)[a-z]{3}");
     private static final Pattern QUERY = Pattern.compile("metadata\\['kontor']:'(.*)'");
     private static final List<String> CREATED =
-            List.of("v1/payment_intents", "v1/refunds", "v1/transfers", "v1/accounts");
+            List.of("v1/payment_intents", "v1/refunds", "v1/transfers", "v1/accounts", "v2/core/accounts");
     private static final int MAX_ENTRIES = 10_000;
 
     private record SavedResponse(String fingerprint, SandboxResponse response) {}
@@ -76,17 +76,12 @@ final class StripeSandbox {
         var customer = request.after("v1/customers/");
         var intent = request.after("v1/payment_intents/");
         var refund = request.after("v1/refunds/");
-        var account = request.after("v1/accounts/");
         if (request.is("POST", "v1/payment_intents")) {
             return pay(request.form(), request.key());
         } else if (request.is("POST", "v1/refunds")) {
             return refund(request.form(), request.key());
         } else if (request.is("POST", "v1/transfers")) {
             return transfer(request.form(), request.key());
-        } else if (request.is("POST", "v1/accounts")) {
-            return account(request.form(), request.key());
-        } else if (request.is("POST", "v1/account_links")) {
-            return accountLink(request.form());
         } else if (request.is("GET", "v1/customers")) {
             return found("list", request.query().getOrDefault("email", ""));
         } else if (request.is("GET", "v1/customers/search")) {
@@ -101,9 +96,11 @@ final class StripeSandbox {
             return intent(intent);
         } else if (refund != null) {
             return SandboxResponse.json(200, object("refund", refund).put("status", "succeeded"));
-        } else if (account != null) {
-            return SandboxResponse.json(200, onboarded(object("account", account)));
         }
+        return accounts(request);
+    }
+
+    private static SandboxResponse unrecognized(SandboxRequest request) {
         return error(
                 404,
                 "invalid_request_error",
@@ -217,16 +214,33 @@ final class StripeSandbox {
                         .put("destination", destination));
     }
 
-    private static SandboxResponse account(Map<String, String> form, @Nullable String key) {
-        var type = form.getOrDefault("type", "standard");
-        if (!List.of("custom", "express", "standard").contains(type)) {
-            return invalid("type", "Invalid type: must be one of custom, express, or standard");
+    // As on a new platform, accounts are created only through the second version, and the first one reports on them.
+    private static SandboxResponse accounts(SandboxRequest request) {
+        var first = request.after("v1/accounts/");
+        var second = request.after("v2/core/accounts/");
+        if (request.is("POST", "v1/accounts") || request.is("POST", "v1/account_links")) {
+            return List.of("custom", "express", "standard")
+                                    .contains(request.form().getOrDefault("type", "standard"))
+                            || request.form().containsKey("account")
+                    ? error(400, "invalid_request_error", null, "Accounts v1 is not enabled on this platform.", null)
+                    : invalid("type", "Invalid type: must be one of custom, express, or standard");
+        } else if (request.is("POST", "v2/core/accounts")) {
+            return account("acct_sandbox" + SandboxResponse.name("account", String.valueOf(request.key())));
+        } else if (request.is("POST", "v2/core/account_links")) {
+            return accountLink(
+                    request.json().at("/use_case/account_onboarding/return_url").asText());
+        } else if (request.is("GET", "v1/account")) {
+            return SandboxResponse.json(200, object("account", "acct_sandbox").put("country", "DE"));
+        } else if (first != null) {
+            return SandboxResponse.json(200, onboarded(object("account", first)));
         }
+        return second == null ? unrecognized(request) : account(second);
+    }
+
+    private static SandboxResponse account(String id) {
         return SandboxResponse.json(
                 200,
-                onboarded(object("account", "acct_sandbox" + SandboxResponse.name("account", String.valueOf(key)))
-                        .put("type", type)
-                        .put("email", form.get("email"))));
+                object("v2.core.account", id).set("applied_configurations", Json.of(List.of("merchant", "recipient"))));
     }
 
     // Every account is onboarded from the start.
@@ -236,16 +250,15 @@ final class StripeSandbox {
     }
 
     // There is nothing to fill in, so the link leads straight back.
-    private static SandboxResponse accountLink(Map<String, String> form) {
-        var back = form.getOrDefault("return_url", "");
+    private static SandboxResponse accountLink(String back) {
         return back.isEmpty()
                 ? invalid("return_url", "Missing required param: return_url.")
                 : SandboxResponse.json(
                         200,
                         Json.object()
-                                .put("object", "account_link")
+                                .put("object", "v2.core.account_link")
                                 .put("url", back)
-                                .put("expires_at", 4_102_444_800L));
+                                .put("expires_at", "2100-01-01T00:00:00.000Z"));
     }
 
     private static SandboxResponse missing(String what, String id) {

@@ -3,6 +3,7 @@ package kontor.connectors.stripe;
 import com.stripe.StripeClient;
 import com.stripe.exception.StripeException;
 import com.stripe.model.Account;
+import com.stripe.net.RequestOptions;
 import com.stripe.param.AccountCreateParams;
 import com.stripe.param.AccountCreateParams.Capabilities;
 import com.stripe.param.AccountLinkCreateParams;
@@ -25,18 +26,44 @@ import kontor.sdk.api.StripeApi.Transfer;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
-/** Stripe Connect: the accounts of those who are paid through the business, and transfers to them. */
+/**
+ * Stripe Connect: the accounts of those who are paid through the business, and transfers to them. A platform keeps the first
+ * version of accounts for as long as Stripe lets it; only Stripe's refusal leads to {@link AccountsV2}.
+ */
 final class ConnectedAccounts {
     private static final String INACTIVE = "inactive";
 
     private final StripeClient stripe;
+    private final AccountsV2 second;
 
     ConnectedAccounts(StripeClient stripe) {
         this.stripe = stripe;
+        this.second = new AccountsV2(stripe);
     }
 
     ConnectedAccount open(NewConnectedAccount request, CallAttempt attempt) throws StripeException, IOException {
         var marks = new Marks(attempt);
+        var id = IdempotentCreate.create(attempt, () -> find(marks), () -> key -> create(request, marks, key));
+        return new ConnectedAccount(id, request.email(), request.type());
+    }
+
+    private @Nullable String find(Marks marks) throws StripeException {
+        var page = AccountListParams.builder().setLimit(Marks.PAGE).build();
+        try {
+            var found = marks.find(
+                    stripe.v1().accounts().list(page), Account::getCreated, one -> marks.isOfStep(one.getMetadata()));
+            if (found != null) {
+                return found.getId();
+            }
+        } catch (StripeException e) {
+            if (!AccountsV2.isRequiredBy(e)) {
+                throw e;
+            }
+        }
+        return second.find(marks);
+    }
+
+    private String create(NewConnectedAccount request, Marks marks, RequestOptions key) throws StripeException {
         var params = AccountCreateParams.builder()
                 .setEmail(request.email())
                 // Passed through unchecked: Stripe decides which types exist.
@@ -51,22 +78,30 @@ final class ConnectedAccounts {
                             Capabilities.Transfers.builder().setRequested(true).build())
                     .build());
         }
-        var created = IdempotentCreate.create(
-                attempt,
-                () -> marks.find(
-                        stripe.v1()
-                                .accounts()
-                                .list(AccountListParams.builder()
-                                        .setLimit(Marks.PAGE)
-                                        .build()),
-                        Account::getCreated,
-                        one -> marks.isOfStep(one.getMetadata())),
-                () -> key -> stripe.v1().accounts().create(params.build(), key));
-        return new ConnectedAccount(created.getId(), request.email(), request.type());
+        try {
+            return stripe.v1().accounts().create(params.build(), key).getId();
+        } catch (StripeException e) {
+            if (!AccountsV2.isRequiredBy(e)) {
+                throw e;
+            }
+            return second.create(request, marks, key);
+        }
     }
 
     // No idempotency key: a link is valid for minutes, and the one from an earlier attempt may have expired.
     AccountLink link(NewAccountLink request) throws StripeException {
+        try {
+            return firstLink(request);
+        } catch (StripeException e) {
+            var link = AccountsV2.isUnavailable(e) ? second.link(request) : null;
+            if (link == null) {
+                throw e;
+            }
+            return link;
+        }
+    }
+
+    private AccountLink firstLink(NewAccountLink request) throws StripeException {
         var created = stripe.v1()
                 .accountLinks()
                 .create(AccountLinkCreateParams.builder()

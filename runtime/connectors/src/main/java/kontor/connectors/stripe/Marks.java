@@ -55,9 +55,14 @@ final class Marks {
     /** Returns the newest wanted object. It reads the first page, and on to the start of the run however far that is. */
     <T extends HasId & MetadataStore<T>> @Nullable T find(
             StripeCollection<T> listed, Function<T, @Nullable Long> created, Predicate<T> wanted) {
+        return find(all(listed), created, wanted);
+    }
+
+    /** Does the same for the objects of any listing, newest first. */
+    <T> @Nullable T find(Iterable<T> listed, Function<T, @Nullable Long> created, Predicate<T> wanted) {
         var oldest = attempt.times().run().minus(CLOCKS_DIFFER);
         long seen = 0;
-        for (var one : all(listed)) {
+        for (var one : listed) {
             if (wanted.test(one)) {
                 return one;
             }

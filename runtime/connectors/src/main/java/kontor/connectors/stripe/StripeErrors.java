@@ -96,6 +96,9 @@ final class StripeErrors {
     }
 
     private static String hint(String operation, StripeException e) {
+        if ("identity_country_required".equals(e.getCode())) {
+            return "; an account gets the platform's country: let the key read the platform's own account";
+        }
         return operation.equals("transfer") && "balance_insufficient".equals(e.getCode())
                 ? "; a new payment's money takes days to become available: name the payment in the transfer to avoid the wait"
                 : "";

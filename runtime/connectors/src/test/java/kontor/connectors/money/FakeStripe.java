@@ -25,12 +25,18 @@ final class FakeStripe extends Vendor {
         REFUSED
     }
 
+    private static final String SECOND = "core/accounts";
+
     private record Saved(String body, Answer answer, Instant at) {}
 
     final Deque<Fate> fates = new ArrayDeque<>();
     /** The key of each request that was carried out, and not replayed. */
     final List<String> begun = new ArrayList<>();
 
+    /** Such a platform creates accounts only through v2; any other has only v1. */
+    volatile boolean isNewPlatform;
+
+    volatile boolean allowsFirstVersion;
     volatile boolean answersAreLost;
     volatile boolean listingsFail;
     volatile boolean keyIsRevoked;
@@ -69,11 +75,22 @@ final class FakeStripe extends Vendor {
     @Override
     @Nullable
     Answer answer(String request, Map<String, String> query, String body, @Nullable String key) {
-        var path = request.substring(request.indexOf("/v1/") + 4);
+        var path = request.substring(request.indexOf("/v") + 4);
         if (keyIsRevoked) {
             return error(401, "invalid_request_error");
+        } else if (path.equals(SECOND) && !isNewPlatform) {
+            return error(400, "invalid_request_error", "Accounts v2 is not enabled for your platform.");
+        } else if (request.equals("POST /v1/accounts") && isNewPlatform && !allowsFirstVersion) {
+            return error(
+                    400,
+                    "invalid_request_error",
+                    "Stripe no longer recommends Accounts v1 for new Connect integrations.");
+        } else if (path.equals("account")) {
+            return Answer.ok(Json.object().put("object", "account").put("country", "DE"));
         } else if (request.startsWith("POST")) {
-            var answer = once(path, body, String.valueOf(key));
+            var answer = path.equals(SECOND)
+                    ? onceInSecond(body, String.valueOf(key))
+                    : once(path, body, String.valueOf(key));
             return answersAreLost ? null : answer;
         } else if (path.startsWith("customers/")) {
             var customer = Json.object().put("id", "cus_1").put("deleted", customerIsDeleted);
@@ -96,6 +113,34 @@ final class FakeStripe extends Vendor {
         var answer = carryOut(object(path, form(body)));
         saved.put(key, new Saved(body, answer, clock.instant()));
         return answer;
+    }
+
+    // https://docs.stripe.com/api-v2-overview#idempotency: no answer is saved, and a request that has failed is carried
+    // out again.
+    private Answer onceInSecond(String body, String key) {
+        var done = objects.stream()
+                .filter(one -> one.path("id").asText().equals("acct_" + key))
+                .findFirst();
+        if (done.isPresent()) {
+            return Answer.ok(done.get());
+        }
+        begun.add(key);
+        undecided.removeIf(one -> one.path("id").asText().equals("acct_" + key));
+        return carryOut(Json.object()
+                .put("id", "acct_" + key)
+                .put("object", "v2.core.account")
+                .put("created", clock.instant().toString())
+                .set("metadata", Json.parse(body).get("metadata")));
+    }
+
+    private Answer listOfSecond(Map<String, String> query) {
+        var all = objects.reversed().stream()
+                .filter(one -> one.path("object").asText().equals("v2.core.account"))
+                .toList();
+        int from = Integer.parseInt(query.getOrDefault("page", "0"));
+        int until = Math.min(all.size(), from + 20);
+        var page = Json.object().put("next_page_url", until < all.size() ? "/v2/core/accounts?page=" + until : null);
+        return Answer.ok(page.set("data", Json.of(all.subList(from, until))));
     }
 
     private Answer carryOut(ObjectNode object) {
@@ -129,6 +174,9 @@ final class FakeStripe extends Vendor {
     }
 
     private Answer list(String path, Map<String, String> query) {
+        if (path.equals(SECOND)) {
+            return listOfSecond(query);
+        }
         var all = objects.reversed().stream()
                 .filter(one -> path.equals(one.path("object").asText() + "s"))
                 .toList();
@@ -143,9 +191,13 @@ final class FakeStripe extends Vendor {
     }
 
     private static Answer error(int status, String type) {
+        return error(status, type, "no");
+    }
+
+    private static Answer error(int status, String type, String message) {
         return new Answer(
                 status,
-                Json.object().set("error", Json.object().put("type", type).put("message", "no")),
+                Json.object().set("error", Json.object().put("type", type).put("message", message)),
                 false);
     }
 }

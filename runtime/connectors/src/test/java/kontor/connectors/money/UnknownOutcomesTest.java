@@ -200,7 +200,7 @@ class UnknownOutcomesTest {
     }
 
     private void assertMadeOnce() {
-        assertThat(run().state()).isEqualTo(RunState.COMPLETED);
+        assertThat(run().state()).as("%s", run().error()).isEqualTo(RunState.COMPLETED);
         stripe.reconcile();
         assertThat(stripe.made()).isEqualTo(1);
     }
@@ -249,6 +249,34 @@ class UnknownOutcomesTest {
         node.advance(minutes(1));
         stripe.listingsFail = false;
         node.advance(hours(1));
+
+        assertMadeOnce();
+    }
+
+    @Test
+    void anAccountOfANewPlatformIsMadeOnceThroughErrorsAndLostAnswers() {
+        stripe.isNewPlatform = true;
+        stripe.fates.addAll(List.of(FakeStripe.Fate.FAILS, FakeStripe.Fate.FAILS));
+        stripe.listingsFail = true;
+        spend(Creation.ACCOUNT, null);
+        stripe.answersAreLost = true;
+        node.advance(minutes(1));
+        stripe.answersAreLost = false;
+        node.advance(hours(1));
+
+        assertMadeOnce();
+        assertThat(stripe.begun).hasSize(3).containsOnly(stripe.begun.getFirst());
+    }
+
+    @Test
+    void anAccountOfANewPlatformIsFoundWeeksAfterACrash() {
+        stripe.isNewPlatform = true;
+        crashAt = Point.Kind.AFTER_CALL;
+        spend(Creation.ACCOUNT, null);
+        stripe.bury(150);
+        // The first version would now make a second one.
+        stripe.allowsFirstVersion = true;
+        startAfter(days(40));
 
         assertMadeOnce();
     }
