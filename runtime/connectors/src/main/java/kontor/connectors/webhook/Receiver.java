@@ -1,11 +1,13 @@
 package kontor.connectors.webhook;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import kontor.connectors.webhook.HmacFormat.Place;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Ids;
@@ -16,12 +18,26 @@ import org.jspecify.annotations.Nullable;
 
 /** Verifies the requests of one provider, and finds the id and the name of their events. */
 public final class Receiver implements IncomingWebhook {
+    private static final int MAX_PROBE_BYTES = 1_024;
+    private static final Pattern SSL_CHECK = Pattern.compile("([^\"]*&)?ssl_check=1(&[^\"]*)?\\s*");
+    private static final Set<String> SHOPIFY_SIGNATURES = Set.of("x-shopify-hmac-sha256", "shopify-hmac-sha256");
+
     private final ReceiverSettings settings;
     private final HmacFormat format;
 
     public Receiver(ReceiverSettings settings) {
         this.settings = settings;
         this.format = settings.format();
+    }
+
+    // Slack checks the certificate of a command's address with a short form. Text in JSON may look like a field of one.
+    @Override
+    public boolean isProbe(byte[] body) {
+        return settings.scheme() == Scheme.SLACK
+                && body.length <= MAX_PROBE_BYTES
+                && SSL_CHECK
+                        .matcher(new String(body, StandardCharsets.ISO_8859_1))
+                        .matches();
     }
 
     @Override
@@ -54,6 +70,11 @@ public final class Receiver implements IncomingWebhook {
     }
 
     private Headers withAliases(Headers given) {
+        if (settings.scheme() == Scheme.SHOPIFY) {
+            // The headers of its newer Events have no X- in front.
+            return name ->
+                    given.get(name) == null ? given.get(name.replace("X-Shopify-", "Shopify-")) : given.get(name);
+        }
         return settings.scheme() == Scheme.STANDARD
                         && given.get(format.header()) == null
                         && given.get("svix-signature") != null
@@ -81,7 +102,9 @@ public final class Receiver implements IncomingWebhook {
         if (id == null && settings.scheme() == Scheme.SHOPIFY) {
             // All topics of one action in the shop share this id.
             var action = find(Place.inHeader("X-Shopify-Event-Id"), headers, body);
-            id = action == null ? null : action + ":" + type;
+            // Several subscriptions to Events may have one topic.
+            var handle = find(Place.inHeader("Shopify-Handle"), headers, body);
+            id = action == null ? null : action + ":" + type + (handle == null ? "" : ":" + handle);
         }
         return id == null ? null : usable(id);
     }
@@ -108,7 +131,10 @@ public final class Receiver implements IncomingWebhook {
     // With Shopify's signature, anyone who can read the message could send its body again under another topic.
     @Override
     public Set<String> secretHeaders() {
-        var replayable = settings.scheme() == Scheme.SHOPIFY || !(format.signsId() || settings.sameBodyIsDuplicate());
+        if (settings.scheme() == Scheme.SHOPIFY) {
+            return SHOPIFY_SIGNATURES;
+        }
+        var replayable = !(format.signsId() || settings.sameBodyIsDuplicate());
         return replayable ? Set.of(format.header().toLowerCase(Locale.ROOT)) : Set.of();
     }
 

@@ -43,6 +43,11 @@ public interface IncomingWebhook {
             @Nullable String contentHash,
             @Nullable String challenge) {}
 
+    /** Whether a request only checks that the address is reachable. It need not be signed, and is no event. */
+    default boolean isProbe(byte[] body) {
+        return false;
+    }
+
     /** Verifies a request. Refused with KON-1601 (no valid signature) or KON-1602 (outside the time window). */
     Verified verify(Headers headers, byte[] body, Instant now);
 

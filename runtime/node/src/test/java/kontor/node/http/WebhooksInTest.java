@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -224,6 +225,38 @@ class WebhooksInTest {
         assertThat(node.get("/events?type=Webhook.received", BEARER).text())
                 .contains("\"text\":\"wool socks\"")
                 .doesNotContain("3eZbrw1aB");
+    }
+
+    @Test
+    void slacksCheckOfTheCertificateNeedsNoSignatureAndIsNotStored() {
+        var form = "Content-Type: application/x-www-form-urlencoded";
+        for (var check : List.of("ssl_check=1&token=probe-token", "token=probe-token&ssl_check=1")) {
+            var checked = node.post("/webhooks/slack", check, form);
+            assertThat(checked.status() + checked.text()).isEqualTo("200");
+            assertThat(node.post("/webhooks/github", check, form).status()).isEqualTo(401);
+        }
+        for (var other : List.of("ssl_check=10", "text=ssl_check=1", "{\"text\":\"a&ssl_check=1&b\"}")) {
+            assertThat(node.post("/webhooks/slack", other, form).status())
+                    .as(other)
+                    .isEqualTo(401);
+        }
+        assertThat(node.get("/events?type=Webhook.received", BEARER).text()).doesNotContain("probe-token");
+    }
+
+    @Test
+    void shopifysEventsAreVerifiedByTheirOwnHeadersAndTheSignatureIsNotStored() throws Exception {
+        var body = "{\"topic\":\"Product\",\"action\":\"update\"}";
+        var signature = Base64.getEncoder().encodeToString(mac("", body.getBytes(UTF_8)));
+        String[] headers = {"shopify-hmac-sha256: " + signature, "shopify-topic: Product", "shopify-webhook-id: newer-1"
+        };
+
+        assertThat(node.post("/webhooks/shopify", body + " ", headers).status()).isEqualTo(401);
+        assertThat(node.post("/webhooks/shopify", body, headers).status()).isEqualTo(202);
+        assertThat(node.post("/webhooks/shopify", body, headers).at("/duplicate"))
+                .isEqualTo("true");
+        var stored = node.get("/events/newer-1", BEARER);
+        assertThat(stored.at("/data/type")).isEqualTo("Product");
+        assertThat(stored.text()).doesNotContain(signature);
     }
 
     @Test

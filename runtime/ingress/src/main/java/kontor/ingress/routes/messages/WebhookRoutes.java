@@ -57,6 +57,9 @@ public final class WebhookRoutes {
                     Code.NOT_FOUND, "there is no webhook '" + name + "'; configure it under kontor.webhooks");
         }
         var bytes = call.body(MAX_BODY_BYTES);
+        if (webhook.isProbe(bytes)) {
+            return Reply.empty(200);
+        }
         var now = context.clock().instant();
         var verified = webhook.verify(header -> call.header(HeaderNames.create(header)), bytes, now);
         if (verified.challenge() != null) {
