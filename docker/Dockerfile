@@ -7,7 +7,7 @@
 ARG BUILD_IMAGE=maven:3.9-eclipse-temurin-25
 ARG BASE_IMAGE=debian:trixie-slim
 
-# --- the installation as in the archive, and a Java runtime with only the modules that it needs
+# --- the installation as in the archive, and a Java runtime without the tools of a JDK
 FROM ${BUILD_IMAGE} AS build
 WORKDIR /src
 COPY pom.xml ./
@@ -25,9 +25,13 @@ RUN case "$(uname -m)" in x86_64) arch=x86_64 ;; aarch64) arch=aarch64 ;; *) ech
     && jar --extract --file kontor-node.jar "org/sqlite/native/Linux/$arch/libsqlitejdbc.so" \
     && mv "org/sqlite/native/Linux/$arch/libsqlitejdbc.so" . \
     && rm -r org
-# jdeps finds static dependencies; the other modules are loaded by name or used by operators (jcmd, DNS, zip files, agents).
+# jdeps sees neither a business with its libraries, nor services such as locales and character sets. So the runtime has all of
+# Java SE, what libraries commonly use of the JDK, and what operators need (jcmd, recordings, agents).
 RUN modules="$(jdeps --print-module-deps --ignore-missing-deps --multi-release 25 /out/kontor/lib/kontor-node.jar)" \
-    && jlink --add-modules "$modules,java.instrument,java.management.rmi,jdk.jcmd,jdk.naming.dns,jdk.net,jdk.zipfs" \
+    && modules="$modules,java.se,java.smartcardio,jdk.charsets,jdk.localedata,jdk.crypto.cryptoki,jdk.security.auth,jdk.security.jgss" \
+    && modules="$modules,jdk.dynalink,jdk.httpserver,jdk.naming.dns,jdk.naming.rmi,jdk.net,jdk.nio.mapmode,jdk.sctp,jdk.unsupported" \
+    && modules="$modules,jdk.xml.dom,jdk.zipfs,jdk.jcmd,jdk.jfr,jdk.management,jdk.management.agent,jdk.management.jfr" \
+    && jlink --add-modules "$modules" \
         --no-header-files --no-man-pages --generate-cds-archive --output /out/kontor/jre
 
 # --- the node

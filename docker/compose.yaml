@@ -7,10 +7,8 @@ name: kontor
 
 x-node: &node
   image: kontor-examples
-  build:
-    context: ..
-    dockerfile: docker/Dockerfile
-    target: examples
+  # The service schema builds it: builds of one tag would run at the same time, and collide.
+  pull_policy: never
   restart: unless-stopped
   read_only: true
   user: "10001:10001"
@@ -68,6 +66,11 @@ services:
   # Creates the keyspace and the tables unless they exist.
   schema:
     <<: *node
+    build:
+      context: ..
+      dockerfile: docker/Dockerfile
+      target: examples
+    pull_policy: missing
     command: ["schema"]
     restart: on-failure
     environment: *environment

@@ -44,6 +44,16 @@ class ComposeTest {
     }
 
     @Test
+    void oneServiceBuildsTheImageAndTheNodesWaitForIt() {
+        assertThat(compose.path("services").findParents("build")).containsExactly(service("schema"));
+        for (var name : NODES) {
+            assertThat(service(name).path("image")).isEqualTo(service("schema").path("image"));
+            assertThat(service(name).path("pull_policy").asText()).isEqualTo("never");
+            assertThat(service(name).path("depends_on").has("schema")).isTrue();
+        }
+    }
+
+    @Test
     void aNodeMayDoNoMoreThanItMust() {
         for (var name : List.of("schema", "kontor-1")) {
             assertThat(service(name).path("read_only").asBoolean()).isTrue();

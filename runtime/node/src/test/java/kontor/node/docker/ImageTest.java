@@ -2,22 +2,36 @@ package kontor.node.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyPairGenerator;
+import java.time.Month;
+import java.time.format.TextStyle;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import javax.imageio.ImageIO;
+import javax.sql.rowset.RowSetProvider;
+import javax.xml.crypto.dsig.XMLSignatureFactory;
 import kontor.node.TestNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The image: its flags, its files, its health check, its variables. */
 @Tag("slow")
 class ImageTest {
     private static final String DOCKERFILE = "docker/Dockerfile";
     private static final Pattern COPY = Pattern.compile("(?m)^COPY (?!--from)(.+) \\S+$");
+    private static final Pattern MODULES = Pattern.compile("modules=\"\\$modules,([^\"]+)\"");
     /** The variables that the launcher itself reads. */
     private static final List<String> OF_THE_LAUNCHER = List.of("KONTOR_JAVA_OPTS", "KONTOR_JAVA_HOME");
 
@@ -33,6 +47,63 @@ class ImageTest {
         var said = new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(java.waitFor()).as(said).isZero();
         assertThat(said).contains("openjdk version").doesNotContain("warning");
+    }
+
+    /** Prints what a rule gets from modules that no class of the node refers to. */
+    static final class Rule {
+        private Rule() {}
+
+        public static void main(String[] arguments) throws Exception {
+            System.out.println(String.format(Locale.GERMANY, "%,.2f", 1234.5));
+            System.out.println(Month.DECEMBER.getDisplayName(TextStyle.FULL, Locale.GERMANY));
+            System.out.println(Charset.forName("IBM1141").name());
+            System.out.println(KeyPairGenerator.getInstance("EC")
+                    .generateKeyPair()
+                    .getPublic()
+                    .getAlgorithm());
+            System.out.println(XMLSignatureFactory.getInstance().getMechanismType());
+            System.out.println(ImageIO.write(
+                    new BufferedImage(1, 1, BufferedImage.TYPE_INT_RGB), "png", new ByteArrayOutputStream()));
+            System.out.println(RowSetProvider.newFactory().createCachedRowSet().size());
+        }
+    }
+
+    private static String run(Path program, String... arguments) throws Exception {
+        var command = new ArrayList<>(List.of(program.toString()));
+        command.addAll(List.of(arguments));
+        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(said).isZero();
+        return said;
+    }
+
+    @Test
+    void itsRuntimeHasWhatRulesAndTheirLibrariesUse(@TempDir Path folder) throws Exception {
+        var modules = MODULES.matcher(Repository.read(DOCKERFILE))
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+        var runtime = folder.resolve("jre");
+        run(
+                Path.of(System.getProperty("java.home"), "bin/jlink"),
+                "-J-XX:TieredStopAtLevel=1",
+                "--add-modules",
+                String.join(",", modules),
+                "--no-header-files",
+                "--no-man-pages",
+                "--output",
+                runtime.toString());
+        var classes = Path.of(
+                Rule.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+
+        assertThat(run(
+                                runtime.resolve("bin/java"),
+                                "-Djava.awt.headless=true",
+                                "-cp",
+                                classes.toString(),
+                                Rule.class.getName())
+                        .lines())
+                .containsExactly("1.234,50", "Dezember", "IBM01141", "EC", "DOM", "true", "0");
     }
 
     @Test
