@@ -69,7 +69,9 @@ public final class ServerSettings {
         if ("periodic".equals(values.get("commitlog_sync"))) {
             warnings.add(new Warning(
                     node + " has commitlog_sync periodic: it acknowledges writes that a crash can lose",
-                    "set group or batch in cassandra.yaml, unless there are three copies that never fail together"));
+                    "in cassandra.yaml set commitlog_sync: group and commitlog_sync_group_window: 10ms, and remove"
+                            + " commitlog_sync_period, with which Cassandra would not start; unless there are three copies that"
+                            + " never fail together"));
         }
         return warnings;
     }

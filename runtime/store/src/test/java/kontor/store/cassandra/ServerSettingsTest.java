@@ -1,12 +1,21 @@
 package kontor.store.cassandra;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import kontor.testkit.cassandra.CassandraServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the doctor's warnings about Cassandra's own settings. */
 @Tag("slow")
@@ -33,5 +42,34 @@ final class ServerSettingsTest {
                 .singleElement()
                 .asString()
                 .contains("db-1 has commitlog_sync periodic");
+    }
+
+    @Test
+    void aCassandraStartsWithItsStockSettingsChangedAsAdvised(@TempDir Path folder) throws IOException {
+        var advice =
+                ServerSettings.warnings("db-1", Map.of("paxos_variant", "v1", "commitlog_sync", "periodic")).stream()
+                        .map(ServerSettings.Warning::advice)
+                        .collect(Collectors.joining(" "));
+        var settings = new HashMap<>(Map.of("commitlog_sync", "periodic", "commitlog_sync_period", "10000ms"));
+        Pattern.compile("(\\w+): (\\w+)")
+                .matcher(advice)
+                .results()
+                .forEach(set -> settings.put(set.group(1), set.group(2)));
+        try (var server = CassandraServer.create(folder)) {
+            assertThatThrownBy(() -> server.start(asFlags(settings)))
+                    .hasMessageContaining("commitlog_sync_period found");
+
+            Pattern.compile("remove (\\w+)").matcher(advice).results().forEach(gone -> settings.remove(gone.group(1)));
+            server.start(asFlags(settings));
+
+            assertThat(settings).containsEntry("commitlog_sync", "group").containsEntry("paxos_variant", "v2");
+        }
+    }
+
+    // They take the place of lines in cassandra.yaml.
+    private static List<String> asFlags(Map<String, String> settings) {
+        var flags = new ArrayList<>(List.of("-Dcassandra.config.allow_system_properties=true"));
+        settings.forEach((name, value) -> flags.add("-Dcassandra.settings." + name + "=" + value));
+        return flags;
     }
 }
