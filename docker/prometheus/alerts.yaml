@@ -1,5 +1,6 @@
 # Alerts for Prometheus (rule_files). The thresholds are a starting point: raise them if your normal load is higher. The metrics are
 # described in docs/monitoring.md#metrics; nodes are scraped as the job "kontor".
+# increase() does not see what a series has counted before its first scrape: "X unless X offset …" adds the series that are new.
 groups:
   - name: kontor
     rules:
@@ -27,7 +28,10 @@ groups:
           description: "GET /health/ready says why: usually a full or failing disk. After a full disk the node resumes once there is space; otherwise fix the cause and restart it."
 
       - alert: KontorRunsFailed
-        expr: sum by (rule) (increase(kontor_runs_ended_total{state="failed"}[15m])) > 0
+        expr: >
+          sum by (rule) (
+            kontor_runs_ended_total{state="failed"} unless kontor_runs_ended_total{state="failed"} offset 15m
+            or increase(kontor_runs_ended_total{state="failed"}[15m])) > 0
         labels: { severity: warning }
         annotations:
           summary: "Runs of {{ $labels.rule }} have failed"
@@ -52,8 +56,12 @@ groups:
 
       - alert: KontorConnectorFailing
         expr: >
-          sum by (connector, operation) (rate(kontor_connector_calls_seconds_count{outcome="failed"}[10m]))
-          / sum by (connector, operation) (rate(kontor_connector_calls_seconds_count[10m])) > 0.2
+          sum by (connector, operation) (
+            kontor_connector_calls_seconds_count{outcome="failed"} unless kontor_connector_calls_seconds_count{outcome="failed"} offset 10m
+            or increase(kontor_connector_calls_seconds_count{outcome="failed"}[10m]))
+          / sum by (connector, operation) (
+            kontor_connector_calls_seconds_count unless kontor_connector_calls_seconds_count offset 10m
+            or increase(kontor_connector_calls_seconds_count[10m])) > 0.2
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -62,8 +70,12 @@ groups:
 
       - alert: KontorConnectorRefusing
         expr: >
-          sum by (connector, operation) (rate(kontor_connector_calls_seconds_count{outcome="refused"}[10m]))
-          / sum by (connector, operation) (rate(kontor_connector_calls_seconds_count[10m])) > 0.5
+          sum by (connector, operation) (
+            kontor_connector_calls_seconds_count{outcome="refused"} unless kontor_connector_calls_seconds_count{outcome="refused"} offset 10m
+            or increase(kontor_connector_calls_seconds_count{outcome="refused"}[10m]))
+          / sum by (connector, operation) (
+            kontor_connector_calls_seconds_count unless kontor_connector_calls_seconds_count offset 10m
+            or increase(kontor_connector_calls_seconds_count[10m])) > 0.5
         for: 15m
         labels: { severity: warning }
         annotations:
@@ -95,7 +107,10 @@ groups:
           description: "The node is overloaded; senders are told to retry."
 
       - alert: KontorErrors
-        expr: sum by (instance, route) (increase(kontor_http_requests_seconds_count{status="500"}[15m])) > 0
+        expr: >
+          sum by (instance, route) (
+            kontor_http_errors_total unless kontor_http_errors_total offset 15m
+            or increase(kontor_http_errors_total[15m])) > 0
         labels: { severity: warning }
         annotations:
           summary: "Requests to {{ $labels.route }} end with 500"

@@ -271,11 +271,13 @@ public final class Ingress implements AutoCloseable {
         if (deployed.inventory() != null) {
             routes.addAll(new ReleaseRoutes(context, deployed.inventory(), () -> problems).routes());
         }
-        routes.addAll(new KeysRoutes(context, authenticator, authenticator.serve(deployed)).routes());
+        var policy = authenticator.serve(deployed);
+        routes.addAll(new KeysRoutes(context, authenticator, policy).routes());
         routes.addAll(new SignInRoutes(context, authenticator.keys(), provider).routes());
         routes.addAll(new ConsoleRoutes().routes());
-        routes.addAll(new McpRoutes(context, routes).routes());
+        routes.addAll(new McpRoutes(context, routes, policy).routes());
         routes.addAll(new OpenApiRoutes(context.model(), authenticator::open, routes).routes());
+        routes.forEach(route -> metrics.expect(route.pattern()));
         return routes;
     }
 

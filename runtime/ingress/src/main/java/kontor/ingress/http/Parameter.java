@@ -53,6 +53,13 @@ public record Parameter(String in, String schema, String description) {
             Map.entry(
                     "Mcp-Protocol-Version",
                     new Parameter("header", "string", "The protocol's version: 2026-07-28, 2025-11-25 or 2025-06-18")),
+            Map.entry(
+                    "mcp:business",
+                    new Parameter("query", "string", "Lists only the tools of these businesses, comma-separated")),
+            Map.entry(
+                    "mcp:noun",
+                    new Parameter(
+                            "query", "string", "Lists only the tools of these nouns, besides those of the businesses")),
             Map.entry("Mcp-Method", new Parameter("header", "string", "The body's method; from 2026-07-28 on")),
             Map.entry("Mcp-Name", new Parameter("header", "string", "The tool that is called; from 2026-07-28 on")),
             Map.entry("Last-Event-ID", new Parameter("header", "string", "The message after which to resume")));

@@ -9,6 +9,7 @@ import kontor.ingress.http.Route;
 import kontor.ingress.mcp.JsonRpc.RpcException;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.BuiltIns;
+import kontor.kernel.access.Policy;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Nearest;
 import kontor.sdk.spi.Code;
@@ -27,20 +28,23 @@ public final class McpRoutes {
     private static final int CACHE_TTL_MILLIS = 60_000;
 
     private final McpTools tools;
+    private final McpFilter filter;
     private final McpCalls calls;
     private final String businesses;
     private final int maxBytes;
 
-    public McpRoutes(ApiContext context, List<Route> routes) {
+    public McpRoutes(ApiContext context, List<Route> routes, Policy policy) {
         this(
                 new McpTools(context.model()),
                 new McpCalls(routes),
+                policy,
                 BuiltIns.businesses(context.model()),
                 context.maxBodyBytes());
     }
 
-    McpRoutes(McpTools tools, McpCalls calls, List<String> businesses, int maxBytes) {
+    McpRoutes(McpTools tools, McpCalls calls, Policy policy, List<String> businesses, int maxBytes) {
         this.tools = tools;
+        this.filter = new McpFilter(tools, policy);
         this.calls = calls;
         this.businesses = String.join(", ", businesses);
         this.maxBytes = maxBytes;
@@ -49,7 +53,7 @@ public final class McpRoutes {
     public List<Route> routes() {
         var doc = new Route.Doc(
                 "The businesses as tools of the Model Context Protocol",
-                List.of("Mcp-Protocol-Version", "Mcp-Method", "Mcp-Name"),
+                List.of("mcp:business", "mcp:noun", "Mcp-Protocol-Version", "Mcp-Method", "Mcp-Name"),
                 "JsonRpc",
                 200,
                 "JsonRpcAnswer");
@@ -165,7 +169,7 @@ public final class McpRoutes {
     // --- tools
 
     private ObjectNode list(JsonRpc message, Call call) {
-        var all = tools.offered(call.rights());
+        var all = filter.offered(call);
         int from = cursor(message, all.size());
         int until = Math.min(from + PAGE, all.size());
         var result = Json.object();
@@ -191,7 +195,7 @@ public final class McpRoutes {
         var name = message.params().path("name").asText();
         var tool = tools.find(name);
         if (tool == null) {
-            var names = tools.offered(call.rights()).stream().map(McpTool::name).toList();
+            var names = filter.offered(call).stream().map(McpTool::name).toList();
             throw new RpcException(
                     200,
                     JsonRpc.INVALID_PARAMS,

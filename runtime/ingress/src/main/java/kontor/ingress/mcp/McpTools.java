@@ -6,6 +6,7 @@ import static kontor.kernel.access.Permission.Operation.WRITE;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,7 @@ final class McpTools {
             "$eq $ne $gt $gte $lt $lte $in $nin $exists $startsWith $contains $and $or $not";
 
     private final Map<String, McpTool> byName = new LinkedHashMap<>();
+    private final Map<String, String> businessByClass = new HashMap<>();
 
     McpTools(Model model) {
         var tools = new ArrayList<McpTool>();
@@ -53,6 +55,13 @@ final class McpTools {
         tools.add(run());
         tools.sort(Comparator.comparing(McpTool::isReadOnly).thenComparing(McpTool::name));
         tools.forEach(tool -> byName.put(tool.name(), tool));
+        model.rules().forEach(rule -> businessByClass.put(rule.name().split("\\.", 2)[0], rule.business()));
+        model.businesses().forEach(name -> businessByClass.put(name, name));
+    }
+
+    /** Returns the name of a business, which may also be given by its class: that has no spaces or commas. */
+    String business(String given) {
+        return businessByClass.getOrDefault(given, given);
     }
 
     List<McpTool> all() {

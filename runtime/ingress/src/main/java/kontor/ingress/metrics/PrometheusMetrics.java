@@ -1,5 +1,7 @@
 package kontor.ingress.metrics;
 
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
@@ -14,10 +16,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** The metrics for Prometheus: requests by route and status, and those of the node, the store and the JVM. */
 public final class PrometheusMetrics implements AutoCloseable {
     private static final Set<String> METHODS = Set.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS");
+    private static final int INTERNAL_ERROR = 500;
+    private static final double NANOS_PER_SECOND = 1e9;
+    private static final Pattern SUPERSEDED = Pattern.compile("(?m)^(# \\w+ )?process_cpu_time_ns_total .*\\n");
 
     private final PrometheusMeterRegistry registry;
     private final ConcurrentHashMap<RequestKey, Timer> timers = new ConcurrentHashMap<>();
@@ -35,6 +41,24 @@ public final class PrometheusMetrics implements AutoCloseable {
         new ClassLoaderMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
         new UptimeMetrics().bindTo(registry);
+        var nanos = registry.find("process.cpu.time").functionCounter();
+        if (nanos != null) {
+            FunctionCounter.builder("process.cpu.seconds", nanos, counter -> counter.count() / NANOS_PER_SECOND)
+                    .description("The processor time that the process has used")
+                    .register(registry);
+        }
+    }
+
+    /** Registers a route's errors at zero, so that an alert sees the first one as an increase. */
+    public void expect(String route) {
+        errors(route);
+    }
+
+    private Counter errors(String route) {
+        return Counter.builder("kontor.http.errors")
+                .description("Requests that have ended with 500")
+                .tag("route", route)
+                .register(registry);
     }
 
     /**
@@ -48,6 +72,9 @@ public final class PrometheusMetrics implements AutoCloseable {
             timer = timers.computeIfAbsent(key, this::timer);
         }
         timer.record(Duration.ofNanos(nanos));
+        if (status == INTERNAL_ERROR) {
+            errors(route).increment();
+        }
         if (method.equals("POST") || route.startsWith("/api/")) {
             latencies.record(nanos);
         }
@@ -83,10 +110,17 @@ public final class PrometheusMetrics implements AutoCloseable {
         Gauge.builder("kontor." + name, value).description(description).register(registry);
     }
 
-    /** Returns all metrics in Prometheus' text format, including the given ones, each under its prefix. */
-    public String scrape(Map<String, Supplier<Map<String, Double>>> metrics) {
+    /**
+     * Returns all metrics in Prometheus' text format, including the given ones, each under its prefix.
+     *
+     * @param withSuperseded whether to include the one name that Prometheus' conventions forbid in any form, for the dashboards
+     *     that use it
+     */
+    public String scrape(Map<String, Supplier<Map<String, Double>>> metrics, boolean withSuperseded) {
         metrics.forEach((prefix, read) -> read.get().keySet().forEach(name -> registerOnce(prefix, name, read)));
-        return registry.scrape();
+        // A gauge's name may not end with _count.
+        var text = registry.scrape().replace("# TYPE system_cpu_count gauge", "# TYPE system_cpu_count untyped");
+        return withSuperseded ? text : SUPERSEDED.matcher(text).replaceAll("");
     }
 
     private void registerOnce(String prefix, String name, Supplier<Map<String, Double>> read) {

@@ -38,6 +38,8 @@ final class OpenApi {
                 .put("title", "Kontor")
                 .put("version", "1")
                 .put("description", "Businesses: " + String.join(", ", BuiltIns.businesses(model)));
+        // Relative, because a node does not know the address at which a proxy serves it.
+        document.putArray("servers").addObject().put("url", "/");
         var paths = document.putObject("paths");
         for (var route : routes) {
             for (var noun : nouns(route)) {

@@ -12,10 +12,13 @@ import kontor.ingress.http.Call;
 import kontor.ingress.http.Calls;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.Route;
+import kontor.kernel.access.Policy;
 import kontor.kernel.access.Rights;
+import kontor.kernel.access.Roles;
 import kontor.kernel.builtin.BuiltIn;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
 import kontor.kernel.model.ModelBuilder;
 import kontor.kernel.model.Problem;
 import kontor.sdk.KontorException;
@@ -38,9 +41,10 @@ class McpRoutesTest {
             Route.get("/runs", "", "", _ -> {
                 throw new IllegalStateException("a secret of the inside");
             }));
-    private final McpTools tools =
-            new McpTools(ModelBuilder.build(List.of(new VocabularyIndex()), List.of(BuiltIn.class), _ -> ""));
-    private final McpRoutes routes = new McpRoutes(tools, new McpCalls(api), List.of("Shop"), 2_000);
+    private final Model model = ModelBuilder.build(List.of(new VocabularyIndex()), List.of(BuiltIn.class), _ -> "");
+    private final McpTools tools = new McpTools(model);
+    private final McpRoutes routes = new McpRoutes(
+            tools, new McpCalls(api), new Policy(Roles.USUAL, model, _ -> List.of()), List.of("Shop"), 2_000);
 
     private Reply event(Call call) {
         var body = call.json(10_000);

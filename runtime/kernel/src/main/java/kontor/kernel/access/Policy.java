@@ -47,7 +47,8 @@ public final class Policy {
         return rights;
     }
 
-    private Rights resolve(List<Permission> given) {
+    /** Returns the rights that these permissions give. */
+    public Rights resolve(List<Permission> given) {
         if (given.contains(Permission.ADMINISTER)) {
             return Rights.ALL;
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.Map;
 import kontor.examples.saas.AcmeAnalytics;
 import kontor.kernel.model.Json;
@@ -72,6 +73,45 @@ class McpTest {
         assertThat(names)
                 .contains("send_Customer_signup", "send_User_referred_by_User", "list_Account", "history_Account")
                 .contains("runs", "run");
+    }
+
+    private List<String> tools(String query) {
+        var answer = node.post("/mcp" + query, request("tools/list", Json.object()), VERSION);
+        assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+        return answer.json()
+                .at("/result/tools")
+                .valueStream()
+                .map(tool -> tool.path("name").asText())
+                .toList();
+    }
+
+    @Test
+    void theUrlShortensTheListToWhatAClientTakes() {
+        var business = tools("?business=AcmeAnalytics");
+        var nouns = tools("?noun=Payment,Article");
+
+        assertThat(tools("")).hasSizeGreaterThan(128);
+        assertThat(business)
+                .isEqualTo(tools("?business=Acme%20Analytics"))
+                .hasSizeLessThan(64)
+                .contains("send_Customer_signup", "list_Account", "get_Account", "runs", "run")
+                .doesNotContain("list_Article", "list_Payment");
+        assertThat(nouns)
+                .contains("list_Payment", "send_Payment_process", "history_Article")
+                .allMatch(name -> name.matches("[a-z]+_(Payment|Article)(_.*)?"));
+        assertThat(tools("?business=AcmeAnalytics&noun=Payment,Article"))
+                .containsAll(business)
+                .containsAll(nouns)
+                .hasSize(business.size() + nouns.size());
+    }
+
+    @Test
+    void aFilterWithAnUnknownNameIsRefused() {
+        var list = request("tools/list", Json.object());
+
+        assertThat(node.post("/mcp?business=AcmeAnalytic", list, VERSION).text())
+                .contains("KON-1442", "Acme Analytics");
+        assertThat(node.post("/mcp?noun=Payment,Paymnet", list, VERSION).text()).contains("KON-1442", "'Paymnet'");
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import kontor.ingress.http.Call;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
@@ -43,7 +44,7 @@ public final class HealthRoutes {
                                 "GET",
                                 "/metrics",
                                 new Route.Doc("Metrics in Prometheus' format", List.of(), null, 200, null),
-                                _ -> scrape())
+                                this::scrape)
                         .needs(RequiredAccess.READ_NODE));
     }
 
@@ -71,9 +72,11 @@ public final class HealthRoutes {
         return Reply.json(notReady.isEmpty() ? 200 : 503, body).with(HeaderNames.CACHE_CONTROL, "no-store");
     }
 
-    private Reply scrape() {
+    private Reply scrape(Call call) {
+        var accepted = call.header(HeaderNames.ACCEPT);
+        var isScraper = accepted != null && !accepted.strip().equals("*/*");
         Supplier<Map<String, Double>> ofNode = context.gateway()::figures;
         Supplier<Map<String, Double>> ofStore = context.store()::figures;
-        return Reply.text(200, PROMETHEUS, metrics.scrape(Map.of("node", ofNode, "store", ofStore)));
+        return Reply.text(200, PROMETHEUS, metrics.scrape(Map.of("node", ofNode, "store", ofStore), isScraper));
     }
 }

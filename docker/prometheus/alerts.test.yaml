@@ -1,0 +1,45 @@
+# promtool test rules docker/prometheus/alerts.test.yaml
+rule_files: [alerts.yaml]
+tests:
+  - name: the first 500 of a route, also before the first scrape of a node
+    interval: 1m
+    input_series:
+      - { series: 'kontor_http_errors_total{instance="a", route="/events"}', values: 0x20 1x40 }
+      - { series: 'kontor_http_errors_total{instance="a", route="/runs"}', values: 0x60 }
+      - { series: 'kontor_http_errors_total{instance="b", route="/events"}', values: _x20 1x40 }
+    promql_expr_test:
+      - { eval_time: 19m, expr: ALERTS }
+      - eval_time: 23m
+        expr: count by (alertname, instance, route) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="KontorErrors", instance="a", route="/events"}', value: 1 }
+          - { labels: '{alertname="KontorErrors", instance="b", route="/events"}', value: 1 }
+      - { eval_time: 40m, expr: ALERTS }
+
+  - name: a run that has failed before the first scrape of a node
+    interval: 1m
+    input_series:
+      - { series: 'kontor_runs_ended_total{instance="a", rule="Shop.pay", state="failed"}', values: _x20 1x40 }
+      - { series: 'kontor_runs_ended_total{instance="a", rule="Shop.ship", state="failed"}', values: _x20 0x40 }
+    promql_expr_test:
+      - eval_time: 23m
+        expr: count by (alertname, rule) (ALERTS{alertstate="firing"})
+        exp_samples: [{ labels: '{alertname="KontorRunsFailed", rule="Shop.pay"}', value: 1 }]
+      - { eval_time: 40m, expr: ALERTS }
+
+  - name: the first calls of an operation, which begin its series
+    interval: 1m
+    input_series:
+      - { series: 'kontor_connector_calls_seconds_count{connector="mail", operation="send", outcome="failed"}', values: _x20 1x40 }
+      - { series: 'kontor_connector_calls_seconds_count{connector="mail", operation="send", outcome="done"}', values: _x20 0x40 }
+      - { series: 'kontor_connector_calls_seconds_count{connector="ai", operation="embed", outcome="failed"}', values: _x20 1x40 }
+      - { series: 'kontor_connector_calls_seconds_count{connector="ai", operation="embed", outcome="done"}', values: _x20 9x40 }
+      - { series: 'kontor_connector_calls_seconds_count{connector="slack", operation="send", outcome="refused"}', values: _x20 1x7 2x32 }
+    promql_expr_test:
+      - eval_time: 27m
+        expr: count by (alertname, connector) (ALERTS{alertstate="firing"})
+        exp_samples: [{ labels: '{alertname="KontorConnectorFailing", connector="mail"}', value: 1 }]
+      - eval_time: 36m
+        expr: count by (alertname, connector) (ALERTS{alertstate="firing"})
+        exp_samples: [{ labels: '{alertname="KontorConnectorRefusing", connector="slack"}', value: 1 }]
+      - { eval_time: 45m, expr: ALERTS }
