@@ -76,6 +76,7 @@
     <commons-compress.version>1.28.0</commons-compress.version>
     <errorprone.version>2.52.0</errorprone.version>
     <fastcsv.version>4.4.0</fastcsv.version>
+    <fastexcel.version>0.20.2</fastexcel.version>
     <greenmail.version>2.1.9</greenmail.version>
     <gson.version>2.14.0</gson.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -90,6 +91,7 @@
     <kubernetes-client-api.version>27.0.0</kubernetes-client-api.version>
     <langchain4j.version>1.19.0</langchain4j.version>
     <langchain4j-embeddings.version>1.19.0-beta29</langchain4j-embeddings.version>
+    <log4j.version>2.26.1</log4j.version>
     <logback.version>1.6.6</logback.version>
     <mima.version>2.4.48</mima.version>
     <micrometer.version>1.17.2</micrometer.version>
@@ -100,6 +102,7 @@
     <pebble.version>4.1.1</pebble.version>
     <pekko.version>1.7.0</pekko.version>
     <picocli.version>4.7.7</picocli.version>
+    <poi.version>6.0.0</poi.version>
     <!-- Later ones up to 10.28.0 mistake data for markup (CVE-2026-22028). -->
     <preact.version>10.26.4</preact.version>
     <protobuf.version>4.33.6</protobuf.version>
@@ -454,6 +457,40 @@
         <groupId>de.siegmar</groupId>
         <artifactId>fastcsv</artifactId>
         <version>${fastcsv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.dhatim</groupId>
+        <artifactId>fastexcel</artifactId>
+        <version>${fastexcel.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.poi</groupId>
+        <artifactId>poi-ooxml</artifactId>
+        <version>${poi.version}</version>
+        <!-- The document model, formulas and drawings: 10.7 MB that streaming does not need. -->
+        <exclusions>
+          <exclusion>
+            <groupId>org.apache.poi</groupId>
+            <artifactId>poi-ooxml-lite</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.apache.xmlbeans</groupId>
+            <artifactId>xmlbeans</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.apache.commons</groupId>
+            <artifactId>commons-math3</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.github.virtuald</groupId>
+            <artifactId>curvesapi</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.logging.log4j</groupId>
+        <artifactId>log4j-to-slf4j</artifactId>
+        <version>${log4j.version}</version>
       </dependency>
 
       <!-- Tests -->

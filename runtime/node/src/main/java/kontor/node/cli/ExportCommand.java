@@ -19,6 +19,7 @@ import kontor.node.cli.client.NodeClient;
 import kontor.node.cli.client.NodeInventory;
 import kontor.node.cli.client.Paging;
 import kontor.node.cli.terminal.Progress;
+import kontor.node.cli.terminal.Screen;
 import kontor.node.cli.terminal.Text;
 import kontor.node.cli.transfer.FormatConverters;
 import kontor.node.cli.transfer.TableExporter;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Exports rows, messages or open runs as JSON lines, or the rows of one noun as CSV. */
+/** Exports rows, messages or open runs as JSON lines, or the rows of one noun as CSV or as a workbook. */
 @Command(
         name = "export",
         description = {
@@ -41,7 +42,8 @@ import picocli.CommandLine.Parameters;
             "Each row has its noun, id, version, times and state. The node keeps working during the export; for a"
                     + " consistent snapshot, make a backup.",
             "",
-            "With --csv the rows of one noun become a table for spreadsheets, which ./kontor import reads again."
+            "With --xlsx or --csv the rows of one noun become a table for spreadsheets, which ./kontor import reads"
+                    + " again."
         },
         footer = {
             "",
@@ -50,6 +52,7 @@ import picocli.CommandLine.Parameters;
             "  ./kontor export Account Invoice | jq -r .state.status",
             "  ./kontor export --events > messages.ndjson   (the log, newest first)",
             "  ./kontor export --runs Account --out runs.ndjson",
+            "  ./kontor export Account --xlsx --out accounts.xlsx",
             "  ./kontor export Account --csv > accounts.csv",
             "  ./kontor export Account --csv --separator ; --decimal , --encoding utf-8-bom --out accounts.csv"
         })
@@ -73,6 +76,9 @@ final class ExportCommand extends NodeCommand {
 
     @Option(names = "--csv", description = "A table with a header, one column per field; one noun.")
     private boolean csv;
+
+    @Option(names = "--xlsx", description = "The same table as a workbook, with cells for numbers and dates.")
+    private boolean xlsx;
 
     @Option(
             names = "--separator",
@@ -103,7 +109,7 @@ final class ExportCommand extends NodeCommand {
         if (runs && (events || csv)) {
             throw usage("--runs goes with neither --events nor --csv");
         }
-        var table = table(client);
+        var table = xlsx ? workbook(client) : table(client);
         if (file == null) {
             return table == null ? written(export(client, out())) : written(table.toStdout(out()));
         }
@@ -117,6 +123,20 @@ final class ExportCommand extends NodeCommand {
 
     private static int written(boolean whole) {
         return whole ? ExitCode.OK : ExitCode.REFUSED;
+    }
+
+    private TableExporter workbook(NodeClient client) {
+        if (csv || runs || events || nouns.size() != 1) {
+            throw usage("--xlsx writes the rows of one noun, without --csv, --runs or --events, as in:"
+                    + " export Account --xlsx --out accounts.xlsx");
+        }
+        if (separator != null || decimal != null || encoding != null) {
+            throw usage("--separator, --decimal and --encoding apply only to --csv; a workbook needs none of them");
+        }
+        if (file == null && Screen.isTerminal()) {
+            throw usage("a workbook cannot be shown in a terminal; add --out " + nouns.getFirst() + ".xlsx");
+        }
+        return new TableExporter(client, nouns.getFirst(), null, err());
     }
 
     /** Returns the requested CSV export, or null for JSON lines. */

@@ -39,7 +39,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Create and update the rows of a noun from a file: CSV, a JSON array, or one JSON object per line.",
+            "Create and update the rows of a noun from a file: CSV, a workbook, a JSON array, or one JSON object"
+                    + " per line.",
             "",
             "Columns map to the fields of the same name. Encoding, separator, decimal mark and dates are detected;"
                     + " you are asked about anything ambiguous. Fields without a column are unchanged, and an empty"
@@ -50,6 +51,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  ./kontor import Patient patients.csv --dry-run",
             "  ./kontor import Patient patients.csv --map \"Geburtstag=born\" --skip Notiz",
+            "  ./kontor import Patient patients.xlsx --sheet 2024",
             "  ./kontor import Patient patients.csv --dates d/M/yyyy --decimal ,"
         })
 final class ImportCommand extends NodeCommand {
@@ -58,7 +60,7 @@ final class ImportCommand extends NodeCommand {
     @Parameters(index = "0", paramLabel = "NOUN", description = "The noun, such as Patient.")
     private String noun = "";
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "The file: .csv, .json or .ndjson.")
+    @Parameters(index = "1", paramLabel = "FILE", description = "The file: .csv, .xlsx, .json or .ndjson.")
     private Path file = Path.of("");
 
     @Option(names = "--dry-run", description = "Change nothing: show the first rows, and count what would be done.")

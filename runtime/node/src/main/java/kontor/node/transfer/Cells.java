@@ -32,12 +32,14 @@ final class Cells {
      * as null. Text that already looks escaped gets another apostrophe, so that {@link #plain} can restore any text.
      */
     static String escaped(String text) {
-        return isSpecial(text) ? TEXT + text : text;
+        var guarded = InnerFormulas.guarded(text);
+        return isSpecial(text) ? TEXT + guarded : guarded;
     }
 
     /** Reverses {@link #escaped}. */
     static String plain(String cell) {
-        return !cell.isEmpty() && cell.charAt(0) == TEXT && isSpecial(cell) ? cell.substring(1) : cell;
+        return InnerFormulas.plain(
+                !cell.isEmpty() && cell.charAt(0) == TEXT && isSpecial(cell) ? cell.substring(1) : cell);
     }
 
     private static boolean isSpecial(String text) {

@@ -15,7 +15,7 @@ import kontor.node.transfer.NounFields.Field;
  * Writes the rows of a noun as CSV that {@link ImportFile} reads back to the same values, and that spreadsheets open
  * without evaluating formulas. The components of records get columns with dotted names; lists and maps are JSON.
  */
-public final class CsvExport implements AutoCloseable {
+public final class CsvExport implements TableExport, AutoCloseable {
     private final List<Field> fields;
     private final CsvOutput out;
     private final char decimal;
@@ -52,35 +52,31 @@ public final class CsvExport implements AutoCloseable {
         return new CsvExport(fields, out, form.decimal);
     }
 
-    /** Writes the fields of an entity. */
+    @Override
     public void write(JsonNode state) {
         out.write(fields.stream().map(field -> cell(field, state)).toList());
     }
 
     private String cell(Field field, JsonNode state) {
-        var value = state;
-        for (var name : field.path()) {
-            value = value.path(name);
-        }
+        var value = field.in(state);
         if (value.isNull() || value.isMissingNode()) {
             return "";
         }
         return switch (field.shape()) {
             case Shape.Whole _, Shape.Decimal _, Shape.Floating _ ->
                 NumberParser.written(value.decimalValue(), decimal);
-            case Shape.Any _ -> any(value);
-            default -> value.isTextual() ? Cells.escaped(value.textValue()) : Json.text(value);
+            default -> value.isNumber() ? Json.text(value) : Cells.escaped(text(field.shape(), value));
         };
     }
 
-    // Text that is also valid JSON must be quoted, or it would be imported as that JSON value.
-    private static String any(JsonNode value) {
-        return value.isTextual() && SimpleParser.parsed(value.textValue()) == null
-                ? Cells.escaped(value.textValue())
+    /** Returns a value as text. In a field of any type, text that is valid JSON is quoted, so that it stays text. */
+    static String text(Shape shape, JsonNode value) {
+        return value.isTextual() && !(shape instanceof Shape.Any && SimpleParser.parsed(value.textValue()) != null)
+                ? value.textValue()
                 : Json.text(value);
     }
 
-    /** Flushes the output. */
+    @Override
     public void flush() {
         out.flush();
     }

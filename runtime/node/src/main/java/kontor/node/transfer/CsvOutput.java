@@ -14,6 +14,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.CharsetEncoder;
 import java.nio.charset.CodingErrorAction;
 import java.util.List;
+import java.util.regex.Pattern;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 
@@ -21,11 +22,14 @@ import kontor.sdk.spi.Code;
 final class CsvOutput implements AutoCloseable {
     private static final char MARK = '\ufeff';
 
-    /** Surrounding whitespace survives only inside quotes. */
-    private static final QuoteStrategy SPACED = new QuoteStrategy() {
+    private static final Pattern OTHER_SEPARATOR = Pattern.compile("[;\\t|]|,[ ']*[=+@-]");
+
+    /** Surrounding whitespace survives only inside quotes, and a spreadsheet may split at several separators. */
+    private static final QuoteStrategy FRAGILE = new QuoteStrategy() {
         @Override
         public boolean quoteValue(int line, int field, String value) {
-            return Cells.trimmed(value).length() != value.length();
+            return Cells.trimmed(value).length() != value.length()
+                    || OTHER_SEPARATOR.matcher(value).find();
         }
     };
 
@@ -54,7 +58,7 @@ final class CsvOutput implements AutoCloseable {
         this.csv = CsvWriter.builder()
                 .fieldSeparator(separator)
                 .lineDelimiter(LineDelimiter.CRLF)
-                .quoteStrategy(SPACED)
+                .quoteStrategy(FRAGILE)
                 .build(out);
     }
 

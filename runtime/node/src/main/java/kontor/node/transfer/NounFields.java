@@ -36,6 +36,15 @@ public final class NounFields {
             return String.join(".", path);
         }
 
+        /** Returns the field's value in an entity, or a missing node. */
+        JsonNode in(JsonNode state) {
+            var value = state;
+            for (var name : path) {
+                value = value.path(name);
+            }
+            return value;
+        }
+
         /** Returns whether the field's components have their own columns. */
         boolean isRecord() {
             return shape instanceof Shape.Struct;

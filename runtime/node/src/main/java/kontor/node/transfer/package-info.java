@@ -1,7 +1,7 @@
 /**
- * Imports and exports the rows of a noun as CSV and JSON: infers the meaning of a file's columns, and writes values so
+ * Imports and exports the rows of a noun as CSV, JSON and workbooks: infers the meaning of a file's columns, and writes values so
  * that they can be read back. Begin with {@link kontor.node.transfer.ImportFile} and
- * {@link kontor.node.transfer.CsvExport}.
+ * {@link kontor.node.transfer.TableExport}.
  */
 @NullMarked
 package kontor.node.transfer;

@@ -202,9 +202,9 @@ class ImportFileTest {
     }
 
     @Test
-    void aWorkbookIsNoTable() {
+    void theStartOfAWorkbookIsNoTable() {
         assertThatThrownBy(() -> items("a.xlsx", "PK\u0003\u0004", ImportOptions.NONE))
-                .hasMessageContaining("save it as CSV");
+                .hasMessageContaining("cut off");
     }
 
     @Test
