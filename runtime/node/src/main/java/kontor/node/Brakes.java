@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the {@link Brake} to a class of a business: before each jump back, before each call of a method by itself, and
- * at the start of each lambda, which an endless stream calls. Calls that would end the process throw instead.
+ * at the start of each lambda, which an endless stream calls. Calls that would end the process throw instead. Calls
+ * with an effect outside get their {@link Fences}.
  */
 final class Brakes implements CodeTransform {
     private static final ClassDesc BRAKE = ClassDesc.of(Brake.class.getName());
@@ -68,7 +69,10 @@ final class Brakes implements CodeTransform {
             return false;
         }
         var brakes = new Brakes(method, code);
-        return brakes.isLambda() || code.elementStream().anyMatch(element -> brakes.repeats(element) || exits(element));
+        return brakes.isLambda()
+                || code.elementStream()
+                        .anyMatch(
+                                element -> brakes.repeats(element) || exits(element) || Fences.before(element) != null);
     }
 
     private boolean isLambda() {
@@ -104,6 +108,10 @@ final class Brakes implements CodeTransform {
     public void accept(CodeBuilder builder, CodeElement element) {
         if (repeats(element)) {
             check(builder);
+        }
+        var fence = Fences.before(element);
+        if (fence != null) {
+            fence.accept(builder);
         }
         if (element instanceof InvokeInstruction call && exits(call)) {
             var type = call.typeSymbol();

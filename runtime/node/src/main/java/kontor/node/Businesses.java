@@ -19,6 +19,8 @@ import java.util.function.Supplier;
 import kontor.kernel.builtin.BuiltIn;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.lint.BusinessCode;
+import kontor.kernel.lint.OutsideCall;
+import kontor.kernel.lint.OutsideScan;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.ModelBuilder;
@@ -103,6 +105,11 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
     /** Returns the model together with the analysis of the class files. */
     public BusinessCode code() {
         return guarded(() -> new BusinessCode(indexes(), classes, this::classFile));
+    }
+
+    /** Returns the calls that constructing the businesses would make outside, without executing any of their code. */
+    public List<OutsideCall> callsOfLoading() {
+        return new OutsideScan(classes, this::classFile).loading();
     }
 
     /** Executes the businesses' constructors and static initialisers, which may throw anything, or never return. */

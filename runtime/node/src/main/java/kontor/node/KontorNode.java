@@ -167,6 +167,7 @@ public final class KontorNode implements AutoCloseable {
         candidate.code().refuseFutileWaits();
         candidate.code().findings().forEach(finding -> LOG.warn("a rule is not the same on every replay: {}", finding));
         candidate.code().warnings().forEach(LOG::warn);
+        candidate.code().outsideCalls().forEach(call -> LOG.warn("{}", call));
         return candidate;
     }
 

@@ -5,6 +5,8 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import kontor.kernel.builtin.BuiltIn;
 import kontor.kernel.lint.BusinessCode;
@@ -16,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the model of a rehearsal: the vocabularies on the class path, the businesses, and the built-in business. */
 final class RehearsalModel {
+    /** The businesses whose warnings were printed: a test class rehearses the same ones many times. */
+    private static final Set<List<String>> WARNED = ConcurrentHashMap.newKeySet();
+
     private RehearsalModel() {}
 
     static Model model(List<Class<? extends Business>> businesses) {
@@ -28,6 +33,9 @@ final class RehearsalModel {
         }
         var code = new BusinessCode(indexes, classes, RehearsalModel::bytes);
         code.refuseFutileWaits();
+        if (WARNED.add(businesses.stream().map(Class::getName).toList())) {
+            code.outsideCalls().forEach(call -> System.err.println("warning: " + call));
+        }
         var findings = code.findings();
         if (!findings.isEmpty()) {
             throw new AssertionError("a rule would not do the same when it is replayed after a crash:\n"

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import kontor.kernel.builtin.BuiltIn;
 import kontor.kernel.model.Deployment;
@@ -33,6 +34,9 @@ public final class BusinessCode {
     private final List<DeterminismLint.Finding> findings = new ArrayList<>();
     private final Map<String, Facts> byFingerprint = new HashMap<>();
     private final Map<String, CheckThenAct.Finding> races = new HashMap<>();
+    private final Map<String, Object> lambdas = new HashMap<>();
+    private final Supplier<OutsideScan> scan;
+    private @Nullable List<OutsideCall> outside;
 
     private record Facts(List<Flow.Does> does, Set<String> words, List<WaitScan.Wait> waits) {
         static final Facts NONE = new Facts(List.of(), Set.of(), List.of());
@@ -61,7 +65,11 @@ public final class BusinessCode {
                         .findFirst()
                         .map(Class::getClassLoader)
                         .orElse(null));
-        this.model = ModelBuilder.build(indexes, businesses, lambda -> analyze(code.read(lambda)))
+        this.scan = () -> new OutsideScan(businesses, classes);
+        this.model = ModelBuilder.buildNaming(indexes, businesses, (rule, lambda) -> {
+                    lambdas.put(rule, lambda);
+                    return analyze(code.read(lambda));
+                })
                 .in(new Deployment("", 0, Lineage.NONE, Map.of(), WaitScan.awaited(own, wires)));
     }
 
@@ -117,6 +125,25 @@ public final class BusinessCode {
     /** Returns the places that would behave differently on replay. */
     public List<DeterminismLint.Finding> findings() {
         return findings;
+    }
+
+    /**
+     * Returns the calls outside a step and the words inside one: those of loading, then those of each rule. The first
+     * call reads class files.
+     */
+    public synchronized List<OutsideCall> outsideCalls() {
+        if (outside == null) {
+            var reading = scan.get();
+            var all = new ArrayList<>(reading.loading());
+            for (var rule : model.rules()) {
+                var lambda = lambdas.get(rule.name());
+                if (lambda != null && !Manifest.isBuiltIn(rule.name())) {
+                    all.addAll(reading.rule(rule.name(), lambda));
+                }
+            }
+            outside = List.copyOf(all);
+        }
+        return outside;
     }
 
     /**

@@ -13,7 +13,7 @@ import java.util.List;
 /**
  * Finds code that would behave differently on replay: the wall clock, randomness, threads, state outside the run, and
  * iteration over unordered collections. It checks the rule's body and the methods of its own package that the body
- * calls.
+ * calls, but not the {@link Bodies} of steps.
  */
 public final class DeterminismLint {
     private final List<Finding> findings = new ArrayList<>();

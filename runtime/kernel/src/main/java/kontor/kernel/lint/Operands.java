@@ -54,6 +54,11 @@ final class Operands {
         default Object constant(ConstantInstruction load) {
             return UNKNOWN;
         }
+
+        /** The result of a dynamic call, such as a lambda. */
+        default Object dynamic(InvokeDynamicInstruction call, List<Object> captured) {
+            return UNKNOWN;
+        }
     }
 
     private Operands(Interpreter interpreter) {
@@ -61,6 +66,11 @@ final class Operands {
     }
 
     static void follow(CodeModel code, Interpreter interpreter) {
+        follow(code, interpreter, Map.of());
+    }
+
+    /** Begins with values for the method's parameters, by their slots. */
+    static void follow(CodeModel code, Interpreter interpreter, Map<Integer, Object> parameters) {
         var elements = code.elementList();
         var joins = new HashSet<Label>();
         code.findAttribute(Attributes.stackMapTable())
@@ -69,6 +79,7 @@ final class Operands {
                 .filter(StoreInstruction.class::isInstance)
                 .collect(Collectors.groupingBy(store -> ((StoreInstruction) store).slot(), Collectors.counting()));
         var operands = new Operands(interpreter);
+        operands.variables.putAll(parameters);
         for (var element : elements) {
             if (element instanceof LabelTarget target && joins.contains(target.label())) {
                 operands.stack.clear();
@@ -98,7 +109,7 @@ final class Operands {
                 }
             }
             case InvokeDynamicInstruction dynamic ->
-                replace(dynamic.typeSymbol().parameterCount(), UNKNOWN);
+                stack.push(interpreter.dynamic(dynamic, pop(dynamic.typeSymbol().parameterCount())));
             case NewReferenceArrayInstruction _ -> replace(1, new Array(new ArrayList<>()));
             case ArrayStoreInstruction _ -> {
                 var operands = pop(3);

@@ -1,7 +1,7 @@
 package kontor.kernel.lint;
 
 import java.lang.classfile.ClassModel;
-import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
@@ -23,21 +23,41 @@ final class ReachableCode {
     private final String home;
     private final Map<Key, Method> methods = new LinkedHashMap<>();
     private final List<Method> waiting = new ArrayList<>();
+    /** Null if bodies are followed like other lambdas. */
+    private final @Nullable Bodies exempt;
 
     /** Identifies a method. */
-    record Key(String owner, String name, String descriptor) {}
+    record Key(String owner, String name, String descriptor) {
+        static Key of(InvokeInstruction call) {
+            return new Key(
+                    call.owner().asInternalName(),
+                    call.name().stringValue(),
+                    call.type().stringValue());
+        }
+    }
 
     /** A method with its class. */
     record Method(Key key, ClassModel owner, MethodModel model) {}
 
     ReachableCode(Function<String, @Nullable ClassModel> classes, String owner, String name, String descriptor) {
+        this(classes, new Key(owner, name, descriptor), null);
+    }
+
+    private ReachableCode(Function<String, @Nullable ClassModel> classes, Key body, @Nullable Bodies exempt) {
         this.classes = classes;
-        this.home = owner.substring(0, owner.lastIndexOf('/') + 1);
-        visit(new Key(owner, name, descriptor));
+        this.home = body.owner().substring(0, body.owner().lastIndexOf('/') + 1);
+        this.exempt = exempt;
+        visit(body);
         while (!waiting.isEmpty()) {
-            var method = waiting.removeFirst();
-            method.model().code().ifPresent(code -> code.elementList().forEach(this::follow));
+            follow(waiting.removeFirst());
         }
+    }
+
+    /** Returns the part that a replay executes: without the methods that only {@link Bodies} reach. */
+    ReachableCode replayed() {
+        return methods.isEmpty()
+                ? this
+                : new ReachableCode(classes, methods().getFirst().key(), new Bodies(methods::get));
     }
 
     List<Method> methods() {
@@ -72,17 +92,20 @@ final class ReachableCode {
         }
     }
 
-    private void follow(CodeElement element) {
-        switch (element) {
-            case InvokeInstruction call ->
-                visit(new Key(
-                        call.owner().asInternalName(),
-                        call.name().stringValue(),
-                        call.type().stringValue()));
-            case InvokeDynamicInstruction dynamic -> handles(dynamic).forEach(this::visit);
-            case NewObjectInstruction made -> anonymous(made.className().asInternalName());
-            default -> {
-                // Calls no method.
+    private void follow(Method method) {
+        int dynamicCalls = 0;
+        for (var element : method.model().code().map(CodeModel::elementList).orElse(List.of())) {
+            switch (element) {
+                case InvokeInstruction call -> visit(Key.of(call));
+                case InvokeDynamicInstruction dynamic -> {
+                    if (exempt == null || !exempt.isBody(method, dynamicCalls++)) {
+                        handles(dynamic).forEach(this::visit);
+                    }
+                }
+                case NewObjectInstruction made -> anonymous(made.className().asInternalName());
+                default -> {
+                    // Calls no method.
+                }
             }
         }
     }
@@ -103,7 +126,7 @@ final class ReachableCode {
     // Instantiating an anonymous class makes all its methods reachable.
     private void anonymous(String name) {
         var model = isAnonymous(name) ? own(name) : null;
-        if (model != null) {
+        if (model != null && (exempt == null || !Bodies.isImplementedBy(model))) {
             model.methods()
                     .forEach(method -> visit(new Key(
                             name,

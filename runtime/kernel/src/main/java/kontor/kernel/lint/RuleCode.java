@@ -26,9 +26,6 @@ public final class RuleCode {
         this.classes = classes;
     }
 
-    /** The method that holds a lambda's body. */
-    private record Body(String owner, String name, String descriptor) {}
-
     /** Reads the code of a lambda, once for all analyses. */
     public Reading read(Object lambda) {
         var body = body(lambda);
@@ -72,7 +69,7 @@ public final class RuleCode {
 
         /** Returns the places in the rule's code that would behave differently on replay. */
         public List<DeterminismLint.Finding> findings() {
-            return code == null ? List.of() : DeterminismLint.check(code);
+            return code == null ? List.of() : DeterminismLint.check(code.replayed());
         }
 
         /**
@@ -92,12 +89,13 @@ public final class RuleCode {
 
     // This is the only reason why rules' lambdas are serializable: the serial form names the method that holds the
     // body.
-    private static @Nullable Body body(Object lambda) {
+    static ReachableCode.@Nullable Key body(Object lambda) {
         try {
             var replace = lambda.getClass().getDeclaredMethod("writeReplace");
             replace.setAccessible(true);
             return replace.invoke(lambda) instanceof SerializedLambda form
-                    ? new Body(form.getImplClass(), form.getImplMethodName(), form.getImplMethodSignature())
+                    ? new ReachableCode.Key(
+                            form.getImplClass(), form.getImplMethodName(), form.getImplMethodSignature())
                     : null;
         } catch (ReflectiveOperationException e) {
             // An ordinary class, not a lambda.

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import kontor.kernel.flow.FlowControls;
 import kontor.kernel.message.HttpWrite;
@@ -34,11 +35,11 @@ public final class ModelBuilder {
     private final Map<String, RuleModel> rules = new LinkedHashMap<>();
     private final Map<String, List<Trigger<?>>> triggers = new LinkedHashMap<>();
     private final List<String> businesses = new ArrayList<>();
-    private final Function<Object, String> fingerprint;
+    private final BiFunction<String, Object, String> fingerprint;
     private final WebhookWords webhooks;
     private Lineage lineage = Lineage.NONE;
 
-    private ModelBuilder(Function<Object, String> fingerprint, WebhookWords webhooks) {
+    private ModelBuilder(BiFunction<String, Object, String> fingerprint, WebhookWords webhooks) {
         this.webhooks = webhooks;
         this.fingerprint = fingerprint;
     }
@@ -54,6 +55,14 @@ public final class ModelBuilder {
             Collection<Index> indexes,
             Collection<? extends Class<? extends Business>> classes,
             Function<Object, String> fingerprint) {
+        return buildNaming(indexes, classes, (_, lambda) -> fingerprint.apply(lambda));
+    }
+
+    /** Like {@link #build}; {@code fingerprint} is also given the name of the lambda's rule. */
+    public static Model buildNaming(
+            Collection<Index> indexes,
+            Collection<? extends Class<? extends Business>> classes,
+            BiFunction<String, Object, String> fingerprint) {
         var builder = new ModelBuilder(fingerprint, new WebhookWords(indexes));
         indexes.forEach(builder::vocabulary);
         builder.semanticSearch();
@@ -199,9 +208,9 @@ public final class ModelBuilder {
         var model = switch (rule) {
             case Rule.On<?> on -> {
                 trigger(on);
-                yield RuleBodies.on(name, business, on, fingerprint.apply(on.lambda()));
+                yield RuleBodies.on(name, business, on, fingerprint.apply(name, on.lambda()));
             }
-            case Rule.Every every -> RuleBodies.every(name, business, every, fingerprint.apply(every.body()));
+            case Rule.Every every -> RuleBodies.every(name, business, every, fingerprint.apply(name, every.body()));
         };
         if (rules.put(name, model) != null) {
             throw new KontorException(

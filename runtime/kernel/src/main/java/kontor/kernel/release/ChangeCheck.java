@@ -28,6 +28,15 @@ public final class ChangeCheck {
     private final DataCheck data;
     private final ChangeReport report;
 
+    /** Is thrown in place of a replay's result if the replay would make a call outside a step. */
+    public static final class NotTried extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        public NotTried(String call) {
+            super("a replay would execute " + call + " outside a step", null, false, false);
+        }
+    }
+
     /**
      * Checks a release.
      *
@@ -71,11 +80,15 @@ public final class ChangeCheck {
     private void replay(String rule, long open, long most, BiFunction<Model, OpenRun, Optional<String>> replay) {
         var check = new RunsCheck(model, store, rule);
         store.runs(rule).limit(most).forEach(run -> {
-            check.count(
-                    run,
-                    Resumption.follows(run.run(), model)
-                            ? Optional.empty()
-                            : replay.apply(model, store.isLive() ? run.atRest() : run));
+            try {
+                check.count(
+                        run,
+                        Resumption.follows(run.run(), model)
+                                ? Optional.empty()
+                                : replay.apply(model, store.isLive() ? run.atRest() : run));
+            } catch (NotTried e) {
+                check.countUntried(run, String.valueOf(e.getMessage()));
+            }
             progress.accept(check.counted() + " of " + ChangeReport.count(open, "run") + " of " + rule);
         });
         if (check.counted() > 0 && (!Manifest.isBuiltIn(rule) || check.runs().blocked() > 0)) {

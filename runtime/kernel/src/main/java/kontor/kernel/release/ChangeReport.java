@@ -24,13 +24,21 @@ public record ChangeReport(
         List<Schedule> schedules,
         List<Wait> waits,
         List<String> notes) {
-    /** The open runs of a rule: how many continue with the new release, with their own, or with neither, and why. */
+    /**
+     * The open runs of a rule: how many continue with the new release, with their own, or with neither, and why. The
+     * {@code untried} ones were not replayed, and will either move or stay.
+     */
     public record Runs(
             String rule,
             long moves,
             long stays,
             long blocked,
-            @Nullable String reason) {}
+            @Nullable String reason,
+            long untried) {
+        public Runs(String rule, long moves, long stays, long blocked, @Nullable String reason) {
+            this(rule, moves, stays, blocked, reason, 0);
+        }
+    }
 
     /**
      * Rows with a problem in a field, or in the whole noun if {@code field} is null. {@code refused} means that a node
@@ -70,11 +78,12 @@ public record ChangeReport(
                 one.blocked() > 0 ? "BLOCKED" : "runs",
                 String.format(
                         Locale.ROOT,
-                        "%s: %,d move, %,d stay with their release, %,d blocked%s",
+                        "%s: %,d move, %,d stay with their release, %,d blocked%s%s",
                         one.rule(),
                         one.moves(),
                         one.stays(),
                         one.blocked(),
+                        one.untried() == 0 ? "" : String.format(Locale.ROOT, ", %,d not tried", one.untried()),
                         one.reason() == null ? "" : ": " + one.reason()))));
         data.forEach(one -> lines.add(line(one.refused() ? "REFUSED" : "DATA", one.line())));
         waits.forEach(one -> lines.add(line(

@@ -29,6 +29,7 @@ final class RunsCheck {
     private long moves;
     private long stays;
     private long blocked;
+    private long untried;
 
     RunsCheck(Model model, Inventory store, String rule) {
         this.model = model;
@@ -38,9 +39,7 @@ final class RunsCheck {
 
     /** Counts a run, given the reason why it cannot move, if any. */
     void count(OpenRun open, Optional<String> obstacle) {
-        open.steps()
-                .forEach(step -> WaitSteps.inVain(model, step)
-                        .forEach((type, reason) -> futileWaits.merge(Map.entry(type, reason), 1L, Long::sum)));
+        countWaits(open);
         if (obstacle.isEmpty()) {
             moves++;
             return;
@@ -53,6 +52,23 @@ final class RunsCheck {
             blocked++;
             blocking.add(obstacle.get() + ", and " + ownObstacle);
         }
+    }
+
+    /** Counts a run that was not replayed. It counts as blocked if its own code could not continue it. */
+    void countUntried(OpenRun open, String reason) {
+        if (ownCodeObstacle(open.run()) == null) {
+            countWaits(open);
+            untried++;
+            staying.add(reason);
+        } else {
+            count(open, Optional.of("it was not tried, because " + reason));
+        }
+    }
+
+    private void countWaits(OpenRun open) {
+        open.steps()
+                .forEach(step -> WaitSteps.inVain(model, step)
+                        .forEach((type, reason) -> futileWaits.merge(Map.entry(type, reason), 1L, Long::sum)));
     }
 
     /**
@@ -86,14 +102,14 @@ final class RunsCheck {
     }
 
     long counted() {
-        return moves + stays + blocked;
+        return moves + stays + blocked + untried;
     }
 
     ChangeReport.Runs runs() {
         var reason = Stream.concat(blocking.stream(), staying.stream())
                 .limit(MAX_REASONS)
                 .collect(Collectors.joining("; "));
-        return new ChangeReport.Runs(rule, moves, stays, blocked, reason.isEmpty() ? null : reason);
+        return new ChangeReport.Runs(rule, moves, stays, blocked, reason.isEmpty() ? null : reason, untried);
     }
 
     List<ChangeReport.Wait> waits() {

@@ -1,7 +1,9 @@
 package kontor.kernel.lint;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +15,7 @@ import javax.tools.JavaFileObject;
 import javax.tools.JavaFileObject.Kind;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
+import kontor.sdk.Business;
 import kontor.sdk.Lambdas.Task;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +30,9 @@ final class Compiled extends ClassLoader {
     /** The members of a class {@code com.acme.Shop}, one of which is {@code static Task rule()}. */
     static Compiled shop(String members) {
         var compiled = new Compiled();
-        var source = "package com.acme; import java.util.*; import java.time.*; import kontor.sdk.Lambdas.Task;\n"
+        var source = "package com.acme; import java.util.*; import java.time.*; import kontor.sdk.Lambdas.Task;"
+                + " import java.io.*; import java.net.*; import java.nio.file.*; import java.util.function.*;"
+                + " import kontor.sdk.*; import static kontor.sdk.Do.*;\n"
                 + "class Shop {\n" + members + "\n}";
         var compiler = ToolProvider.getSystemJavaCompiler();
         var files = compiled.new Files(compiler.getStandardFileManager(null, null, null));
@@ -97,6 +102,20 @@ final class Compiled extends ClassLoader {
 
     String fingerprint() {
         return new RuleCode(this::bytes).read(rule()).fingerprint();
+    }
+
+    /** Returns the calls of the business {@code Shop.Yard}, whose libraries are those of the tests. */
+    List<OutsideCall> outsideCalls() throws ClassNotFoundException {
+        var yard = loadClass("com.acme.Shop$Yard").asSubclass(Business.class);
+        return new BusinessCode(List.of(), List.of(yard), this::anyBytes).outsideCalls();
+    }
+
+    private byte @Nullable [] anyBytes(String internalName) {
+        try (var in = getResourceAsStream(internalName + ".class")) {
+            return in == null ? bytes(internalName) : in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     List<String> findings() {

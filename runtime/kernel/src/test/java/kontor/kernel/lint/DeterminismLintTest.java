@@ -77,6 +77,21 @@ class DeterminismLintTest {
     }
 
     @Test
+    void theBodyOfAStepIsExemptButAHelperThatIsAlsoUsedOutsideIsNot() {
+        var findings = Compiled.shop("""
+                static long inside() { return System.nanoTime(); }
+                static long both() { return System.currentTimeMillis(); }
+                static void wrapped(String name, Runnable work) { step(name, key -> work.run()); }
+                static Task rule() { return () -> {
+                    step("a", Long.class, key -> { new Thread(() -> Math.random()).start(); return inside() + both(); });
+                    step("b", new Lambdas.StepTask() { public void run(String key) { UUID.randomUUID(); } });
+                    wrapped("c", () -> Instant.now());
+                    both();
+                }; }""").findings();
+        assertThat(findings).singleElement().asString().contains("Shop.both");
+    }
+
+    @Test
     void helpersOfTheSamePackageAreLookedInto() {
         var findings = Compiled.shop("""
                 static Task rule() { return () -> Helper.help(); }

@@ -52,6 +52,13 @@ final class CheckCommand extends NodeCommand {
             description = "A field or noun that is removed on purpose, together with its values.")
     private List<String> dropping = new ArrayList<>();
 
+    @Option(
+            names = OutsideCalls.OPTION,
+            description =
+                    "Execute the calls that the new code makes outside a step, such as JDBC: once more for each run."
+                            + " Without this, such rules are not tried.")
+    private boolean allowsOutsideCalls;
+
     // Makes --business target/*.jar work when the shell expands it to several jars.
     @Parameters(arity = "0..*", paramLabel = "JAR", description = "Further jars of the release.")
     private List<Path> more = new ArrayList<>();
@@ -64,43 +71,62 @@ final class CheckCommand extends NodeCommand {
         if (jars.isEmpty()) {
             throw usage("which release? Name all its jars with --business");
         }
-        var candidate = new Candidate(Businesses.load(jars));
-        var report = direct ? checkStore(candidate, config) : check(candidate, new NodeInventory(client));
+        var outside = new OutsideCalls(Businesses.load(jars), allowsOutsideCalls, this::warn);
+        var candidate = outside.load();
+        var report =
+                direct ? checkStore(candidate, outside, config) : check(candidate, outside, new NodeInventory(client));
         var safe = report.isSafe(dropping);
         if (json()) {
-            printJson(((ObjectNode) Json.of(report)).put("safe", safe));
+            var json = ((ObjectNode) Json.of(report)).put("safe", safe);
+            json.set("outside", OutsideCalls.json(candidate.code().outsideCalls()));
+            printJson(json.set("stopped", Json.of(outside.stopped())));
         } else {
             report.lines().forEach(line -> out().println(Text.plain(line)));
-            out().println("release " + report.release()
-                    + (safe
-                            ? " can be deployed"
-                            : " is not safe: see the lines in capitals; --dropping accepts those of DATA"));
+            outside.stopped().forEach(call -> out().println(Text.plain("stopped  " + call)));
+            out().println("release " + report.release() + verdict(report, safe));
         }
         return safe ? ExitCode.OK : ExitCode.REFUSED;
     }
 
-    private ChangeReport checkStore(Candidate candidate, NodeConfig config) {
+    // At once, before the call can happen.
+    private void warn(String warning) {
+        var stream = json() ? err() : out();
+        stream.println(Text.plain("warning  " + warning));
+        stream.flush();
+    }
+
+    private static String verdict(ChangeReport report, boolean safe) {
+        if (!safe) {
+            return " is not safe: see the lines in capitals; --dropping accepts those of DATA";
+        }
+        return report.runs().stream().allMatch(runs -> runs.untried() == 0)
+                ? " can be deployed"
+                : " can be deployed; the runs that were not tried will move or stay, and " + OutsideCalls.OPTION
+                        + " tries them";
+    }
+
+    private ChangeReport checkStore(Candidate candidate, OutsideCalls outside, NodeConfig config) {
         if (config.cassandra() != null) {
             try (var store = PersonalStore.ofCommand(
                     CassandraStore.asItIs(
                             config.cassandra(), List.of(), config.node().shards()),
                     config.personalKeys())) {
-                return check(candidate, new StoreInventory(store));
+                return check(candidate, outside, new StoreInventory(store));
             }
         }
         return ScratchFolder.use(config, copy -> {
             Backups.copyForReading(config.data(), copy);
             try (var store = PersonalStore.ofCommand(
                     OpenStore.withoutNouns(config.withData(copy), Meters.NONE), config.personalKeys())) {
-                return check(candidate, new StoreInventory(store));
+                return check(candidate, outside, new StoreInventory(store));
             }
         });
     }
 
-    private ChangeReport check(Candidate candidate, Inventory store) {
+    private ChangeReport check(Candidate candidate, OutsideCalls outside, Inventory store) {
         var progress = new Progress(err());
-        var report = candidate.check(store, Long.MAX_VALUE, progress::update).report();
+        var check = candidate.checkAll(store, outside.fence(), progress::update);
         progress.clear();
-        return report;
+        return check.report();
     }
 }

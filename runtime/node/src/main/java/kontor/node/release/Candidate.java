@@ -2,11 +2,9 @@ package kontor.node.release;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import kontor.kernel.guard.Fence;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Model;
@@ -14,17 +12,13 @@ import kontor.kernel.release.ChangeCheck;
 import kontor.kernel.release.DataCheck;
 import kontor.kernel.release.Inventory;
 import kontor.kernel.release.Manifest;
-import kontor.kernel.run.DryRun;
-import kontor.kernel.run.OpenRun;
 import kontor.node.Businesses;
-import kontor.sdk.KontorException;
-import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
+import org.jspecify.annotations.Nullable;
 
 /** Businesses that are to be checked or deployed. */
 public final class Candidate {
     private static final int ID_LENGTH = 12;
-    private static final long REPLAY_SECONDS = 20;
 
     final Businesses businesses;
     final BusinessCode code;
@@ -49,24 +43,28 @@ public final class Candidate {
         return code;
     }
 
-    /** Checks what a deployment would do, replaying at most this many runs of each rule. */
+    /**
+     * Checks what a deployment would do, replaying at most this many runs of each rule. Runs whose replay would reach
+     * outside a step are not tried.
+     */
     public ChangeCheck check(Inventory store, long maxRuns, Consumer<String> progress) {
-        return new ChangeCheck(id, code, store, maxRuns, Candidate::replay, progress);
+        return new ChangeCheck(id, code, store, maxRuns, new Replays(code)::onNode, progress);
     }
 
-    private static Optional<String> replay(Model model, OpenRun open) {
-        try {
-            return DryRun.obstacle(model, open, Thread::startVirtualThread)
-                    .orTimeout(REPLAY_SECONDS, TimeUnit.SECONDS)
-                    .join();
-        } catch (CompletionException e) {
-            throw new KontorException(
-                    Code.ENDLESS_REPLAY,
-                    "the replay of run " + open.run().id() + " with the new code of "
-                            + open.run().rule() + " came to no result within " + REPLAY_SECONDS + " s (" + e.getCause()
-                            + "); look for a loop without steps",
-                    e);
-        }
+    /**
+     * Checks with all runs, in a process that will never run the release.
+     *
+     * @param fence the fence around the release; null to execute the calls that rules make outside a step
+     */
+    public ChangeCheck checkAll(Inventory store, @Nullable Fence fence, Consumer<String> progress) {
+        var replays = new Replays(code);
+        return new ChangeCheck(
+                id,
+                code,
+                store,
+                Long.MAX_VALUE,
+                (model, open) -> fence == null ? Replays.unfenced(model, open) : replays.inside(fence, model, open),
+                progress);
     }
 
     /**

@@ -1,0 +1,153 @@
+package kontor.kernel.lint;
+
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import kontor.kernel.lint.ReachableCode.Method;
+import org.jspecify.annotations.Nullable;
+
+/** The classes of a release, its libraries too. Each is read when it is first asked for, and only once. */
+final class ClassIndex {
+    /** The JDK, the sdk, generated words, and loggers, whose files and sockets are no part of a rule's work. */
+    private static final Pattern UNREAD = Pattern.compile("(\\[|java/|javax/|jdk/|sun/|kontor/sdk/|org/slf4j/"
+            + "|org/apache/(logging|log4j|commons/logging)/|ch/qos/logback/).*|.*/\\$");
+
+    /** A company's packages begin with its domain, or with a single name. */
+    private static final Pattern COMPANY = Pattern.compile("([a-z]{2,3}/[^/]+/|[^/]+/).*");
+
+    private final Function<String, byte @Nullable []> files;
+    private final Map<String, Optional<ClassModel>> parsed = new HashMap<>();
+    private final Map<String, Set<String>> supertypes = new HashMap<>();
+    private final Map<ReachableCode.Key, Optional<Method>> resolved = new HashMap<>();
+    private final Map<ReachableCode.Key, List<Use>> uses = new HashMap<>();
+    private final Bodies bodies = new Bodies(this::ownMethod);
+    private final List<String> companies = new ArrayList<>();
+    private int javaVersion = Integer.MAX_VALUE;
+
+    ClassIndex(Function<String, byte @Nullable []> files, Collection<String> businesses) {
+        this.files = files;
+        for (var business : businesses) {
+            var company = COMPANY.matcher(business);
+            if (company.matches()) {
+                companies.add(company.group(1));
+            }
+            var type = type(business);
+            javaVersion = type == null ? javaVersion : Math.min(javaVersion, type.majorVersion());
+        }
+    }
+
+    /** Returns null for a class that is missing, damaged, or not to be read. */
+    @Nullable
+    ClassModel type(String name) {
+        return parsed.computeIfAbsent(name, this::parse).orElse(null);
+    }
+
+    private Optional<ClassModel> parse(String name) {
+        try {
+            return Optional.ofNullable(UNREAD.matcher(name).matches() ? null : files.apply(name))
+                    .map(ClassFile.of()::parse);
+        } catch (IllegalArgumentException notAClassFile) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Whether a class is the business's own. One jar may hold it and its libraries, so its place does not tell. Its
+     * package does, or its Java: libraries are compiled for older ones.
+     */
+    boolean isOwn(String name) {
+        var type = type(name);
+        return type != null
+                && (type.majorVersion() >= javaVersion || companies.stream().anyMatch(name::startsWith));
+    }
+
+    /** Returns a class and its supertypes, superclasses first. Those of the JDK end the list. */
+    Set<String> supertypes(String name) {
+        var all = supertypes.get(name);
+        if (all == null) {
+            var found = new LinkedHashSet<>(List.of(name));
+            supertypes.put(name, found);
+            var type = type(name);
+            if (type != null) {
+                type.superclass().ifPresent(parent -> found.addAll(supertypes(parent.asInternalName())));
+                type.interfaces().forEach(parent -> found.addAll(supertypes(parent.asInternalName())));
+            }
+            all = found;
+        }
+        return all;
+    }
+
+    /** Returns the code that a class declares or inherits for a method. */
+    @Nullable
+    Method resolve(ReachableCode.Key key) {
+        return resolved.computeIfAbsent(key, this::find).orElse(null);
+    }
+
+    private Optional<Method> find(ReachableCode.Key key) {
+        return (key.name().startsWith("<") ? Set.of(key.owner()) : supertypes(key.owner()))
+                .stream()
+                        .flatMap(owner -> methods(owner, key.name()).stream())
+                        .filter(method -> method.key().descriptor().equals(key.descriptor()))
+                        .findFirst();
+    }
+
+    /** Returns the methods with code that a class declares; all of them if {@code name} is null. */
+    List<Method> methods(String owner, @Nullable String name) {
+        var type = type(owner);
+        return type == null
+                ? List.of()
+                : type.methods().stream()
+                        .filter(method -> (name == null || method.methodName().equalsString(name))
+                                && method.code().isPresent())
+                        .map(method -> new Method(
+                                new ReachableCode.Key(
+                                        owner,
+                                        method.methodName().stringValue(),
+                                        method.methodType().stringValue()),
+                                type,
+                                method))
+                        .toList();
+    }
+
+    private @Nullable Method ownMethod(ReachableCode.Key key) {
+        return isOwn(key.owner()) ? resolve(key) : null;
+    }
+
+    List<Use> uses(Method method) {
+        return uses.computeIfAbsent(method.key(), _ -> {
+            try {
+                return UseReader.read(method, number -> isOwn(method.key().owner()) && bodies.isBody(method, number));
+            } catch (IllegalArgumentException damaged) {
+                return List.of();
+            }
+        });
+    }
+
+    /** Returns the lambdas that a class's constructors and static initialiser put into a field. */
+    List<Use.Lambda> heldBy(Use.Field field) {
+        return supertypes(field.owner()).stream()
+                .filter(this::isOwn)
+                .flatMap(owner -> initialisers(owner).stream())
+                .flatMap(method -> uses(method).stream())
+                .filter(Use.Lambda.class::isInstance)
+                .map(Use.Lambda.class::cast)
+                .filter(lambda ->
+                        lambda.holder() != null && lambda.holder().name().equals(field.name()))
+                .toList();
+    }
+
+    private List<Method> initialisers(String owner) {
+        var all = new ArrayList<>(methods(owner, "<clinit>"));
+        all.addAll(methods(owner, "<init>"));
+        return all;
+    }
+}

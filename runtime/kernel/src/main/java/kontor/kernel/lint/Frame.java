@@ -1,0 +1,57 @@
+package kontor.kernel.lint;
+
+import java.lang.classfile.Attributes;
+import java.util.ArrayList;
+import java.util.List;
+import kontor.kernel.lint.ReachableCode.Method;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A line of a method, with the lines that lead to it.
+ *
+ * @param inBody whether it is reached through one of the {@link Bodies}
+ * @param libraryDepth the number of calls since the business's own code; 0 within it
+ */
+record Frame(Method method, int line, @Nullable Frame caller, boolean inBody, int libraryDepth) {
+    Frame at(int other) {
+        return new Frame(method, other, caller, inBody, libraryDepth);
+    }
+
+    Frame insideBody() {
+        return new Frame(method, line, caller, true, libraryDepth);
+    }
+
+    /** Returns the last frame in the business's own code. */
+    Frame own() {
+        return libraryDepth == 0 || caller == null ? this : caller.own();
+    }
+
+    String file() {
+        return method.owner()
+                .findAttribute(Attributes.sourceFile())
+                .map(source -> source.sourceFile().stringValue())
+                .orElse(method.key().owner());
+    }
+
+    /** Returns the frames as texts, the outermost first. */
+    List<String> path() {
+        var path = new ArrayList<String>();
+        for (var frame = this; frame != null; frame = frame.caller) {
+            var text = frame.text();
+            if (path.isEmpty() || !path.getFirst().equals(text)) {
+                path.addFirst(text);
+            }
+        }
+        return path;
+    }
+
+    private String text() {
+        var name = method.key().name();
+        var place = file() + ":" + line;
+        var written = Reach.written(method.key().owner(), name);
+        if (libraryDepth > 0) {
+            return written;
+        }
+        return name.startsWith("lambda$") || name.startsWith("<") ? place : written + " (" + place + ")";
+    }
+}
