@@ -15,6 +15,11 @@ record Identity(OidcSettings.Claims names, JwtClaims claims) {
     static final String EMAIL = "email";
     static final String VERIFIED = "email_verified";
 
+    /** Entra ID's optional claim that the owner of the address's domain vouches for it. */
+    static final String DOMAIN_VERIFIED = "xms_edov";
+
+    private static final int MAX_LISTED = 10;
+
     /** The subject, and the id that Entra ID gives a person in all applications. */
     private static final List<String> IDS = List.of("oid", "sub");
     /** The standard claims in which people write what they like, and the same as others. */
@@ -33,7 +38,7 @@ record Identity(OidcSettings.Claims names, JwtClaims claims) {
     }
 
     private @Nullable String address() {
-        return claims.isTrue(VERIFIED) ? text(EMAIL) : null;
+        return claims.isTrue(claims.has(VERIFIED) ? VERIFIED : DOMAIN_VERIFIED) ? text(EMAIL) : null;
     }
 
     /** Returns the value of the name claim, if that is vouched for. */
@@ -90,19 +95,47 @@ record Identity(OidcSettings.Claims names, JwtClaims claims) {
     List<String> hindrances() {
         var found = new ArrayList<String>();
         if (text(EMAIL) != null && address() == null && vouchedName() == null) {
-            found.add(
-                    "the provider does not say that the address is verified (email_verified), so people does not match it");
+            found.add("the provider does not say that the address is verified (email_verified"
+                    + (claims.has("oid") ? ", or Entra ID's optional claim " + DOMAIN_VERIFIED : "")
+                    + "), so people does not match it");
+        }
+        if (text(EMAIL) == null) {
+            found.add("the provider sends no address in the claim '" + EMAIL + "'");
         }
         if (!isVouchable(names.name()) && vouchedName() == null) {
             found.add("people does not match the claim '" + names.name() + "' without http.oidc.trust-name-claim");
         }
-        if (!claims.has(names.groups()) && claims.has("_claim_names." + names.groups())) {
-            found.add("the provider has left the groups out because there are too many, so assign a role there");
+        if (!names.groups().isEmpty()) {
+            found.add(groups());
         }
-        if (!names.roles().isEmpty() && !claims.has(names.roles())) {
-            found.add("neither the ID token nor the user info has the claim '" + names.roles() + "'");
+        if (!names.roles().isEmpty()) {
+            found.add(
+                    claims.has(names.roles())
+                            ? sent("no role here is named ", names.roles(), claims.words(names.roles()))
+                            : absent(names.roles()) + " (http.oidc.roles-claim)");
         }
         found.add("the person's " + id().replaceFirst(":", " is "));
         return found;
+    }
+
+    private String groups() {
+        if (claims.has(names.groups())) {
+            return sent("no role has one of the groups ", names.groups(), claims.texts(names.groups()));
+        }
+        return claims.has("_claim_names." + names.groups()) || claims.isTrue("hasgroups")
+                ? "the provider has left the groups out because there are too many, so assign a role there"
+                : absent(names.groups()) + ", which may need a scope in http.oidc.scopes";
+    }
+
+    private static String absent(String claim) {
+        return "neither the ID token nor the user info has the claim '" + claim + "'";
+    }
+
+    // Providers send ids or paths where an administrator expects names.
+    private static String sent(String preface, String claim, List<String> values) {
+        var shown = values.stream().filter(JwtClaims::isName).limit(MAX_LISTED).toList();
+        return shown.isEmpty()
+                ? "the claim '" + claim + "' is empty"
+                : preface + String.join(", ", shown) + (values.size() > shown.size() ? ", …" : "");
     }
 }

@@ -69,8 +69,17 @@ public final class JwtVerifier {
 
     /** Creates a verifier with another pause between two reads of the issuer's keys. */
     JwtVerifier(JwtSettings settings, InstantSource clock, Duration pause) {
+        this(settings, new ClaimsVerifier(settings, Set.of(settings.audience()), clock), pause);
+    }
+
+    /** Returns a verifier that leaves it to the caller to check for whom a token is. */
+    static JwtVerifier forAnyAudience(JwtSettings settings, InstantSource clock) {
+        return new JwtVerifier(settings, new ClaimsVerifier(settings, null, clock), PAUSE);
+    }
+
+    private JwtVerifier(JwtSettings settings, ClaimsVerifier claims, Duration pause) {
         this.accountClaim = settings.accountClaim();
-        this.claims = new ClaimsVerifier(settings, clock);
+        this.claims = claims;
         this.pause = pause;
         processor.setJWSTypeVerifier((type, _) -> onlyTokens(type));
         processor.setJWSKeySelector(selector(settings.keys()));
@@ -88,9 +97,9 @@ public final class JwtVerifier {
     private static final class ClaimsVerifier extends DefaultJWTClaimsVerifier<SecurityContext> {
         private final InstantSource clock;
 
-        ClaimsVerifier(JwtSettings settings, InstantSource clock) {
+        ClaimsVerifier(JwtSettings settings, @Nullable Set<String> audiences, InstantSource clock) {
             super(
-                    Set.of(settings.audience()),
+                    audiences,
                     new JWTClaimsSet.Builder().issuer(settings.issuer()).build(),
                     Set.of("exp", settings.accountClaim()),
                     Set.of());
@@ -180,18 +189,24 @@ public final class JwtVerifier {
     @Nullable
     JWTClaimsSet claims(String token) {
         try {
-            var jwt = SignedJWT.parse(token);
-            // The claims are checked first: a token that no key could make valid must not cause a request to the
-            // issuer.
-            claims.verify(jwt.getJWTClaimsSet(), null);
-            if (published != null && published.isMisnamed(jwt)) {
-                return null;
-            }
+            return verified(token);
+        } catch (ParseException | BadJOSEException | JOSEException e) {
+            return invalid(e);
+        }
+    }
+
+    /** Like {@link #claims}, but throws the reason why a token is invalid. */
+    JWTClaimsSet verified(String token) throws ParseException, BadJOSEException, JOSEException {
+        var jwt = SignedJWT.parse(token);
+        // The claims are checked first: a token that no key could make valid must not cause a request to the issuer.
+        claims.verify(jwt.getJWTClaimsSet(), null);
+        if (published != null && published.isMisnamed(jwt)) {
+            throw new BadJOSEException("it names another key than the one that signed it");
+        }
+        try {
             return processor.process(jwt, null);
         } catch (KeySourceException e) {
             throw unreachable();
-        } catch (ParseException | BadJOSEException | JOSEException e) {
-            return invalid(e);
         }
     }
 

@@ -1,9 +1,9 @@
 package kontor.ingress.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.proc.BadJOSEException;
 import com.nimbusds.jose.util.Base64URL;
-import com.nimbusds.jose.util.JSONObjectUtils;
-import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.ingress.JwtSettings;
-import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 
@@ -35,7 +34,7 @@ public final class OidcClient {
     private static final Pattern LOCALHOST =
             Pattern.compile("https?://(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d{1,5})?(/[\\w./~%-]*)?");
     private static final Pattern ERROR = Pattern.compile("[a-z_]{1,40}");
-    private static final Pattern ACCESS_TOKEN = Pattern.compile("[!-~]+");
+    private static final Pattern EXPLANATION = Pattern.compile("[ -~]{1,200}");
     private static final int RANDOM_BYTES = 32;
 
     private final OidcSettings settings;
@@ -120,19 +119,28 @@ public final class OidcClient {
     public Person finish(String code, String verifier, String console) {
         var endpoints = provider.endpoints();
         var tokens = redeem(endpoints, code, verifier, redirect(console));
-        var verified = endpoints.idTokens().claims(tokens.path("id_token").asText());
-        if (verified == null) {
-            throw failed("the provider's ID token is missing, expired, for another client, or not signed by it");
-        }
-        var claims = new JwtClaims(verified.getClaims());
+        var claims = idToken(endpoints, tokens.path("id_token").asText());
         if (!nonce(verifier).equals(claims.text("nonce"))) {
             throw failed("the ID token belongs to another sign-in; sign in again");
         }
         if (claims.has("azp") && !settings.clientId().equals(claims.text("azp"))) {
             throw failed("the ID token was issued to another client");
         }
-        return person(
-                withUserInfo(claims, endpoints, tokens.path("access_token").asText()));
+        var all =
+                new ClaimSources(settings, provider, tokens.path("access_token").asText());
+        return person(all.completed(claims, endpoints), all.failures());
+    }
+
+    private static JwtClaims idToken(OidcProvider.Endpoints endpoints, String token) {
+        if (token.isEmpty()) {
+            throw failed("the provider sends no ID token; allow the scope openid for this client");
+        }
+        try {
+            return new JwtClaims(endpoints.idTokens().verified(token).getClaims());
+        } catch (ParseException | BadJOSEException | JOSEException e) {
+            throw failed("the provider's ID token is invalid (" + e.getMessage()
+                    + "); check http.oidc and the clock of this node");
+        }
     }
 
     private JsonNode redeem(OidcProvider.Endpoints endpoints, String code, String verifier, String redirect) {
@@ -158,71 +166,32 @@ public final class OidcClient {
         if (answer.status() >= 500 || !ERROR.matcher(error).matches()) {
             throw provider.unusable("its token endpoint answers with the status " + answer.status());
         }
-        throw failed("the provider refused the code with " + error + "; "
+        throw failed("the provider refused the code with " + error + explanation(answer.body()) + "; "
                 + (error.equals("invalid_grant") ? "sign in again" : "check the client's id and secret in http.oidc"));
     }
 
-    // Providers leave claims out of the ID token: Okta whether the address is verified, others everything but the
-    // subject.
-    private JwtClaims withUserInfo(JwtClaims claims, OidcProvider.Endpoints endpoints, String accessToken) {
-        var names = settings.claims();
-        var whole = Stream.of(names.name(), names.roles(), names.groups(), Identity.VERIFIED)
-                .allMatch(name -> name.isEmpty() || claims.has(name));
-        URI endpoint = endpoints.userInfo();
-        if (whole || endpoint == null || !ACCESS_TOKEN.matcher(accessToken).matches()) {
-            return claims;
-        }
-        try {
-            return merged(claims, userInfo(endpoint, accessToken));
-        } catch (KontorException e) {
-            // With a name and a source of roles, the ID token will do.
-            if (claims.has(names.name()) && (claims.has(names.roles()) || claims.has(names.groups()))) {
-                return claims;
-            }
-            throw e;
-        }
+    // Only the description tells an expired secret from a wrong one.
+    private String explanation(JsonNode refusal) {
+        var text = refusal.path("error_description").asText();
+        var secret = settings.clientSecret();
+        var start = EXPLANATION.matcher(text);
+        var quotesSecret = secret != null && (text.contains(secret) || text.contains(encode(secret)));
+        return !quotesSecret && start.lookingAt() ? " (" + start.group() + ")" : "";
     }
 
-    private JwtClaims userInfo(URI endpoint, String accessToken) {
-        var answer = provider.call(HttpRequest.newBuilder(endpoint).header("Authorization", "Bearer " + accessToken));
-        try {
-            return new JwtClaims(
-                    answer.status() == 200 && answer.body().isObject()
-                            ? JSONObjectUtils.parse(Json.text(answer.body()))
-                            : Map.of());
-        } catch (ParseException e) {
-            throw provider.unusable("its user info is not a JSON object");
-        }
-    }
-
-    // A verification speaks only for the address that it comes with.
-    private static JwtClaims merged(JwtClaims token, JwtClaims info) {
-        if (!Objects.equals(info.text("sub"), token.text("sub"))) {
-            return token;
-        }
-        var all = new HashMap<>(info.values());
-        var fromToken = new HashMap<>(token.values());
-        fromToken.values().removeIf(Objects::isNull);
-        if (!token.has(Identity.EMAIL)) {
-            fromToken.remove(Identity.VERIFIED);
-        } else if (!Objects.equals(info.text(Identity.EMAIL), token.text(Identity.EMAIL))) {
-            all.remove(Identity.VERIFIED);
-        }
-        all.putAll(fromToken);
-        return new JwtClaims(all);
-    }
-
-    private Person person(JwtClaims claims) {
+    private Person person(JwtClaims claims, List<String> failures) {
         var names = settings.claims();
         var name = claims.text(names.name());
-        if (name == null || !JwtClaims.isName(name)) {
+        // People without a mailbox have no address; they are known by their id.
+        var byAddress = names.name().equals(Identity.EMAIL);
+        if (name == null ? !byAddress : !JwtClaims.isName(name)) {
             throw failed("the provider sends no name in the claim '" + names.name()
                     + "'; ask for it in http.oidc.scopes, or name another in http.oidc.name-claim");
         }
         if (!JwtClaims.isName(Objects.requireNonNullElse(claims.text("sub"), ""))) {
             throw failed("the provider's ID token has no usable subject");
         }
-        if (names.name().equals(Identity.EMAIL) && claims.isDisowned(Identity.EMAIL)) {
+        if (byAddress && name != null && claims.isDisowned(Identity.EMAIL)) {
             throw failed("the provider has not verified the address " + name + "; verify it there first");
         }
         var identity = new Identity(names, claims);
@@ -231,7 +200,7 @@ public final class OidcClient {
                 identity::is,
                 claims.words(names.roles()),
                 claims.texts(names.groups()),
-                identity.hindrances());
+                Stream.concat(failures.stream(), identity.hindrances().stream()).toList());
     }
 
     private static KontorException failed(String reason) {

@@ -44,6 +44,7 @@ final class OidcProvider {
      * The content of the discovery document.
      *
      * @param idTokens verifies the provider's ID tokens for this client
+     * @param accessTokens verifies its access tokens, if they are JWTs
      * @param secretInBody whether the provider accepts the client secret only in the form body
      */
     record Endpoints(
@@ -51,6 +52,7 @@ final class OidcProvider {
             URI token,
             @Nullable URI userInfo,
             JwtVerifier idTokens,
+            JwtVerifier accessTokens,
             boolean secretInBody,
             Instant until) {}
 
@@ -84,18 +86,22 @@ final class OidcProvider {
         }
         var named = document.path("issuer").asText();
         if (!withoutSlash(named).equals(issuer)) {
-            throw unusable("its discovery document names the issuer " + document.get("issuer"));
+            throw unusable("its discovery document names the issuer " + document.get("issuer")
+                    + ", and http.oidc.issuer must be that address"
+                    + (named.contains("{tenantid}") ? ", with the id of your tenant" : ""));
         }
         var keys = new JwtSettings.Keys.Published(address(document, "jwks_uri"), ALGORITHMS);
         var methods = document.path("token_endpoint_auth_methods_supported")
                 .valueStream()
                 .map(JsonNode::asText)
                 .toList();
+        var tokens = new JwtSettings(named, settings.clientId(), keys, "sub", SKEW);
         return new Endpoints(
                 address(document, "authorization_endpoint"),
                 address(document, "token_endpoint"),
                 document.hasNonNull("userinfo_endpoint") ? address(document, "userinfo_endpoint") : null,
-                new JwtVerifier(new JwtSettings(named, settings.clientId(), keys, "sub", SKEW), clock),
+                new JwtVerifier(tokens, clock),
+                JwtVerifier.forAnyAudience(tokens, clock),
                 methods.contains("client_secret_post") && !methods.contains("client_secret_basic"),
                 clock.instant().plus(CACHE_TTL));
     }
