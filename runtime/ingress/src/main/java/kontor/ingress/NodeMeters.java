@@ -191,8 +191,8 @@ public final class NodeMeters implements Meters {
         if (timers != null) {
             return timers;
         }
-        var all = calls.values().stream().mapToInt(Map::size).sum();
-        var name = all < MAX_OPERATIONS ? operation : OTHER;
+        // For each connector, so that the computed names of steps crowd out no others.
+        var name = operations == null || operations.size() < MAX_OPERATIONS ? operation : OTHER;
         return calls.computeIfAbsent(connector, _ -> new ConcurrentHashMap<>())
                 .computeIfAbsent(name, _ -> callTimers(connector, name));
     }

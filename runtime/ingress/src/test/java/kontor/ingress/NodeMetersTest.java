@@ -85,6 +85,18 @@ class NodeMetersTest {
     }
 
     @Test
+    void computedNamesOfStepsCrowdOutNoConnector() {
+        for (int i = 0; i < 300; i++) {
+            meters.called("step", "post-" + i, Called.DONE, 1);
+        }
+        meters.called("email", "send", Called.DONE, 1);
+        assertThat(lines())
+                .contains(
+                        "kontor_connector_calls_seconds_count{connector=\"step\",operation=\"other\",outcome=\"done\"} 44",
+                        "kontor_connector_calls_seconds_count{connector=\"email\",operation=\"send\",outcome=\"done\"} 1");
+    }
+
+    @Test
     void aSleepingRunIsNotCountedAsEnded() {
         meters.ended(RULE, RunState.SLEEPING, Duration.ofDays(1));
         assertThat(lines()).contains("kontor_run_duration_seconds_count{rule=\"" + RULE + "\"} 0");

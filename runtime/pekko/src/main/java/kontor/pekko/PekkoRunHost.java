@@ -442,7 +442,7 @@ final class PekkoRunHost implements RunHost {
             case OwnCode.Ending.Faulty faulty -> faulty.code();
         };
         var outcome = error == null ? Called.DONE : Code.REFUSED_BY_RULE.is(error) ? Called.REFUSED : Called.FAILED;
-        node.status().meters().executed(code.kind().word(), code.name(), outcome, nanos);
+        node.status().meters().called(code.kind().word(), code.name(), outcome, nanos);
         if (traces.isRecorded()) {
             var place = traces.trace().call(code.key(), from);
             var name = code.kind().word() + " " + code.name();

@@ -26,6 +26,7 @@ public final class OutsideWorld implements Outside {
     private final Provisions provisions;
     private final Map<String, Integer> counts = new HashMap<>();
     private final List<Call> calls = new ArrayList<>();
+    private final List<Execution> executed = new ArrayList<>();
     private final RateCounter rates = new RateCounter();
     private Supplier<Instant> time = () -> Rehearsal.START;
 
@@ -41,6 +42,9 @@ public final class OutsideWorld implements Outside {
         @Nullable
         Object to(JsonNode request, int call) throws Exception;
     }
+
+    /** The body of a step was executed, because the step has no answer. */
+    record Execution(String step, String key) {}
 
     OutsideWorld(Map<String, Answer> answers, Map<String, Connector> connectors) {
         this(answers, connectors, Provisions.none());
@@ -66,6 +70,10 @@ public final class OutsideWorld implements Outside {
         return List.copyOf(calls);
     }
 
+    List<Execution> executed() {
+        return List.copyOf(executed);
+    }
+
     @Override
     public JsonNode call(Call call) throws Exception {
         calls.add(call);
@@ -77,9 +85,11 @@ public final class OutsideWorld implements Outside {
         calls.add(call);
         var name = call.connector() + "." + call.operation();
         var answer = answers.get(name);
-        return answer == null
-                ? code.execute()
-                : code.executeInstead(() -> answer.to(call.request(), counts.merge(name, 1, Integer::sum)));
+        if (answer != null) {
+            return code.executeInstead(() -> answer.to(call.request(), counts.merge(name, 1, Integer::sum)));
+        }
+        executed.add(new Execution(code.title(), code.key()));
+        return code.execute();
     }
 
     /** Returns the embedding for a given entity. The call is not recorded. */

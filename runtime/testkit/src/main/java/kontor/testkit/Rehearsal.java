@@ -126,7 +126,8 @@ public final class Rehearsal {
 
     /**
      * Repeats the story for every point at which the node could die: the node crashes there, restarts and continues. Each time
-     * the outcome must be the same as without a crash.
+     * the outcome must be the same as without a crash. The body of a {@code step} that has no answer runs in each repetition;
+     * standard error and the transcript say how often.
      */
     public Rehearsal afterCrashAtEveryStep() {
         crashing = true;
@@ -136,7 +137,10 @@ public final class Rehearsal {
 
     // --- the outside world
 
-    /** Sets the answer to an operation of a connector: a record, a map or JSON. */
+    /**
+     * Sets the answer to an operation of a connector: a record, a map or JSON. {@code answering("step", NAME, …)} takes the place
+     * of a step's body; its request has the idempotency {@code key}.
+     */
     public Rehearsal answering(String connector, String operation, Function<JsonNode, @Nullable Object> answer) {
         return answeringEach(connector, operation, (request, _) -> answer.apply(request));
     }
@@ -182,9 +186,15 @@ public final class Rehearsal {
         var playthrough = perform(chance);
         if (crashing) {
             var without = StoryOutcome.of(playthrough);
+            var repetitions = new Repetitions();
+            repetitions.add(playthrough);
             for (int point : chance.distinctPoints()) {
-                crash(point, without);
+                crash(point, without, repetitions);
             }
+            repetitions.notes().forEach(note -> {
+                playthrough.transcript().note(note);
+                System.err.println("afterCrashAtEveryStep: " + note);
+            });
         }
         return playthrough;
     }
@@ -200,11 +210,13 @@ public final class Rehearsal {
         });
     }
 
-    private void crash(int point, List<String> without) {
+    private void crash(int point, List<String> without, Repetitions repetitions) {
         var chance = CrashAt.point(point);
         var playthrough = perform(chance);
+        repetitions.add(playthrough);
         var difference = StoryOutcome.difference(without, StoryOutcome.of(playthrough));
         if (!difference.isEmpty()) {
+            repetitions.notes().forEach(playthrough.transcript()::note);
             throw new AssertionError("the story ends differently when the node dies " + chance.point() + " (at "
                     + chance.point().at() + "); - without the crash, + with it:\n" + String.join("\n", difference)
                     + "\n\nWhat happened:\n" + playthrough.transcript());

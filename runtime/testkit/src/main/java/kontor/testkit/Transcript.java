@@ -56,6 +56,11 @@ public final class Transcript implements Witness {
         return List.copyOf(deleted.getOrDefault(noun, Set.of()));
     }
 
+    /** Adds a remark on the story as a whole. */
+    void note(String text) {
+        lines.add("note: " + text);
+    }
+
     private void line(Instant at, String text) {
         if (!at.equals(last)) {
             lines.add(at.toString());

@@ -55,6 +55,14 @@ class StepRehearsalTest {
 
     record Loose(Object value) {}
 
+    record Tree(String name, List<Tree> children) {}
+
+    record Drifting(int number) {
+        Drifting {
+            number++;
+        }
+    }
+
     static final class WithoutConstructor {
         public final int number;
 
@@ -118,6 +126,7 @@ class StepRehearsalTest {
                 Arguments.of(RunState.class, RunState.SLEEPING),
                 Arguments.of(Offer.class, offer),
                 Arguments.of(Offer[].class, new Offer[] {offer}),
+                Arguments.of(Tree.class, new Tree("root", List.of(new Tree("leaf", List.of())))),
                 Arguments.of(List.class, List.of("a", 1)),
                 Arguments.of(Set.class, Set.of("a", "b", "c")),
                 Arguments.of(Map.class, Map.of("a", List.of(true))));
@@ -152,11 +161,15 @@ class StepRehearsalTest {
 
     @Test
     void aCrashAtAnyPointKeepsTheKey() {
-        playing(() -> mark(step("crm", String.class, key -> counted(key, key))))
+        var transcript = playing(() -> mark(step("crm", String.class, key -> counted(key, key))))
                 .afterCrashAtEveryStep()
-                .thenCreates($.Mark, mark -> mark.what().equals(KEYS.getFirst()));
+                .thenCreates($.Mark, mark -> mark.what().equals(KEYS.getFirst()))
+                .transcript();
 
         assertThat(Set.copyOf(KEYS)).hasSize(1);
+        assertThat(transcript.lines().getLast())
+                .startsWith("note: the body of step 'crm' ran " + KEYS.size() + " times in ")
+                .contains("in one of them 2 times with the same key");
     }
 
     // --- failures
@@ -319,6 +332,7 @@ class StepRehearsalTest {
                 Arguments.of(Object.class, new Object(), "KON-2514 the result of step 'own' cannot be stored as JSON"),
                 Arguments.of(Loose.class, new Loose(Optional.of(1)), "KON-2514 the result of step 'own' cannot be"),
                 Arguments.of(WithoutConstructor.class, new WithoutConstructor(1, 2), "cannot be read back as Without"),
+                Arguments.of(Drifting.class, new Drifting(1), "read back as Drifting: it comes back with other values"),
                 Arguments.of(List.class, List.of(offer), "read back as List: Offer comes back as LinkedHashMap"),
                 Arguments.of(Loose.class, new Loose(offer), "read back as Loose: Offer comes back as LinkedHashMap"),
                 Arguments.of(String.class, "x".repeat(Limits.VALUE), "KON-5105 the result of step 'own' has 1572866"));

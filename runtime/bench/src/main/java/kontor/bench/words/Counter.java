@@ -19,4 +19,14 @@ public record Counter(String id, long usage) {
      */
     @Verb(value = "track", reply = Long.class)
     public record Track(String id, long n) {}
+
+    /**
+     * Takes steps of own code, and then counts in single updates.
+     *
+     * @param id the counter, which is also the answer
+     * @param steps how many steps
+     * @param updates how many updates
+     */
+    @Verb(value = "work", reply = String.class)
+    public record Work(String id, int steps, int updates) {}
 }

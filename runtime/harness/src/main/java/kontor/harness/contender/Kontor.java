@@ -128,6 +128,14 @@ public final class Kontor implements Contender {
         return new Job(traffic, this::usage, "increments", null);
     }
 
+    /** Requests whose rule takes so many steps of own code, and makes so many updates. */
+    public Job work(LongUnaryOperator keys, int steps, int updates) {
+        var data = "{\"id\":\"k" + SLOT + "\",\"steps\":" + steps + ",\"updates\":" + updates + "}";
+        var request = Template.post("/events", event("Counter.work", data), WAIT);
+        var traffic = new Traffic(number -> request.with(keys.applyAsLong(number)), 200);
+        return new Job(traffic, () -> usage() / updates, "runs", null);
+    }
+
     private long usage() {
         return usages().values().stream().mapToLong(Long::longValue).sum();
     }

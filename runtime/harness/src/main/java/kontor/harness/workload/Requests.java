@@ -103,6 +103,23 @@ final class Requests {
         }
     }
 
+    /** The difference from the first case, divided by ten, is the cost of one update or one step. */
+    static void step(Session session, Table table) {
+        work(session, table, "1 update, ", 0, 1);
+        work(session, table, "11 updates, ", 0, 11);
+        work(session, table, "1 update and 10 steps, ", 10, 1);
+    }
+
+    private static void work(Session session, Table table, String prefix, int steps, int updates) {
+        try (var lineup = new Lineup(session)) {
+            var drivers = session.builds().stream()
+                    .map(lineup::kontor)
+                    .map(kontor -> new Driver(session, kontor, kontor.work(keys(session.options.keys), steps, updates)))
+                    .toList();
+            measure(session, table, prefix, drivers);
+        }
+    }
+
     private static void measure(Session session, Table table, String prefix, List<Driver> drivers) {
         var options = session.options;
         drivers.forEach(driver -> driver.warmUp(options.connections, options.warmUp));

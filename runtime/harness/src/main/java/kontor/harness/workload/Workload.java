@@ -12,6 +12,7 @@ public enum Workload {
     SIGNUP(Requests::signup),
     SMALL_SIGNUP(Requests::smallSignup),
     API(Requests::api),
+    STEP(Requests::step),
     SLEEP_1M(Sleepers::run),
     WAKE(Waiters::run),
     EACH_1M(Sweep::run),

@@ -2,6 +2,7 @@ package kontor.kernel.lint;
 
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.util.ArrayDeque;
@@ -53,9 +54,33 @@ public final class Flow {
         var flow = new Flow(wires);
         for (var method : methods) {
             flow.loaded.clear();
-            method.model().code().ifPresent(code -> code.elementList().forEach(flow::take));
+            method.model().code().ifPresent(code -> {
+                code.elementList().forEach(flow::take);
+                Operands.follow(code, flow.new NamedSteps());
+            });
         }
         return new ArrayList<>(flow.found);
+    }
+
+    /** Finds the steps of own code. One whose name is computed is shown without a name. */
+    private final class NamedSteps implements Operands.Interpreter {
+        @Override
+        public Object constant(ConstantInstruction load) {
+            return load.constantValue();
+        }
+
+        @Override
+        public Object field(FieldInstruction load) {
+            return Operands.UNKNOWN;
+        }
+
+        @Override
+        public Object call(InvokeInstruction call, List<Object> arguments, int line) {
+            if (call.owner().asInternalName().equals(DO) && call.name().equalsString("step")) {
+                found.add(new Does("calls", arguments.getFirst() instanceof String name ? "step." + name : "step"));
+            }
+            return Operands.UNKNOWN;
+        }
     }
 
     private void take(CodeElement element) {

@@ -234,9 +234,11 @@ public final class RunPersons {
         var words = Phrases.words(value);
         var found = distinctive(Stream.concat(values.among(words).stream(), parts.among(words).stream())
                 .toList());
-        if (!found.isEmpty()) {
-            return persons(found);
-        }
+        return found.isEmpty() ? behindAnything() : persons(found);
+    }
+
+    /** Returns the persons of a value whose origin is unknown: all that the run has seen or, if there are many, those of its message. */
+    public Set<String> behindAnything() {
         return persons(groups.size() <= MAX_SHARING ? groups : ofMessage);
     }
 

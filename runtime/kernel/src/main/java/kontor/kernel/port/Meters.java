@@ -34,11 +34,11 @@ public interface Meters {
     /** A step has begun that is executed rather than replayed. */
     default void began(String kind) {}
 
-    /** A call to a connector has returned or failed. */
+    /**
+     * A call to a connector has returned or failed. A step of a business's own code counts as one, with its kind and its
+     * name. A rule may compute that name, so an implementation must bound the operations.
+     */
     default void called(String connector, String operation, Called outcome, long nanos) {}
-
-    /** An attempt at a step of a business's own code has ended. A rule may compute the name, so names are not bounded. */
-    default void executed(String kind, String name, Called outcome, long nanos) {}
 
     /** An entity's event is durable. */
     default void written(String noun) {}

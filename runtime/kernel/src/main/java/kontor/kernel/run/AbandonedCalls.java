@@ -2,8 +2,6 @@ package kontor.kernel.run;
 
 import java.util.ArrayList;
 import java.util.List;
-import kontor.kernel.message.Outcome.Refused;
-import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,13 +44,7 @@ final class AbandonedCalls {
             earlier = counterpart(passes.get(pass), call);
         }
         made.add(call);
-        return earlier != null && isUnsettled(earlier) ? earlier : null;
-    }
-
-    // An attempt that has failed may have had its effect.
-    private static boolean isUnsettled(StepRecord step) {
-        return step.outcome() == null
-                || (step.outcome() instanceof Refused(var code, var _) && Code.STEP_GAVE_UP.is(code));
+        return earlier != null && (earlier.outcome() == null || OwnSteps.hasGivenUp(earlier)) ? earlier : null;
     }
 
     // By its request; if that has changed, as it does with a new id in it, by its place among the calls of its

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.personal.Erasure;
-import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,7 +107,7 @@ final class EarlierWork {
     // A command whose run has failed was not refused: it may be done in part, and an operator may complete it.
     private static boolean wasRefused(StepRecord step) {
         return step.outcome() instanceof Outcome.Refused(var code, var _)
-                && !Code.STEP_GAVE_UP.is(code)
+                && !OwnSteps.hasGivenUp(step)
                 && (!StepKind.ASK.is(step) || Refusals.isAnswer(code, true));
     }
 

@@ -40,6 +40,11 @@ final class OwnSteps {
         this.journal = steps.journal();
     }
 
+    /** Whether a step has used up its own attempts. Unlike other refusals, that does not say that it had no effect. */
+    static boolean hasGivenUp(StepRecord step) {
+        return step.outcome() instanceof Refused(var code, var _) && Code.STEP_GAVE_UP.is(code);
+    }
+
     /** Takes a step. Returns its result as a replay reads it, also the first time. */
     @SuppressWarnings("NullAway") // A body may return null.
     <T> T take(OwnStep step, Class<T> type) {
@@ -93,8 +98,14 @@ final class OwnSteps {
     }
 
     private <T> @Nullable T read(JsonNode value, OwnStep step, Class<T> type) {
+        if (type == Void.class) {
+            return null;
+        }
+        var shape = new ResultShape(type);
+        var translated = shape.translated(value);
+        journal.requireComplete(() -> shape.lacking(translated));
         try {
-            return type == Void.class ? null : Json.as(value, type);
+            return Json.as(translated, type);
         } catch (KontorException e) {
             throw end(new End.Threw(
                     Code.BODY_MISFIT, "the recorded result of " + step.title() + ": " + AttemptBody.detail(e)));
@@ -123,7 +134,10 @@ final class OwnSteps {
         journal.flush();
         var code = new OwnCode(step, steps.runId(), steps.code(), tried.key(), timeout(step), host.provisions());
         return switch (host.execute(code)) {
-            case Ending.Returned(var value) -> recorded(new Done(value), tried);
+            case Ending.Returned(var value) -> {
+                recorded(new Done(new ResultShape(step.type()).withoutSecrets(value)), tried);
+                yield new Done(value);
+            }
             case Ending.Refused(var reason) -> recorded(new Refused(Code.REFUSED_BY_RULE, reason), tried);
             case Ending.Failed failed -> failed(step, failed, tried.failed());
             case Ending.Faulty faulty -> throw end(new End.Stopped(faulty.code(), faulty.detail()));

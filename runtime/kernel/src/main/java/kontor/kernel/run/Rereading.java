@@ -25,6 +25,10 @@ public final class Rereading {
             if (!StepKind.DISCARDED.is(step)) {
                 forgotten.add(forgotten(step, now));
             }
+            // It may have had its effect, so the reads that led to it stay, and with them its place and key.
+            if (OwnSteps.hasGivenUp(step)) {
+                break;
+            }
         }
         return forgotten.reversed();
     }

@@ -81,11 +81,19 @@ public final class Resumption implements Trial {
             trial.differs("the rule is gone");
         }
         // Other code might number the step differently, and so repeat it.
-        else if (ticket.interrupted() && (model.keptRuleOf(run) != null || !hasSameSteps(run, model))) {
+        else if (mayHaveUnrecordedEffect(ticket) && (model.keptRuleOf(run) != null || !hasSameSteps(run, model))) {
             trial.differs("it was at work, and a step that is not recorded may have taken effect");
         } else {
             KernelRun.execute(ticket, rule, model, host, trial);
         }
+    }
+
+    // The outcome of a business's own code is recorded before anything follows it, so a run that was cut off there has
+    // done no more.
+    private static boolean mayHaveUnrecordedEffect(Ticket ticket) {
+        var last = ticket.steps().isEmpty() ? null : ticket.steps().getLast();
+        return ticket.interrupted()
+                && !(last != null && last.outcome() == null && StepKind.of(last).isOwnCode());
     }
 
     /** Returns the reason why a rule cannot handle the message that began a run; null if it can. */

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import kontor.kernel.Limits;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Outcome;
@@ -315,6 +316,15 @@ final class RunJournal {
             Misfits.unreadable(shape, entity)
                     .forEach(misfit -> differs(
                             "in the answer to step " + (next - 1) + ", " + misfit.path() + " " + misfit.problem()));
+        }
+    }
+
+    /** Checks, for code on trial, that a recorded result lacks nothing. The supplier names what it lacks, or returns null. */
+    void requireComplete(Supplier<@Nullable String> lacking) {
+        var path = trial != null && hasOwnCode ? lacking.get() : null;
+        if (path != null) {
+            differs("the answer to step " + (next - 1) + " has no '" + path
+                    + "': give it a @Default, or make it @Nullable; if it was renamed, say @Was");
         }
     }
 

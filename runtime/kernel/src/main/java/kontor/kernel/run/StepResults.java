@@ -2,10 +2,15 @@ package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import kontor.kernel.Limits;
 import kontor.kernel.guard.Thrown;
 import kontor.kernel.model.Equivalence;
@@ -41,6 +46,10 @@ final class StepResults {
         try {
             json = Json.parseOwn(Json.bytes(json));
             problem = difference(result, Json.as(json, step.type()), json);
+            var recorded = new ResultShape(step.type()).withoutSecrets(json);
+            if (!recorded.equals(json)) {
+                Json.as(recorded, step.type());
+            }
         } catch (RuntimeException | StackOverflowError e) {
             problem = reason(e);
         }
@@ -89,7 +98,19 @@ final class StepResults {
 
     // A set may come back in another order.
     private static boolean isSame(JsonNode a, JsonNode b) {
-        return Equivalence.test(a, b) || Sizes.of(a) == Sizes.of(b);
+        return Equivalence.test(a, b) || Equivalence.test(sorted(a), sorted(b));
+    }
+
+    private static JsonNode sorted(JsonNode value) {
+        if (value.isObject()) {
+            var object = Json.object();
+            value.propertyStream()
+                    .sorted(Map.Entry.comparingByKey())
+                    .forEach(member -> object.set(member.getKey(), sorted(member.getValue())));
+            return object;
+        }
+        var elements = value.valueStream().map(StepResults::sorted).sorted(Comparator.comparing(Json::text));
+        return value.isArray() ? Json.list().addAll(elements.toList()) : value;
     }
 
     /** Describes a part that comes back as another class, as a record in a plain {@code List.class} does. */
@@ -100,11 +121,15 @@ final class StepResults {
         return switch (value) {
             case Number _ when back instanceof Number -> null;
             case CharSequence _ when back instanceof CharSequence -> null;
+            case Set<?> all when all.equals(back) -> null;
             case Collection<?> all when back instanceof Collection<?> others -> lostClass(all, others);
-            case Map<?, ?> all when back instanceof Map<?, ?> others -> lostClass(all.values(), others.values());
+            case Map<?, ?> all
+            when back instanceof Map<?, ?> others ->
+                first(all.entrySet().stream()
+                        .filter(entry -> entry.getKey() != null)
+                        .map(entry -> lostClass(entry.getValue(), others.get(entry.getKey()))));
             case Object[] all
-            when back instanceof Object[] others ->
-                lostClass(java.util.Arrays.asList(all), java.util.Arrays.asList(others));
+            when back instanceof Object[] others -> lostClass(Arrays.asList(all), Arrays.asList(others));
             case Record record when back.getClass() == record.getClass() -> lostComponent(record, back);
             case JsonNode _ when back instanceof JsonNode -> null;
             default ->
@@ -117,23 +142,16 @@ final class StepResults {
 
     private static @Nullable String lostClass(Collection<?> values, Collection<?> back) {
         var others = back.iterator();
-        for (var value : values) {
-            var lost = others.hasNext() ? lostClass(value, others.next()) : null;
-            if (lost != null) {
-                return lost;
-            }
-        }
-        return null;
+        return first(values.stream().limit(back.size()).map(value -> lostClass(value, others.next())));
     }
 
     private static @Nullable String lostComponent(Record record, Object back) {
-        for (var component : record.getClass().getRecordComponents()) {
-            var lost = lostClass(read(component, record), read(component, back));
-            if (lost != null) {
-                return lost;
-            }
-        }
-        return null;
+        return first(Stream.of(record.getClass().getRecordComponents())
+                .map(component -> lostClass(read(component, record), read(component, back))));
+    }
+
+    private static @Nullable String first(Stream<@Nullable String> findings) {
+        return findings.filter(Objects::nonNull).findFirst().orElse(null);
     }
 
     private static @Nullable Object read(RecordComponent component, Object record) {

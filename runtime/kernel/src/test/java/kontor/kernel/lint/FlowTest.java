@@ -7,6 +7,7 @@ import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.in;
 import static kontor.sdk.Do.next;
 import static kontor.sdk.Do.send;
+import static kontor.sdk.Do.step;
 import static kontor.sdk.Do.user;
 import static kontor.sdk.Do.where;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +18,7 @@ import java.util.List;
 import kontor.sdk.EarlyAnswer;
 import kontor.sdk.Lambdas.Answer;
 import kontor.sdk.Lambdas.Task;
+import kontor.sdk.Retry;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.API;
 import kontor.sdk.builtin.API.GenerateKey;
@@ -84,6 +86,16 @@ class FlowTest {
                 }))
                 .containsExactly(
                         "calls ai.generate", "calls fetch", "calls slack.send", "calls stripe.createConnectedAccount");
+    }
+
+    @Test
+    void stepsOfOwnCodeAreShownByTheirNamesUnlessThoseAreComputed() {
+        assertThat(of(() -> {
+                    var phone = step("phone", String.class, key -> key);
+                    step("crm", days(1), Retry.times(3), key -> phone.concat("other"));
+                    step("call " + phone, key -> {});
+                }))
+                .containsExactly("calls step.phone", "calls step.crm", "calls step");
     }
 
     @Test

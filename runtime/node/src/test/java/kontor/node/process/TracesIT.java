@@ -45,6 +45,7 @@ class TracesIT {
                     org.slf4j.LoggerFactory.getLogger("shop").info("telling the others");
                     db.upsert($.Account, "ada", $.Account.status.to(Account.Status.CANCELLED));
                     api.fetch("PLACE/told");
+                    step("crm", key -> {});
                 });
                 final Rule note = on($.Account.created, a -> {});
             }
@@ -92,6 +93,7 @@ class TracesIT {
             var writing = only(collector, "upsert Account", SpanKind.SPAN_KIND_INTERNAL, second.id());
             var created = only(collector, "Account.created", SpanKind.SPAN_KIND_CONSUMER, writing.id());
             only(collector, "run Shop.note", SpanKind.SPAN_KIND_INTERNAL, created.id());
+            only(collector, "step crm", SpanKind.SPAN_KIND_CLIENT, second.id());
             var call = only(collector, "fetch.fetch", SpanKind.SPAN_KIND_CLIENT, second.id());
             assertThat(collector.traceparents()).containsExactly("00-" + TRACE + "-" + call.id() + "-01");
 

@@ -74,6 +74,8 @@ final class Chronicle implements Witness {
     public void called(Call call, @Nullable JsonNode answer, Instant at) {
         if (call.connector().equals(Partners.CONNECTOR)) {
             note(at, "  call " + call.request().get("effects") + (answer == null ? " fails" : ""));
+        } else if (call.connector().equals("step")) {
+            note(at, "  step " + call.operation() + " " + (answer == null ? "fails" : answer.get("effects")));
         } else if (call.operation().equals("post")) {
             note(at, "  post " + call.request().get("event") + " " + (answer == null ? "" : answer.get("result")));
         }

@@ -28,6 +28,9 @@ final class Partners implements AutoCloseable {
     static final String CONNECTOR = "partner";
     static final String HOST = "127.0.0.1";
 
+    /** Bound while the body of a step executes. */
+    static final ScopedValue<Partners> CURRENT = ScopedValue.newInstance();
+
     private final RandomGenerator random;
     private final HttpServer subscriber;
     private final Set<String> unwanted = new HashSet<>();

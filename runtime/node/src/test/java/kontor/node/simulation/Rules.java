@@ -4,19 +4,25 @@ import static kontor.sdk.Do.minutes;
 import static kontor.sdk.Do.newId;
 import static kontor.sdk.Do.on;
 import static kontor.sdk.Do.onBatch;
+import static kontor.sdk.Do.refuse;
 import static kontor.sdk.Do.send;
 import static kontor.sdk.Do.sleep;
+import static kontor.sdk.Do.step;
 import static kontor.sdk.Do.undo;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;
 import kontor.kernel.model.Json;
+import kontor.sdk.KontorException;
+import kontor.sdk.Retry;
 import kontor.sdk.Rule;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.Email.Mail;
 import kontor.sdk.spi.Run;
 import kontor.sdk.words.Command;
 import kontor.sdk.words.Event;
+import kontor.testkit.virtual.Witness.Call;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the scripts of a drawn release into rules. Each effect is named by the tag of its job and the label of its step. */
@@ -26,6 +32,8 @@ public final class Rules {
 
     /** Begins the entry that takes another one back. */
     static final String UNDONE = "-";
+
+    private static final Retry TWICE = new Retry(2, minutes(1), minutes(1));
 
     private final List<Step> steps;
     private final Words words;
@@ -76,6 +84,8 @@ public final class Rules {
                 case RESERVE -> jobs.forEach(job -> reserve(job, step.label()));
                 case CALL -> call(jobs, step.label(), Job::name);
                 case LOOK_UP -> call(jobs, step.label(), job -> words.nameOf(job.member()));
+                case OWN -> step(step.label(), Order.class, key -> order(jobs, step.label(), key));
+                case OWN_POLICY -> step(step.label(), Order.class, TWICE, key -> order(jobs, step.label(), key));
                 case MAIL -> jobs.forEach(job -> mail(job, step.label()));
                 case PASS_ON -> jobs.forEach(job -> words.passOn(following(job, step, "from " + job.name())));
                 case ASK -> jobs.forEach(job -> words.ask(following(job, step, "")));
@@ -96,9 +106,24 @@ public final class Rules {
     }
 
     private static void call(List<Job> jobs, String label, Function<Job, @Nullable String> name) {
+        Run.current().call(Partners.CONNECTOR, "order", request(jobs, label, name), Order.class);
+    }
+
+    private static Order order(List<Job> jobs, String label, String key) throws IOException {
+        var order = request(jobs, label, Job::name);
+        try {
+            Partners.CURRENT.get().answer(new Call(Partners.CONNECTOR, "order", Json.of(order), key));
+            return order;
+        } catch (KontorException refused) {
+            throw refuse(String.valueOf(refused.getMessage()));
+        }
+    }
+
+    private static Order request(List<Job> jobs, String label, Function<Job, @Nullable String> name) {
         var effects = jobs.stream().map(job -> effect(job.tag(), label)).toList();
-        var names = jobs.stream().map(job -> String.valueOf(name.apply(job))).toList();
-        Run.current().call(Partners.CONNECTOR, "order", new Order(effects, names), Order.class);
+        return new Order(
+                effects,
+                jobs.stream().map(job -> String.valueOf(name.apply(job))).toList());
     }
 
     private static void mail(Job job, String label) {

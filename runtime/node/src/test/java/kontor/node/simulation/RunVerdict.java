@@ -19,8 +19,14 @@ import kontor.sdk.spi.Code;
 /** Compares what the run of each job says with the effects that the job has had. */
 final class RunVerdict {
     /** Attempts that failed or timed out, rows that failed, a compensation that failed, and a command whose run was cancelled. */
-    private static final Set<Code> BAD_LUCK =
-            Set.of(Code.CALL_FAILED, Code.TIMED_OUT, Code.ROWS_FAILED, Code.UNDO_FAILED, Code.ANSWER_CANCELLED);
+    private static final Set<Code> BAD_LUCK = Set.of(
+            Code.CALL_FAILED,
+            Code.STEP_FAILED,
+            Code.STEP_GAVE_UP,
+            Code.TIMED_OUT,
+            Code.ROWS_FAILED,
+            Code.UNDO_FAILED,
+            Code.ANSWER_CANCELLED);
 
     private final Outcomes outcomes;
     private final Partners partners;
@@ -56,7 +62,7 @@ final class RunVerdict {
 
     private static Stream<String> labels(Step step) {
         return switch (step.kind()) {
-            case BOOK, RESERVE, CALL, LOOK_UP, MAIL, PASS_ON, ASK -> Stream.of(step.label());
+            case BOOK, RESERVE, CALL, LOOK_UP, OWN, OWN_POLICY, MAIL, PASS_ON, ASK -> Stream.of(step.label());
             case EACH -> History.MEMBERS.stream().map(member -> Rules.labelOfRow(step, member));
             case SLEEP, WAIT -> Stream.empty();
         };
@@ -133,7 +139,7 @@ final class RunVerdict {
             return;
         }
         var batch = outcomes.batchOf(outcomes.executor(work));
-        var isTrue = work.endedWith(Code.FETCH_REFUSED)
+        var isTrue = work.endedWith(Code.FETCH_REFUSED) || work.endedWith(Code.REFUSED_BY_RULE)
                 ? outcomes.everWith(work).stream()
                         .anyMatch(one -> partners.refuses(one.job().tag()) || outcomes.isForgotten(one))
                 : BAD_LUCK.stream().anyMatch(work::endedWith);

@@ -20,6 +20,7 @@ import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.Timeline;
 import kontor.kernel.port.Store;
+import kontor.kernel.run.OwnCode;
 import kontor.kernel.webhook.Outgoing;
 import kontor.node.config.WebhookSettings;
 import kontor.node.release.StoreInventory;
@@ -31,6 +32,7 @@ import kontor.store.embedded.Settings;
 import kontor.store.personal.PersonalSettings;
 import kontor.store.personal.PersonalStore;
 import kontor.testkit.virtual.Chance;
+import kontor.testkit.virtual.Outside;
 import kontor.testkit.virtual.VirtualNode;
 import kontor.testkit.virtual.Witness;
 
@@ -63,7 +65,7 @@ final class Site implements AutoCloseable {
         this.data = folder.resolve("data");
         this.store = open();
         rollOut(release, START);
-        this.node = new VirtualNode(SHAPE, model, awaited(store), this::call, chance, witness, START);
+        this.node = new VirtualNode(SHAPE, model, awaited(store), new World(), chance, witness, START);
     }
 
     Path folder() {
@@ -126,10 +128,18 @@ final class Site implements AutoCloseable {
         webhooks = new NodeWebhooks(WEBHOOKS, store, new LiveModel(model, new NoCatalog()), false);
     }
 
-    private JsonNode call(Witness.Call call) throws Exception {
-        return call.connector().equals(Outgoing.CONNECTOR)
-                ? webhooks.connector().call(call.operation(), call.request(), call.key())
-                : partners.answer(call);
+    private final class World implements Outside {
+        @Override
+        public JsonNode call(Witness.Call call) throws Exception {
+            return call.connector().equals(Outgoing.CONNECTOR)
+                    ? webhooks.connector().call(call.operation(), call.request(), call.key())
+                    : partners.answer(call);
+        }
+
+        @Override
+        public OwnCode.Ending execute(Witness.Call call, OwnCode code) {
+            return ScopedValue.where(Partners.CURRENT, partners).call(code::execute);
+        }
     }
 
     /** Returns a store whose calls have ended when they return, so that its threads decide nothing about the order of events. */

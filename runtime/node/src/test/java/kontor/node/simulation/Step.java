@@ -11,6 +11,10 @@ record Step(Kind kind, String label) {
         CALL,
         /** Calls the partner with the name in the member's row. */
         LOOK_UP,
+        /** Calls the partner with the job's name, from a step of own code. */
+        OWN,
+        /** The same with a retry policy of its own. */
+        OWN_POLICY,
         /** Sends a mail with the name. */
         MAIL,
         /** Sends an event to the third rule, with the name copied into a text. */
@@ -27,7 +31,7 @@ record Step(Kind kind, String label) {
         boolean suspends() {
             return switch (this) {
                 case ASK, EACH, SLEEP, WAIT -> true;
-                case BOOK, RESERVE, CALL, LOOK_UP, MAIL, PASS_ON -> false;
+                case BOOK, RESERVE, CALL, LOOK_UP, OWN, OWN_POLICY, MAIL, PASS_ON -> false;
             };
         }
     }

@@ -37,6 +37,9 @@ final class RunSealer {
     /** An answer or an error may quote its request in a form in which no word is recognized: cut off, escaped or encoded. */
     private JsonNode lastRequest = Json.of(null);
 
+    /** The last step is a business's own code, which has no request and may have used anything that the run has seen. */
+    private boolean followsOwnCode;
+
     // The error of an earlier attempt keeps its keys, also when a batch has gone on without their persons.
     private Outcome.@Nullable Refused plainError;
     private Outcome.@Nullable Refused sealedError;
@@ -56,9 +59,12 @@ final class RunSealer {
             destroyed.clear();
         }
         persons.see(step);
-        if (StepKind.of(step).request() != StepKind.Request.OWN) {
+        var kind = StepKind.of(step);
+        if (kind.request() != StepKind.Request.OWN) {
             lastRequest = step.request();
+            followsOwnCode = false;
         }
+        followsOwnCode |= kind.isOwnCode();
         if (step.outcome() == null) {
             open.put(step.index(), step);
         } else {
@@ -175,7 +181,7 @@ final class RunSealer {
             return value;
         }
         var found = new TreeSet<>(persons.behind(value));
-        found.addAll(persons.quotedIn(lastRequest));
+        found.addAll(followsOwnCode ? persons.behindAnything() : persons.quotedIn(lastRequest));
         return seals.seal(keys(found, entities), value);
     }
 
