@@ -67,9 +67,12 @@ final class NeedScan implements Operands.Interpreter {
                 : Operands.UNKNOWN;
     }
 
+    // int.class is compiled to Integer.TYPE.
     @Override
     public Object field(FieldInstruction load) {
-        return Operands.UNKNOWN;
+        return load.name().equalsString("TYPE") && load.owner().asInternalName().startsWith("java/lang/")
+                ? load.owner().asSymbol()
+                : Operands.UNKNOWN;
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Meters;
@@ -73,15 +74,19 @@ final class CheckCommand extends NodeCommand {
         }
         var outside = new OutsideCalls(Businesses.load(jars), allowsOutsideCalls, this::warn);
         var candidate = outside.load();
-        var report =
-                direct ? checkStore(candidate, outside, config) : check(candidate, outside, new NodeInventory(client));
-        var safe = report.isSafe(dropping);
+        var node = direct ? null : new NodeInventory(client);
+        var report = node == null ? checkStore(candidate, outside, config) : check(candidate, outside, node);
+        var names =
+                ConfigurationCheck.of(candidate.code().needs(), config, node == null ? Map.of() : node.configured());
+        var safe = report.isSafe(dropping) && names.isSafe();
         if (json()) {
             var json = ((ObjectNode) Json.of(report)).put("safe", safe);
+            json.set("configuration", Json.of(names.unmet()));
             json.set("outside", OutsideCalls.json(candidate.code().outsideCalls()));
             printJson(json.set("stopped", Json.of(outside.stopped())));
         } else {
             report.lines().forEach(line -> out().println(Text.plain(line)));
+            names.lines().forEach(line -> out().println(Text.plain(line)));
             outside.stopped().forEach(call -> out().println(Text.plain("stopped  " + call)));
             out().println("release " + report.release() + verdict(report, safe));
         }
