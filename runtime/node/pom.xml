@@ -74,6 +74,11 @@
       <groupId>org.apache.logging.log4j</groupId>
       <artifactId>log4j-to-slf4j</artifactId>
     </dependency>
+    <!-- Detects the encoding of a file to import. -->
+    <dependency>
+      <groupId>com.ibm.icu</groupId>
+      <artifactId>icu4j</artifactId>
+    </dependency>
     <!-- For `kontor dev`: the class path of a business's project. -->
     <dependency>
       <groupId>eu.maveniverse.maven.mima</groupId>

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ByteOrderMark(Charset charset, int length) {
     /** The share of characters below 256 above which alternating zero bytes are no coincidence. */
-    private static final double MOSTLY = 0.4;
+    private static final double MOSTLY = 0.15;
 
     /** Returns the mark that a text begins with, or null. */
     static @Nullable ByteOrderMark of(byte[] start) {
@@ -52,10 +52,10 @@ record ByteOrderMark(Charset charset, int length) {
         for (int i = 0; i < pairs * 2; i++) {
             zeros[i % 2] += start[i] == 0 ? 1 : 0;
         }
-        if (zeros[1] > pairs * MOSTLY && zeros[0] == 0) {
+        if (zeros[1] > pairs * MOSTLY && zeros[0] * 8 < zeros[1]) {
             return StandardCharsets.UTF_16LE;
         }
-        return zeros[0] > pairs * MOSTLY && zeros[1] == 0 ? StandardCharsets.UTF_16BE : null;
+        return zeros[0] > pairs * MOSTLY && zeros[1] * 8 < zeros[0] ? StandardCharsets.UTF_16BE : null;
     }
 
     /** Returns whether a text in the given encoding may begin with this mark. */

@@ -1,5 +1,6 @@
 package kontor.node.text;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -53,6 +54,54 @@ class TextInputTest {
         var bytes = typed.getBytes(encoding);
         assertThatThrownBy(() -> of(bytes, null)).hasMessageContaining("names.csv: the encoding cannot be detected");
         assertThat(of(bytes, encoding).read()).isEqualTo(new String(bytes, encoding));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "windows-1250|Dvořák Černý Němec Růžička Procházka Kučera Veselý Šťastný Křížek Beneš Sedláček",
+                "ISO-8859-2|Wałęsa Wiśniewski Wójcik Kamiński Woźniak Dąbrowski Kozłowski Żak Zając Śliwa Mąka",
+                "windows-1254|Yılmaz Şahin Çelik Yıldız Öztürk Aydın Doğan Kılıç Şimşek Erdoğan Işık",
+                "windows-1251|Иванов Смирнова Кузнецов Попов Васильев Петрова Соколов Михайлов Новиков Фёдоров Москва",
+                "KOI8-R|Иванов Смирнова Кузнецов Попов Васильев Петрова Соколов Михайлов Новиков Фёдоров Москва",
+                "windows-1253|Παπαδόπουλος Γεωργίου Νικολάου Οικονόμου Δημητρίου Βασιλείου Μακρής Ιωάννου Αθήνα Πάτρα",
+                "windows-31j|佐藤 鈴木 高橋 田中 伊藤 渡辺 さくら ヤマダ よしだ 東京都 株式会社",
+                "IBM850|Müller Groß Schäfer Köhler Weiß Jäger Böhm Krüger Schröder Öztürk",
+                "x-MacRoman|Müller Groß Schäfer Köhler Weiß Jäger Böhm Krüger Schröder Öztürk"
+            })
+    void enoughWordsTellTheirEncodingHoweverLateTheyCome(String encoding, String words) throws IOException {
+        var typed = "id;name\n".repeat(20_000) + words.replace(' ', '\n');
+        var text = of(typed.getBytes(encoding), null);
+        assertThat(text.read().substring(160_000)).isEqualTo(words.replace(' ', '\n'));
+        assertThat(text.encoding().assumed()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"windows-1250,Dvořák", "windows-1250,Michał", "windows-1250,Kamiński", "windows-1254,Yılmaz", "windows-1251,Ян"})
+    void oneWordOfAnotherLanguageIsAskedForWithItsLine(String encoding, String word) {
+        assertThatThrownBy(() -> of(("name\r\nAda\r\n" + word).getBytes(encoding), null))
+                .hasMessageContaining("line 3 may read")
+                .hasMessageContaining("'" + word + "' (" + encoding + ")");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Søren", "Hélène", "Muñoz", "João", "Niccolò", "Åsa", "Bjørn Høie", "Jääskeläinen", "Sigurður", "Þór", "Veselý",
+                "5 m³", "£5", "12 €", "1º", "à", "où", "Curaçao", "Gaëlle", "Anaïs", "São Paulo", "½", "© Acme™", "Nicolò Cantù",
+                "Ærø", "Pièce", "Œuvre", "Šimek", "§ 3", "µg", "„gut“", "Île", "È vero", "Straße", "Voilà", "créé", "Ångström"
+            })
+    void oneWesternWordNeedsNoQuestion(String word) throws IOException {
+        var bytes = ("name\n" + word).getBytes("windows-1252");
+        assertThat(of(bytes, null).encoding().name()).isEqualTo("Windows-1252");
+    }
+
+    @Test
+    void aLineOfAnotherEncodingInUtf8IsNamed() {
+        var bytes = ("name\nM\u00c3\u00bcller\nGro\u00df\n").getBytes(StandardCharsets.ISO_8859_1);
+        assertThatThrownBy(() -> of(bytes, null)).hasMessageContaining("parts are UTF-8, but line 3 is not");
+        assertThatThrownBy(() -> of(bytes, "UTF-8").read()).hasMessageContaining("line 3 has bytes");
     }
 
     @Test
