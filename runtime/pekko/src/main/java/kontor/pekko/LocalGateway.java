@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.flow.FlowFigures;
+import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.port.Gateway;
@@ -51,6 +52,11 @@ final class LocalGateway implements Gateway {
     @Override
     public CompletionStage<List<Admitted>> submit(List<Message> messages, Duration wait, boolean fresh) {
         return submissions.submit(messages, wait, fresh);
+    }
+
+    @Override
+    public Guard newGuard() {
+        return new Guard(PlatformWorkers.SHARED);
     }
 
     // --- runs

@@ -38,6 +38,7 @@ final class NodeJson {
                 new NamedType(EntityCommand.Update.class, "update"),
                 new NamedType(EntityCommand.Delete.class, "delete"),
                 new NamedType(EntityCommand.IfVersion.class, "if-version"),
+                new NamedType(EntityCommand.WithoutRules.class, "without-rules"),
                 new NamedType(EntityAnswer.Done.class, "done"),
                 new NamedType(EntityAnswer.Refused.class, "refused"),
                 new NamedType(EntityAnswer.Unavailable.class, "unavailable"),

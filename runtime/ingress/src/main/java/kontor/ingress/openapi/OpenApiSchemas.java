@@ -128,6 +128,21 @@ final class OpenApiSchemas {
         properties.set("from", Schemas.typed("string").put("description", "The file's name, for the history"));
         properties.set("dryRun", Schemas.typed("boolean").put("description", "Reports the outcomes without writing"));
         properties.set("rows", Schemas.typed("array").put("maxItems", 1000).set("items", row));
+        var unique = noun.fields().stream()
+                .filter(field -> field.unique())
+                .map(field -> field.name())
+                .toList();
+        if (!unique.isEmpty()) {
+            schema.set("x-unique", Json.of(unique));
+            var ids = Schemas.typed("array").set("items", Schemas.typed("string"));
+            properties.set(
+                    "freed",
+                    Schemas.typed("object")
+                            .put(
+                                    "description",
+                                    "For a dry run in several requests: by field, the ids whose outcome had it in frees")
+                            .set("additionalProperties", ids));
+        }
         require(schema, "rows");
         return schema;
     }
@@ -289,6 +304,9 @@ final class OpenApiSchemas {
                 {"type":"object","required":["items","cursor"],"properties":{"items":{"type":"array","items":{
                 "type":"object","required":["id","outcome"],"properties":{"id":{"type":["string","null"]},
                 "outcome":{"enum":["created","changed","unchanged","refused"]},"version":{"type":"integer"},
+                "rules":{"type":"array","items":{"type":"string"},"description":"In a dry run: the rule of each run that would start"},
+                "frees":{"type":"array","items":{"type":"string"},"description":"The unique fields whose value the entity gives up"},
+                "takenBy":{"type":"object","additionalProperties":{"type":"string"},"description":"By unique field, the id that has the value"},
                 "code":{"type":"string"},"detail":{"type":"string"},"errors":{"type":"array","items":{
                 "type":"object","properties":{"pointer":{"type":"string"},"detail":{"type":"string"}}}}}}},
                 "cursor":{"type":["string","null"]}}}""");

@@ -26,6 +26,7 @@ public final class CommandTranslation {
             case EntityCommand.Update(var changes, var create) ->
                 new EntityCommand.Update(changes(noun, changes), create);
             case EntityCommand.IfVersion(var then, var version) -> new EntityCommand.IfVersion(to(noun, then), version);
+            case EntityCommand.WithoutRules(var then) -> new EntityCommand.WithoutRules(to(noun, then));
             case EntityCommand.Delete _ -> command;
         };
     }
@@ -71,6 +72,7 @@ public final class CommandTranslation {
                         .filter(misfit -> set.has(misfit.path().split("\\.", 2)[0]))
                         .toList();
             }
+            case EntityCommand.WithoutRules(var then) -> misfits(noun, then);
             case EntityCommand.IfVersion _, EntityCommand.Delete _ -> List.of();
         };
     }

@@ -54,7 +54,9 @@ public final class DirectCreate {
         return new EntityRequest(
                 request.noun(),
                 request.id(),
-                create,
+                request.command() instanceof EntityCommand.WithoutRules
+                        ? new EntityCommand.WithoutRules(create)
+                        : create,
                 request.key(),
                 false,
                 request.cause(),

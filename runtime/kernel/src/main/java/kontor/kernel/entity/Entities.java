@@ -49,6 +49,7 @@ public final class Entities {
             case Update update -> update(noun, id, state, update, asked);
             case Delete _ ->
                 state.exists() ? happens(Kind.DELETED, state, current(state), asked) : missing(noun, id, state);
+            case EntityCommand.WithoutRules(var then) -> decide(noun, id, state, then, asked);
             case IfVersion(var then, var version) ->
                 !state.exists() || (version >= 0 && version != state.version())
                         ? otherVersion(noun, id, state, version)

@@ -32,6 +32,9 @@ public sealed interface EntityCommand {
      */
     record IfVersion(EntityCommand command, long version) implements EntityCommand {}
 
+    /** A command whose event causes no message for rules, waiting runs or subscribers. */
+    record WithoutRules(EntityCommand command) implements EntityCommand {}
+
     /**
      * A change of one field.
      *

@@ -37,9 +37,11 @@ public record EntityWrites(Model model, LogicalClock clock, int shard, long epoc
         return switch (Entities.decide(request.noun(), request.id(), state, request.command(), asked)) {
             case Decision.Happens(var event, var after) -> {
                 clock.observe(time);
-                var caused =
-                        Triggers.caused(model, request.noun(), request.id(), state, event, after, request.depth())
-                                .stream()
+                var all = Triggers.caused(model, request.noun(), request.id(), state, event, after, request.depth());
+                var caused = (request.command() instanceof EntityCommand.WithoutRules
+                                ? Triggers.withoutRules(all)
+                                : all)
+                        .stream()
                                 .map(one ->
                                         new Stored.Caused(one.message().acceptedAt(clock.stamp(now)), one.pending()))
                                 .toList();

@@ -8,6 +8,7 @@ import java.util.List;
 import kontor.kernel.entity.EntityEvent.Kind;
 import kontor.kernel.entity.Stored.Caused;
 import kontor.kernel.message.Cause;
+import kontor.kernel.message.HttpWrite;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
@@ -64,6 +65,17 @@ public final class Triggers {
             caused.add(message(model, Meaning.TYPE, noun, id, event, Meaning.data(noun.name(), id), true, depth));
         }
         return caused;
+    }
+
+    /** Returns the messages that remain of a write without rules: only the one that keeps the entity searchable. */
+    static List<Caused> withoutRules(List<Caused> caused) {
+        return caused.stream()
+                .map(Caused::message)
+                .filter(message -> message.type().equals(Meaning.TYPE))
+                .map(message -> message.as(
+                        Meaning.TYPE, message.data().<ObjectNode>deepCopy().put(HttpWrite.NO_RULES, true)))
+                .map(message -> new Caused(message, true))
+                .toList();
     }
 
     /** Whether messages of a verb are stored in the message log. */

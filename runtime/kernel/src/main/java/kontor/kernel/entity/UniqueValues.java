@@ -100,7 +100,7 @@ public final class UniqueValues {
     }
 
     /** A personal value is not repeated: it is the owner's, but the refusal is stored for the person who asked. */
-    static Decision.Refused taken(NounModel noun, String id, Value value, String owner, boolean isPersonal) {
+    public static Decision.Refused taken(NounModel noun, String id, Value value, String owner, boolean isPersonal) {
         var what = value.field() + (isPersonal ? "" : " '" + value.text() + "'") + " is taken by '" + owner + "'";
         return new Decision.Refused(
                 Code.VALUE_TAKEN,

@@ -12,6 +12,7 @@ import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.EntityCommand.FieldChange;
 import kontor.kernel.model.Fit;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.Meaning;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.model.NounModel;
@@ -37,6 +38,15 @@ public final class HttpWrite {
      * forgets.
      */
     public static final String FORGET = "forget";
+
+    /** The member of the data of a write that starts no rules, and of the message that asks for its embedding. */
+    public static final String NO_RULES = "noRules";
+
+    /**
+     * The version that a write without rules demands of a node that does not know such writes. No entity has it, so that
+     * node refuses the write (KON-2412) instead of starting the rules.
+     */
+    public static final long NO_VERSION = Long.MAX_VALUE;
 
     private static final Map<String, Change.Kind> WORDS = Map.of(
             "$set", Change.Kind.SET,
@@ -106,6 +116,23 @@ public final class HttpWrite {
     public static Message forget(NounModel noun, String id, boolean deletes, Asked asked) {
         return message(
                 noun, id, Json.object().put("op", deletes ? "delete" : FORGET).put(FORGET, true), asked);
+    }
+
+    /** Returns a write of this class as one that starts no rules. */
+    public static Message withoutRules(Message write) {
+        var data = write.data().<ObjectNode>deepCopy();
+        var own = data.putObject(NO_RULES);
+        if (data.has("ifMatch")) {
+            own.set("ifMatch", data.get("ifMatch"));
+        }
+        data.put("ifMatch", NO_VERSION);
+        return write.as(TYPE, data).identifiedBy(Ids.hash(write.hash(), NO_RULES));
+    }
+
+    /** Whether a message is part of a write without rules, so that a rule which listens to everything must not hear it. */
+    public static boolean isWithoutRules(Message message) {
+        return (message.type().equals(TYPE) || message.type().equals(Meaning.TYPE))
+                && message.data().has(NO_RULES);
     }
 
     /** Translates a write of any release into the names of a model. */
@@ -200,9 +227,9 @@ public final class HttpWrite {
             case "update" -> new EntityCommand.Update(changes(data.get("changes")), false);
             default -> new EntityCommand.Delete();
         };
-        return data.has("ifMatch")
-                ? new EntityCommand.IfVersion(command, data.get("ifMatch").asLong())
-                : command;
+        var version = (data.has(NO_RULES) ? data.get(NO_RULES) : data).get("ifMatch");
+        var checked = version == null ? command : new EntityCommand.IfVersion(command, version.asLong());
+        return data.has(NO_RULES) ? new EntityCommand.WithoutRules(checked) : checked;
     }
 
     /** Returns the changes in the data of a message of this type. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.Triggers;
 import kontor.kernel.message.HttpWrite;
 import kontor.kernel.message.Message;
@@ -156,6 +157,23 @@ public final class PersonalData {
     /** Returns the part of a message's data that forgetting leaves as it is. */
     public JsonNode impersonal(Message message) {
         return copiedInto(message).isEmpty() ? map(message, (_, _) -> Json.of(null)) : Json.of(message.subject());
+    }
+
+    /** Returns the persons whose own values a command writes. It is refused if one of them is forgotten. */
+    public Set<String> personsWritten(NounModel noun, String id, EntityCommand command) {
+        var layout = ofNoun(noun.name());
+        return layout == null || holdsCopies(noun) ? Set.of() : layout.persons(values(layout, id, command));
+    }
+
+    private static JsonNode values(Layout layout, String id, EntityCommand command) {
+        return switch (command) {
+            case EntityCommand.Create(var state) -> state;
+            case EntityCommand.Put(var state) -> state;
+            case EntityCommand.Update(var changes, var _) -> layout.fields(id, changes);
+            case EntityCommand.IfVersion(var then, var _) -> values(layout, id, then);
+            case EntityCommand.WithoutRules(var then) -> values(layout, id, then);
+            case EntityCommand.Delete _ -> Json.object();
+        };
     }
 
     /** Returns a message's data with its declared personal values replaced. */

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import kontor.kernel.flow.FlowFigures;
+import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.port.Store.LoggedMessage;
@@ -93,6 +94,11 @@ public interface Gateway {
     /** The gate at which a run of a shard waits. */
     default CompletionStage<FlowFigures.Place> placeOf(int shard, String run) {
         return CompletableFuture.completedStage(new FlowFigures.Place(null));
+    }
+
+    /** Returns a new guard, for calling the tests of rules outside a shard. */
+    default Guard newGuard() {
+        return Guard.INLINE;
     }
 
     /** The nodes, this one first. */

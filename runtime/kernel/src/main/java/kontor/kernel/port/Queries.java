@@ -34,6 +34,19 @@ public interface Queries {
     /** Returns an entity's current state, even if it is deleted; empty if it never existed. */
     CompletionStage<Optional<EntityState>> entity(String noun, String id);
 
+    /**
+     * Returns the id of the entity that has claimed a value of a unique field; the claim's own id and version are
+     * ignored. That entity may no longer have the value. Empty if there is none, or if the store does not say.
+     */
+    default CompletionStage<Optional<String>> claimant(Store.Claim claim) {
+        return CompletableFuture.completedStage(Optional.empty());
+    }
+
+    /** Whether a {@linkplain kontor.kernel.personal.Persons person} is forgotten. */
+    default CompletionStage<Boolean> isForgotten(String person) {
+        return CompletableFuture.completedStage(false);
+    }
+
     /** Events of an entity with a version above {@code after}, in order. */
     CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit);
 

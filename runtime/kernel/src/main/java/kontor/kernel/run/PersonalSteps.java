@@ -10,7 +10,6 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.personal.Erasure;
-import kontor.kernel.personal.Layout;
 import kontor.kernel.personal.PersonalData;
 import kontor.kernel.personal.RunPersons;
 import kontor.kernel.webhook.ForwardRule;
@@ -97,22 +96,8 @@ final class PersonalSteps {
 
     /** Returns the refusal of a write with values of a forgotten person, which could not be stored; null for any other write. */
     Outcome.@Nullable Refused refusalOf(NounModel noun, String id, EntityCommand command) {
-        var layout = data.ofNoun(noun.name());
-        if (layout == null || PersonalData.holdsCopies(noun)) {
-            return null;
-        }
-        var isForgotten = layout.persons(values(layout, id, command)).stream()
+        var isForgotten = data.personsWritten(noun, id, command).stream()
                 .anyMatch(person -> host.await(host.isForgotten(person)));
         return isForgotten ? Erasure.ofWrite(noun, id) : null;
-    }
-
-    private static JsonNode values(Layout layout, String id, EntityCommand command) {
-        return switch (command) {
-            case EntityCommand.Create(var state) -> state;
-            case EntityCommand.Put(var state) -> state;
-            case EntityCommand.Update(var changes, var _) -> layout.fields(id, changes);
-            case EntityCommand.IfVersion(var then, var _) -> values(layout, id, then);
-            case EntityCommand.Delete _ -> Json.object();
-        };
     }
 }

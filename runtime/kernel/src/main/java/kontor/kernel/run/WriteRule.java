@@ -77,6 +77,7 @@ public final class WriteRule {
             case EntityCommand.Create _, EntityCommand.Put _ -> 201;
             case EntityCommand.Update _ -> 200;
             case EntityCommand.Delete _ -> 204;
+            case EntityCommand.WithoutRules(var then) -> status(then);
             case EntityCommand.IfVersion(var then, var _) -> status(then);
         };
     }

@@ -1,6 +1,7 @@
 package kontor.kernel.shard;
 
 import kontor.kernel.guard.Guard;
+import kontor.kernel.message.HttpWrite;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.AuthorsWhen;
@@ -20,6 +21,9 @@ record Listener(boolean starts, @Nullable Refused error) {
 
     /** Asks the rule's test. If that has no answer, there is a run to say so. */
     static Listener of(Model model, RuleModel rule, Message given, Guard guard) {
+        if (rule.listens() instanceof RuleModel.Listens.ToAny && HttpWrite.isWithoutRules(given)) {
+            return NO;
+        }
         var message = model.translate(given);
         try {
             boolean passes = AuthorsWhen.isCalled(rule.when(), message)

@@ -66,12 +66,16 @@ public final class NewEntities {
 
     // An actor remembers retried steps, and answers other entities about its unique values.
     private static boolean suits(EntityRequest request) {
-        var creates = switch (request.command()) {
+        return creates(request.command()) && request.first() && !UniqueValues.any(request.noun());
+    }
+
+    private static boolean creates(EntityCommand command) {
+        return switch (command) {
             case EntityCommand.Create _, EntityCommand.Put _ -> true;
             case EntityCommand.Update update -> update.create();
+            case EntityCommand.WithoutRules(var then) -> creates(then);
             case EntityCommand.Delete _, EntityCommand.IfVersion _ -> false;
         };
-        return creates && request.first() && !UniqueValues.any(request.noun());
     }
 
     /** A reserved id. The store has all writes of its entity, if there are any. Its holder must end it with one of the methods. */

@@ -76,6 +76,7 @@ class RoleLeaksTest {
         var writer = office.as("writer");
         needs("administer:Account", writer.post("/db/Account/" + ADA + "/forget", ""));
         needs("administer:Account", writer.send("DELETE", "/db/Account/" + ADA + "?forget", ""));
+        needs("administer:Account", writer.post("/import/Account/no-rules", "{'rows':[]}"));
         needs("administer", writer.post("/subscriptions", "{}"));
         assertThat(office.as("administer:Account")
                         .post("/db/Account/" + ADA + "/forget", "")

@@ -48,6 +48,25 @@ class ImportTest {
     }
 
     @Test
+    void rowsOfOneEntityTakeEffectInTheirOrderInADryRunToo() {
+        var id = fresh("a");
+        var row = "{\"id\":\"" + id + "\",\"status\":\"trial\",\"credits\":%d}";
+        var rows = String.join(",", row.formatted(1), row.formatted(1), row.formatted(2));
+        for (var members : new String[] {"\"dryRun\":true,", ""}) {
+            assertThat(rows(members, rows).json().path("items").findValuesAsText("outcome"))
+                    .containsExactly("created", "unchanged", "changed");
+        }
+        assertThat(node.get("/db/Account/" + id).at("/state/credits")).isEqualTo("2");
+    }
+
+    @Test
+    void aMisspeltOptionIsRefusedInsteadOfIgnored() {
+        assertThat(rows("\"noRules\":true,", "").at("/detail")).contains("/import/{noun}/no-rules");
+        assertThat(rows("\"dry_run\":true,", "").at("/errors/0/pointer")).isEqualTo("/dry_run");
+        assertThat(node.post("/import/Account?noRules=true", "{\"rows\":[]}").status()).isEqualTo(422);
+    }
+
+    @Test
     void aBodyThatIsNotAListOfRowsIsRefusedAsAWhole() {
         assertThat(node.post("/import/Account", "[]").at("/code")).isEqualTo("KON-1422");
         assertThat(node.post("/import/Acount", "{\"rows\":[]}").at("/detail")).contains("did you mean Account");

@@ -81,6 +81,18 @@ final class Clients {
                 model -> HttpWrite.update(noun(model), member, Json.object().put("name", name), asked));
     }
 
+    /** Creates a member, or renames one, as an import without rules does. */
+    void importWithoutRules(String member, String name, boolean exists) {
+        var asked = asked();
+        var fields = Json.object().put("name", name);
+        submit(
+                asked.key(),
+                model -> HttpWrite.withoutRules(
+                        exists
+                                ? HttpWrite.update(noun(model), member, fields, asked)
+                                : HttpWrite.create(noun(model), member, fields, asked)));
+    }
+
     void forget(String member) {
         var asked = asked();
         submit(asked.key(), model -> HttpWrite.forget(noun(model), member, false, asked));

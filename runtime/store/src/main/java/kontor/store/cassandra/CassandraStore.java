@@ -370,6 +370,14 @@ public final class CassandraStore implements JournalStore {
     }
 
     @Override
+    public CompletionStage<Optional<String>> claimant(Claim claim) {
+        return read(() -> {
+            var stored = nouns.get(claim.noun()).stored(claim);
+            return unique.owner(stored.noun(), stored.field(), stored.value());
+        });
+    }
+
+    @Override
     public CompletionStage<Void> release(Claim claim) {
         return Cql.catching(
                 () -> pendingWrites.add(unique.release(nouns.get(claim.noun()).stored(claim))));

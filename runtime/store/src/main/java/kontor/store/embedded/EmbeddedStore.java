@@ -374,6 +374,12 @@ public final class EmbeddedStore implements JournalStore {
     }
 
     @Override
+    public CompletionStage<Optional<String>> claimant(Claim claim) {
+        return withTable(
+                claim.noun(), table -> readers.read(db -> ClaimTable.owner(db, table, claim.field(), claim.value())));
+    }
+
+    @Override
     public CompletionStage<Void> release(Claim claim) {
         return changeClaim(claim, (db, table) -> ClaimTable.release(db, table, claim));
     }

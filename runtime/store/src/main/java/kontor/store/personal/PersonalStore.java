@@ -347,6 +347,11 @@ public final class PersonalStore extends ForwardingStore {
     }
 
     @Override
+    public CompletionStage<Optional<String>> claimant(Claim claim) {
+        return inner.claimant(digested(claim));
+    }
+
+    @Override
     public CompletionStage<Void> release(Claim claim) {
         return inner.release(digested(claim));
     }

@@ -34,6 +34,15 @@ public interface UniqueContract extends StoreUnderTest {
     }
 
     @Test
+    default void theClaimantOfAValueIsToldWithoutClaimingIt() {
+        assertThat(got(store().claimant(claim("x", "b", 1)))).isEmpty();
+        assertThat(claimed("x", "a", 1)).isEmpty();
+        assertThat(got(store().claimant(claim("x", "b", 1)))).contains("a");
+        released("x", "a", 1);
+        assertThat(got(store().claimant(claim("x", "b", 1)))).isEmpty();
+    }
+
+    @Test
     default void valuesOfAnotherFieldAreOthers() {
         assertThat(claimed("x", "a", 1)).isEmpty();
         assertThat(got(store().claim(new Claim("Thing", "colour", "x", "b", 1))))

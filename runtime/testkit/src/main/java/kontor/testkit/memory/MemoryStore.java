@@ -297,6 +297,11 @@ public final class MemoryStore implements Store {
     }
 
     @Override
+    public CompletionStage<Optional<String>> claimant(Claim claim) {
+        return now(() -> tables.unique.claimant(claim));
+    }
+
+    @Override
     public CompletionStage<Void> release(Claim claim) {
         return done(() -> tables.unique.release(claim));
     }

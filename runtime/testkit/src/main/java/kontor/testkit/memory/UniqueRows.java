@@ -29,6 +29,10 @@ final class UniqueRows {
         return Optional.empty();
     }
 
+    Optional<String> claimant(Claim claim) {
+        return Optional.ofNullable(claims.get(Place.of(claim))).map(Claim::id);
+    }
+
     void release(Claim claim) {
         claims.computeIfPresent(
                 Place.of(claim),

@@ -1,67 +1,118 @@
 package kontor.ingress.routes.entities;
 
+import static kontor.kernel.access.Permission.Operation.ADMINISTER;
+import static kontor.kernel.access.Permission.Operation.OPERATE;
 import static kontor.kernel.access.Permission.Operation.READ;
 import static kontor.kernel.access.Permission.Operation.WRITE;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.regex.Pattern;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.Views;
+import kontor.kernel.access.Requirements;
+import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Refusal;
-import kontor.kernel.model.Json;
-import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Fit;
 import kontor.kernel.port.Futures;
-import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 
 /**
  * {@code /import}: many rows in one request. Each row is written separately, in a run like any other write, so a
- * refused row does not affect the others. A row that is already up to date is not written.
+ * refused row does not affect the others. A row that is already up to date is not written. An import without rules has a
+ * route of its own, because an older node would ignore a member of the body.
  */
 public final class ImportRoutes {
     private static final int MAX_NAME_LENGTH = 200;
     private static final String UNNAMED = "http";
     private static final Executor THREADS = Thread::startVirtualThread;
 
+    private static final String HIDDEN_RULE = "(a rule that you may not read)";
+    private static final Pattern OPTION = Pattern.compile("(?i).*(rule|dry).*");
+
     private final ApiContext context;
-    private final RowImporter importer;
+    private final Guard guard;
 
     public ImportRoutes(ApiContext context) {
         this.context = context;
-        this.importer = new RowImporter(context);
+        this.guard = context.gateway().newGuard();
     }
 
     public List<Route> routes() {
-        var doc = new Route.Doc(
-                "Creates rows, or changes the given fields of existing ones; returns the outcome of each",
-                List.of("traceparent"),
-                "{noun}Import",
-                200,
-                "Imported");
+        var usual = doc("Creates rows, or changes the given fields of existing ones; returns the outcome of each");
+        var quiet = doc("Imports rows without starting rules, waking runs or notifying subscribers");
         // READ is needed because the outcome "unchanged" reveals a row's content.
         return List.of(
-                Route.of("POST", "/import/{noun}", doc, this::importRows).needs(RequiredAccess.noun(READ, WRITE)));
+                Route.of("POST", "/import/{noun}", usual, call -> importRows(call, false))
+                        .needs(RequiredAccess.noun(READ, WRITE)),
+                Route.of("POST", "/import/{noun}/no-rules", quiet, call -> importRows(call, true))
+                        .needs(RequiredAccess.noun(ADMINISTER)));
     }
 
-    private Reply importRows(Call call) {
+    private static Route.Doc doc(String summary) {
+        return new Route.Doc(summary, List.of("traceparent"), "{noun}Import", 200, "Imported");
+    }
+
+    private Reply importRows(Call call, boolean noRules) {
         var noun = context.noun(call.variable("noun"));
         var body = call.json(context.settings().limits().batchBytes());
         var rows = rows(body);
-        var source = new RowImporter.Source(name(body), call.by(), call.traceparent(), dryRun(body));
+        refuseUnknownOptions(body);
+        var source = new RowImporter.Source(name(body), call.by(), call.traceparent(), noRules);
+        var dryRun =
+                dryRun(body) ? new DryRun(context, noun, guard, body.path("freed"), rule -> shown(call, rule)) : null;
+        return Reply.json(
+                200, Views.list(outcomes(new RowImporter(context, noun, source, dryRun), rows), null, Futures::await));
+    }
+
+    /** Imports rows concurrently, with the outcomes that they would have one after the other. */
+    private static List<CompletableFuture<ObjectNode>> outcomes(RowImporter importer, List<JsonNode> rows) {
+        var keys = rows.stream()
+                .map(row -> CompletableFuture.supplyAsync(() -> importer.keys(row), THREADS))
+                .toList();
+        Map<Object, CompletableFuture<ObjectNode>> latest = new HashMap<>();
         var outcomes = new ArrayList<CompletableFuture<ObjectNode>>(rows.size());
-        for (var row : rows) {
-            outcomes.add(CompletableFuture.supplyAsync(() -> outcome(noun, row, source), THREADS));
+        for (int i = 0; i < rows.size(); i++) {
+            var row = rows.get(i);
+            var own = Futures.await(keys.get(i));
+            var before = own.stream().map(latest::get).filter(Objects::nonNull).toArray(CompletableFuture[]::new);
+            var outcome = CompletableFuture.allOf(before).thenApplyAsync(_ -> importer.outcome(row), THREADS);
+            own.forEach(key -> latest.put(key, outcome));
+            outcomes.add(outcome);
         }
-        return Reply.json(200, Views.list(outcomes, null, Futures::await));
+        return outcomes;
+    }
+
+    private String shown(Call call, String rule) {
+        var requirements = new Requirements(context.model());
+        var known = call.rights().has(requirements.onRule(READ, rule))
+                || call.rights().has(requirements.onRule(OPERATE, rule));
+        return known ? rule : HIDDEN_RULE;
+    }
+
+    // Other members have always been ignored; ignoring one of these would write, or start rules, against the caller's
+    // will.
+    private static void refuseUnknownOptions(JsonNode body) {
+        body.fieldNames().forEachRemaining(name -> {
+            if (!name.equals("dryRun") && OPTION.matcher(name).matches()) {
+                throw Refusal.at(
+                        Code.BODY_MISFIT,
+                        "/" + Fit.escape(name),
+                        "unknown option; there is \"dryRun\", and the route POST /import/{noun}/no-rules");
+            }
+        });
     }
 
     private List<JsonNode> rows(JsonNode body) {
@@ -96,28 +147,5 @@ public final class ImportRoutes {
             throw Refusal.at(Code.BODY_MISFIT, "/dryRun", "expected true or false");
         }
         return flag.asBoolean();
-    }
-
-    private ObjectNode outcome(NounModel noun, JsonNode row, RowImporter.Source source) {
-        try {
-            return importer.importRow(noun, row, source);
-        } catch (Refusal refusal) {
-            var refused = refused(row, refusal);
-            var errors = refused.putArray("errors");
-            refusal.problems()
-                    .forEach(one ->
-                            errors.addObject().put("pointer", one.pointer()).put("detail", one.detail()));
-            return refused;
-        } catch (KontorException refusal) {
-            return refused(row, refusal);
-        }
-    }
-
-    private static ObjectNode refused(JsonNode row, KontorException refusal) {
-        return Json.object()
-                .put("id", row.path("id").asText(null))
-                .put("outcome", "refused")
-                .put("code", refusal.code())
-                .put("detail", refusal.getMessage());
     }
 }

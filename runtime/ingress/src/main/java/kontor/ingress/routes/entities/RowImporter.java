@@ -1,13 +1,16 @@
 package kontor.ingress.routes.entities;
 
+import kontor.kernel.shard.WriteForecast;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import kontor.ingress.http.Prefer;
 import kontor.ingress.routes.ApiContext;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.UniqueValues;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.HttpWrite;
 import kontor.kernel.message.Message;
@@ -16,11 +19,12 @@ import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Problem;
+import kontor.kernel.port.Futures;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
-/** Imports one row: compares it with the entity, and writes the differences. */
+/** Imports the rows of one request: compares each with its entity, and writes the differences. */
 final class RowImporter {
     /** A row is compared again if the entity was written concurrently, up to this many times in all. */
     private static final int MAX_ATTEMPTS = 8;
@@ -29,9 +33,16 @@ final class RowImporter {
             Code.ids(Code.NO_ENTITY, Code.ENTITY_EXISTS, Code.ENTITY_DELETED, Code.OTHER_VERSION);
 
     private final ApiContext context;
+    private final NounModel noun;
+    private final Source source;
+    private final @Nullable DryRun dryRun;
 
-    RowImporter(ApiContext context) {
+    /** Creates an importer, which only pretends to write if there is a {@code dryRun}. */
+    RowImporter(ApiContext context, NounModel noun, Source source, @Nullable DryRun dryRun) {
         this.context = context;
+        this.noun = noun;
+        this.source = source;
+        this.dryRun = dryRun;
     }
 
     /**
@@ -40,35 +51,115 @@ final class RowImporter {
      * @param name the name of the file; the cause of each write begins with it
      * @param by the caller's name; null if the caller is anonymous
      * @param traceparent the caller's trace context
-     * @param dryRun whether to skip the writes
+     * @param noRules whether the writes start no rules
      */
     record Source(
-            String name, @Nullable String by, @Nullable String traceparent, boolean dryRun) {}
+            String name, @Nullable String by, @Nullable String traceparent, boolean noRules) {}
 
-    /** Returns the row's outcome (created, changed or unchanged), or throws its refusal. */
-    ObjectNode importRow(NounModel noun, JsonNode row, Source source) {
-        var id = id(noun, row);
-        KontorException conflict = null;
-        for (int i = 0; i < MAX_ATTEMPTS; i++) {
-            var now = context.entity(noun, id);
-            var wanted = RowMerge.of(noun, now, (ObjectNode) row);
+    /**
+     * Returns the things that a row may compete for with others: its id, and the unique values that it has or wants.
+     * Rows that share one must be imported in their order.
+     */
+    List<Object> keys(JsonNode row) {
+        var id = row.path("id").asText("");
+        var keys = new ArrayList<Object>(List.of(id));
+        if (UniqueValues.any(noun) && row instanceof ObjectNode object) {
+            try {
+                var now = context.entity(noun, id(noun, row));
+                keys.addAll(UniqueValues.held(noun, now));
+                keys.addAll(UniqueValues.held(noun, changed(now, RowMerge.of(noun, now, object))));
+            } catch (KontorException _) {
+                // The row is refused when its turn comes.
+            }
+        }
+        return keys;
+    }
+
+    private static EntityState changed(EntityState now, ObjectNode wanted) {
+        var state = now.exists() && now.state() != null ? now.state().deepCopy() : Json.object();
+        return new EntityState(now.version() + 1, now.createdAt(), now.updatedAt(), false, state.setAll(wanted), "");
+    }
+
+    /** Returns the row's outcome: created, changed, unchanged or refused. */
+    ObjectNode outcome(JsonNode row) {
+        try {
+            return importRow(id(noun, row), (ObjectNode) row);
+        } catch (KontorException refusal) {
+            return refused(row, refusal);
+        }
+    }
+
+    private ObjectNode importRow(String id, ObjectNode row) {
+        for (int attempt = 1; ; attempt++) {
+            var now = dryRun == null ? context.entity(noun, id) : dryRun.entity(id);
+            var wanted = RowMerge.of(noun, now, row);
             if (wanted.isEmpty() && now.exists()) {
                 return outcome(id, "unchanged", now.version());
             }
-            var done = now.exists() ? "changed" : "created";
-            if (source.dryRun) {
-                return outcome(id, done, now.version());
-            }
+            var write = message(id, now, wanted);
             try {
-                return outcome(id, done, write(message(noun, id, now, wanted, source)));
+                return change(write, now, wanted);
             } catch (KontorException refusal) {
-                if (!CONFLICTS.contains(refusal.code())) {
-                    throw refusal;
+                var owners = Code.VALUE_TAKEN.is(refusal.code()) ? owners(now, wanted) : null;
+                // An owner may have given up its value since the refusal.
+                var mayPass = owners == null ? CONFLICTS.contains(refusal.code()) : owners.isEmpty();
+                if (!mayPass || attempt == MAX_ATTEMPTS) {
+                    var refused = owners == null ? refused(row, refusal) : refused(row, refusal).<ObjectNode>set("takenBy", owners);
+                    // A rule that listens to everything hears of a write that its entity refuses, too.
+                    return dryRun == null ? refused : refused.set("rules", Json.of(dryRun.rules(new WriteForecast(now, List.of(write)))));
                 }
-                conflict = refusal;
             }
         }
-        throw conflict == null ? new IllegalStateException("no attempt was made") : conflict;
+    }
+
+    private ObjectNode change(Message write, EntityState now, ObjectNode wanted) {
+        var id = write.subject();
+        var done = now.exists() ? "changed" : "created";
+        var outcome = dryRun == null
+                ? outcome(id, done, write(write))
+                : outcome(id, done, now.version()).<ObjectNode>set("rules", Json.of(dryRun.write(now, write)));
+        if (now.exists() && UniqueValues.any(noun)) {
+            UniqueValues.givenUp(noun, now, changed(now, wanted))
+                    .forEach(value -> outcome.withArrayProperty("frees").add(value.field()));
+        }
+        return outcome;
+    }
+
+    /** Returns, by field, the entities that have the unique values which a row wants. */
+    private ObjectNode owners(EntityState now, ObjectNode wanted) {
+        var owners = Json.object();
+        for (var value : UniqueValues.gained(noun, now, changed(now, wanted))) {
+            var owner =
+                    dryRun == null ? owner(context, noun, value, id -> context.entity(noun, id)) : dryRun.owner(value);
+            if (owner != null) {
+                owners.put(value.field(), owner);
+            }
+        }
+        return owners;
+    }
+
+    /** Returns the id of the entity that has a unique value, or null. A claim alone may be left over from a crash. */
+    static @Nullable String owner(
+            ApiContext context, NounModel noun, UniqueValues.Value value, Function<String, EntityState> entities) {
+        return Futures.await(context.store().claimant(UniqueValues.claim(noun, "", value, 0)))
+                .filter(id -> UniqueValues.held(noun, entities.apply(id)).contains(value))
+                .orElse(null);
+    }
+
+    private static ObjectNode refused(JsonNode row, KontorException refusal) {
+        var refused = Json.object()
+                .put("id", row.path("id").asText(null))
+                .put("outcome", "refused")
+                .put("code", refusal.code())
+                .put("detail", refusal.getMessage());
+        if (refusal instanceof Refusal withProblems) {
+            var errors = refused.putArray("errors");
+            withProblems
+                    .problems()
+                    .forEach(one ->
+                            errors.addObject().put("pointer", one.pointer()).put("detail", one.detail()));
+        }
+        return refused;
     }
 
     private static String id(NounModel noun, JsonNode row) {
@@ -89,8 +180,14 @@ final class RowImporter {
 
     // --- writing
 
-    private Message message(NounModel noun, String id, EntityState now, ObjectNode wanted, Source source) {
-        var key = "import/" + source.name + "/" + context.ids().next();
+    private Message message(String id, EntityState now, ObjectNode wanted) {
+        var write = usualMessage(id, now, wanted);
+        return source.noRules ? HttpWrite.withoutRules(write) : write;
+    }
+
+    private Message usualMessage(String id, EntityState now, ObjectNode wanted) {
+        var key = "import/" + source.name + (source.noRules ? "/no-rules/" : "/")
+                + context.ids().next();
         var version = now.exists() ? now.version() : null;
         var asked = new HttpWrite.Asked(key, context.clock().instant(), source.by, version, source.traceparent);
         if (!now.exists()) {
@@ -107,6 +204,13 @@ final class RowImporter {
         return switch (admitted.answer()) {
             case Outcome.Done(var value)
             when value.path("status").asInt() < 400 -> value.path("version").asLong();
+            case Outcome.Done(var value)
+            when Code.OTHER_VERSION.is(value.path("code").asText())
+                    && value.path("detail").asText().contains("not at version " + HttpWrite.NO_VERSION) ->
+                throw new KontorException(
+                        Code.NO_RULES_UNKNOWN,
+                        "the node that holds this row is too old for an import without rules, and has written nothing;"
+                                + " upgrade every node first");
             case Outcome.Done(var value) ->
                 throw new Refusal(
                         value.path("code").asText(), value.path("detail").asText(), problems(value.path("errors")));

@@ -24,7 +24,7 @@ public final class ClaimTable {
     }
 
     /** Returns the id of the entity that has claimed a value. */
-    static Optional<String> owner(SqlConnection db, SqliteNounTable table, String field, String value)
+    public static Optional<String> owner(SqlConnection db, SqliteNounTable table, String field, String value)
             throws SQLException {
         return db.first(OWNER, row -> row.getString(1), table.number(), field, value);
     }
