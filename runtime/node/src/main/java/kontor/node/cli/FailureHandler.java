@@ -2,6 +2,8 @@ package kontor.node.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kontor.kernel.model.Json;
 import kontor.node.cli.client.NodeUnreachableException;
 import kontor.node.cli.client.ProblemException;
@@ -40,7 +42,9 @@ final class FailureHandler implements IExecutionExceptionHandler, IParameterExce
     public int handleParseException(ParameterException failure, String[] arguments) {
         var line = failure.getCommandLine();
         var err = line.getErr();
-        err.println("kontor: " + Text.plain(String.valueOf(failure.getMessage())));
+        // A message goes on in indented lines; any other line break is part of a value.
+        var lines = Stream.of(String.valueOf(failure.getMessage()).split("\n  ", -1));
+        err.println("kontor: " + lines.map(Text::plain).collect(Collectors.joining("\n  ")));
         UnmatchedArgumentException.printSuggestions(failure, err);
         err.println("'" + line.getCommandSpec().qualifiedName(" ") + " --help' shows the usage");
         return ExitCode.USAGE;

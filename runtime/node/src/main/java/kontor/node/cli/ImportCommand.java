@@ -50,6 +50,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  ./kontor import Patient patients.csv --dry-run",
+            "  ./kontor import Patient patients.csv --no-rules",
             "  ./kontor import Patient patients.csv --map \"Geburtstag=born\" --skip Notiz",
             "  ./kontor import Patient patients.xlsx --sheet 2024",
             "  ./kontor import Patient patients.csv --dates d/M/yyyy --decimal ,"
@@ -63,8 +64,16 @@ final class ImportCommand extends NodeCommand {
     @Parameters(index = "1", paramLabel = "FILE", description = "The file: .csv, .xlsx, .json or .ndjson.")
     private Path file = Path.of("");
 
-    @Option(names = "--dry-run", description = "Change nothing: show the first rows, and count what would be done.")
+    @Option(
+            names = "--dry-run",
+            description =
+                    "Change nothing: show the first rows, count what would be done, and the rules that would start.")
     private boolean dryRun;
+
+    @Option(
+            names = "--no-rules",
+            description = "Start no rule, wake no run and notify no subscriber. Needs administer on the noun.")
+    private boolean noRules;
 
     @Option(
             names = "--refused",
@@ -86,6 +95,9 @@ final class ImportCommand extends NodeCommand {
 
     @Option(names = "--skip-unknown", description = "Leave out every column that matches no field.")
     private boolean skipUnknown;
+
+    @Option(names = "--all-rows", description = "Take every row as data, also one that looks like a total or a remark.")
+    private boolean allRows;
 
     @Option(
             names = "--separator",
@@ -139,7 +151,9 @@ final class ImportCommand extends NodeCommand {
             throw usage(String.valueOf(e.getMessage()));
         } catch (KontorException e) {
             // The file's encoding could not be detected.
-            throw Code.UNKNOWN_ENCODING.is(e.code()) ? usage(e.getMessage() + ": --encoding NAME") : e;
+            throw Code.UNKNOWN_ENCODING.is(e.code())
+                    ? usage(e.getMessage() + (String.valueOf(e.getMessage()).endsWith("?") ? "" : ": --encoding NAME"))
+                    : e;
         } catch (IOException | UncheckedIOException e) {
             throw usage("the file " + file + " cannot be read" + (Files.exists(file) ? ": " + e : ": there is none"));
         }
@@ -165,23 +179,37 @@ final class ImportCommand extends NodeCommand {
             if (equals == one.length() - 1) {
                 skipped.add(one.substring(0, equals));
             } else {
-                fields.put(
-                        one.substring(0, equals).strip(),
-                        one.substring(equals + 1).strip());
+                var field = one.substring(equals + 1).strip();
+                var other = fields.put(one.substring(0, equals).strip(), field);
+                if (other != null && !other.equals(field)) {
+                    throw usage("--map is '" + one + "', but that column is mapped to " + other + " already");
+                }
             }
         }
         var charset = encoding == null ? null : encoding.charset();
         return new ImportOptions(
-                charset, separator, decimal, dates, yearsFrom, zone, lists, fields, skipped, skipUnknown, id, sheet);
+                charset,
+                separator,
+                decimal,
+                dates,
+                yearsFrom,
+                zone,
+                lists,
+                fields,
+                skipped,
+                skipUnknown,
+                id,
+                sheet,
+                allRows);
     }
 
     // --- uploading
 
     private int upload(NodeClient client, ImportFile input) throws IOException {
-        var name = String.valueOf(file.getFileName());
+        var job = new ImportUploader.Job(noun, String.valueOf(file.getFileName()), dryRun, noRules);
         try (var refusals = input.refused(refused)) {
-            var tally = new ImportTally(input, dryRun ? null : refusals, err());
-            var uploads = new ImportUploader(client, noun, name, dryRun, tally::add);
+            var tally = new ImportTally(input, dryRun && refused == null ? null : refusals, err());
+            var uploads = new ImportUploader(client, job, input, tally::add);
             var first = new ArrayList<Item>();
             try {
                 input.each(item -> {
@@ -205,30 +233,38 @@ final class ImportCommand extends NodeCommand {
     private void show(ImportFile input, List<Item> first, ImportTally tally) {
         tally.clear();
         if (json()) {
-            printJson(dryRun ? preview(input, first, tally.json()) : tally.json());
+            var result = reading(input).<ObjectNode>setAll(tally.json()).put("noRules", noRules);
+            if (dryRun) {
+                result.set("rules", tally.rulesJson());
+                var rows = result.putArray("rows");
+                first.forEach(item -> rows.add((JsonNode) item.entity()));
+            }
+            printJson(result);
             return;
         }
         if (dryRun) {
             out().println(file + ": " + input.told());
             print(new ImportPreview(input, first).table());
-            if (!input.left().isEmpty()) {
-                out().println("left out: " + Text.plain(String.join(", ", input.left())));
-            }
+        }
+        // Beside the refusals, so that the output of an import stays its one line of counts.
+        var notes = dryRun ? out() : err();
+        input.notes().forEach(note -> notes.println("note: " + Text.plain(note.sentence())));
+        notes.flush();
+        if (dryRun) {
+            out().println(tally.rules());
         }
         out().println(tally.summary(dryRun));
     }
 
-    private static ObjectNode preview(ImportFile input, List<Item> first, ObjectNode tally) {
-        var preview = Json.object().put("read", input.told());
-        var columns = preview.putArray("columns");
+    private static ObjectNode reading(ImportFile input) {
+        var reading = Json.object().put("read", input.told());
+        var columns = reading.putArray("columns");
         input.columns()
                 .forEach(column -> columns.addObject()
                         .put("column", column.name())
                         .put("field", column.field())
                         .put("read", column.read()));
-        input.left().forEach(preview.putArray("left")::add);
-        var rows = preview.putArray("rows");
-        first.forEach(item -> rows.add((JsonNode) item.entity()));
-        return preview.setAll(tally);
+        input.left().forEach(reading.putArray("left")::add);
+        return reading.set("notes", Json.of(input.notes()));
     }
 }

@@ -62,7 +62,10 @@ final class Spelling {
 
     /** Returns whether this is garbled, or at least unusual in every known language. */
     static boolean isUnusual(String text) {
-        return isGarbled(text) || EXOTIC.matcher(text).find() || SYMBOL.matcher(text).find() || words(text).anyMatch(Spelling::isUnusualWord);
+        return isGarbled(text)
+                || EXOTIC.matcher(text).find()
+                || SYMBOL.matcher(text).find()
+                || words(text).anyMatch(Spelling::isUnusualWord);
     }
 
     private static Stream<String> words(String text) {

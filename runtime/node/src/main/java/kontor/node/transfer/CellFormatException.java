@@ -10,7 +10,6 @@ final class CellFormatException extends RuntimeException {
     }
 
     static CellFormatException expected(String what, String got) {
-        var brief = got.length() <= 60 ? got : got.substring(0, 57) + "...";
-        return new CellFormatException("expected " + what + ", got '" + brief + "'");
+        return new CellFormatException("expected " + what + ", got " + Cells.quoted(got));
     }
 }

@@ -4,6 +4,7 @@ package kontor.node.transfer;
 final class Cells {
     private static final String FORMULAS = "=+-@\t\r\n";
     private static final char TEXT = '\'';
+    private static final int MAX_QUOTED = 60;
 
     private Cells() {}
 
@@ -36,10 +37,12 @@ final class Cells {
         return isSpecial(text) ? TEXT + guarded : guarded;
     }
 
-    /** Reverses {@link #escaped}. */
+    /** Reverses {@link #escaped}, and removes the {@linkplain TextMarks marks} of other programs. */
     static String plain(String cell) {
-        return InnerFormulas.plain(
-                !cell.isEmpty() && cell.charAt(0) == TEXT && isSpecial(cell) ? cell.substring(1) : cell);
+        var text = InnerFormulas.plain(cell);
+        return !text.isEmpty() && text.charAt(0) == TEXT && isSpecial(text.substring(1))
+                ? text.substring(1)
+                : TextMarks.without(text);
     }
 
     private static boolean isSpecial(String text) {
@@ -47,6 +50,25 @@ final class Cells {
         while (i < text.length() && text.charAt(i) == TEXT) {
             i++;
         }
-        return i == text.length() || FORMULAS.indexOf(text.charAt(i)) >= 0;
+        return i == text.length()
+                || FORMULAS.indexOf(text.charAt(i)) >= 0
+                || isMisread(text.substring(i))
+                || (i > 0 && isMisread(text.substring(i - 1)));
+    }
+
+    // Without an apostrophe, an import would remove a part of this text, or refuse it.
+    private static boolean isMisread(String text) {
+        return TextMarks.without(text).length() != text.length() || LostDigits.isShortened(text, false);
+    }
+
+    /** Quotes a cell or a name for a message: briefly, and on one line. */
+    static String quoted(String text) {
+        return "'" + brief(text) + "'";
+    }
+
+    /** Like {@link #quoted}, without the quotes. */
+    static String brief(String text) {
+        var brief = text.length() <= MAX_QUOTED ? text : text.substring(0, MAX_QUOTED - 3) + "...";
+        return brief.replace("\r\n", " ").replace('\n', ' ');
     }
 }

@@ -4,12 +4,19 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import kontor.kernel.model.Nearest;
+import kontor.kernel.model.Shape;
 import kontor.node.transfer.NounFields.Field;
 import org.jspecify.annotations.Nullable;
 
 /** Maps each column of a file to a field, by name or as the options specify. */
 final class ColumnMapper {
+    private static final int MAX_LISTED = 20;
+    private static final int MAX_NAME = 500;
+    private static final Field ID = new Field(List.of("id"), new Shape.Text(), true);
+
     private final NounFields fields;
     private final ImportOptions options;
     private final List<NamedField> names;
@@ -32,9 +39,9 @@ final class ColumnMapper {
      *
      * @param taken the columns that map to a field
      * @param left the names of the other columns
-     * @param id the index of the id column
+     * @param id the id column
      */
-    record Mapping(List<ImportColumn> taken, List<String> left, int id) {}
+    record Mapping(List<ImportColumn> taken, List<String> left, ImportColumn id) {}
 
     /** Returns whether a column name matches a field or an option. */
     boolean isKnown(String name) {
@@ -58,6 +65,10 @@ final class ColumnMapper {
         var unknown = new ArrayList<String>();
         for (int i = 0; i < header.size(); i++) {
             var name = header.get(i);
+            if (options.skips(name) && options.fieldOf(name) != null) {
+                throw new Unclear(
+                        "--map and --skip both name the column " + Cells.quoted(name) + "; give one of the two");
+            }
             var field = options.skips(name) || name.equals(RefusedRows.REASON) ? null : field(name);
             if (field != null) {
                 taken.add(ImportColumn.of(i, name, field, options));
@@ -70,7 +81,25 @@ final class ColumnMapper {
         }
         refuse(unknown);
         refuseRepeated(taken);
-        return new Mapping(taken, left, id(header, taken));
+        int id = id(header, taken);
+        // With --id, a column that is named like the field gives way.
+        taken.stream()
+                .filter(one -> one.field().name().equals("id") && one.index() != id)
+                .forEach(one -> left.add(one.name()));
+        taken.removeIf(one -> one.field().name().equals("id") && one.index() != id);
+        return new Mapping(taken, left, ImportColumn.of(id, header.get(id), ID, options));
+    }
+
+    /** Describes the options that name a column which the file does not have. */
+    List<String> idleOptions(List<String> header) {
+        Predicate<String> absent =
+                name -> header.stream().noneMatch(one -> one.equals(name) || FuzzyNames.match(name, one));
+        return Stream.concat(
+                        options.fields().keySet().stream().filter(absent).map(name -> "--map " + Cells.quoted(name)),
+                        options.skipped().stream().filter(absent).map(name -> "--skip " + Cells.quoted(name)))
+                .sorted()
+                .map(option -> option + ": there is no such column; the columns are " + SimpleParser.listed(header))
+                .toList();
     }
 
     private @Nullable Field field(String column) {
@@ -84,7 +113,7 @@ final class ColumnMapper {
             return field;
         }
         var exact = fields.named(column);
-        return exact != null ? exact : matching(column);
+        return exact != null || column.length() > MAX_NAME ? exact : matching(column);
     }
 
     private @Nullable Field matching(String column) {
@@ -108,13 +137,17 @@ final class ColumnMapper {
             return;
         }
         var problems = new ArrayList<String>();
-        for (var name : unknown) {
+        for (var name : unknown.subList(0, Math.min(unknown.size(), MAX_LISTED))) {
             problems.add(
                     name.isEmpty()
                             ? "a column has no name"
-                            : "column '" + name + "' matches no field of " + fields.noun() + "; " + hint(name));
+                            : "column " + Cells.quoted(name) + " matches no field of " + fields.noun() + "; "
+                                    + hint(name.substring(0, Math.min(name.length(), MAX_NAME))));
         }
-        var first = unknown.getFirst();
+        if (unknown.size() > MAX_LISTED) {
+            problems.add("nor do " + (unknown.size() - MAX_LISTED) + " more columns");
+        }
+        var first = Cells.brief(unknown.getFirst());
         throw new Unclear(String.join("\n  ", problems) + "\n  say which field it is, as in --map '" + first
                 + "=FIELD', or leave it out: --skip '" + first + "'"
                 + (unknown.size() > 1 ? ", or all of them: --skip-unknown" : ""));
@@ -163,8 +196,8 @@ final class ColumnMapper {
                 .filter(column -> column.field().name().equals("id"))
                 .findFirst()
                 .orElseThrow(() -> new Unclear("no column is the id of the " + fields.noun()
-                        + ", which identifies a row when it is imported again; name a column with unique values: --id '"
-                        + header.getFirst() + "'. The columns are " + SimpleParser.listed(header)))
+                        + ", which identifies a row when it is imported again; name a column with unique values: --id "
+                        + Cells.quoted(header.getFirst()) + ". The columns are " + SimpleParser.listed(header)))
                 .index();
     }
 }

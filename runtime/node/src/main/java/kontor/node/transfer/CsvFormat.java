@@ -22,8 +22,12 @@ import org.jspecify.annotations.Nullable;
  * @param quote the character around a cell that contains the separator
  * @param above the number of records above the header
  * @param header the column names
+ * @param width the most cells of a row: more than the header has names if the lines end with separators
  */
-record CsvFormat(char separator, char quote, int above, List<String> header) {
+record CsvFormat(char separator, char quote, int above, List<String> header, int width) {
+    /** The most characters of a record. It is far more than a row may hold, because columns can be left out. */
+    static final int MAX_RECORD = 4 * 1024 * 1024;
+
     /** The number of lines that are sampled to find the header and the separator. */
     private static final int SAMPLE_LINES = 100;
 
@@ -31,7 +35,7 @@ record CsvFormat(char separator, char quote, int above, List<String> header) {
     private static final Pattern NAMED = Pattern.compile("(?i)\"?sep=(.)\"?");
 
     /** A CSV record: its first line, and its cells, which are trimmed unless quoted. */
-    record Record(long line, List<String> cells) {
+    record Record(long line, List<String> cells, boolean endsQuoted) {
         boolean isEmpty() {
             return cells.stream().allMatch(String::isEmpty);
         }
@@ -39,21 +43,31 @@ record CsvFormat(char separator, char quote, int above, List<String> header) {
 
     private static final class Handler extends AbstractBaseCsvCallbackHandler<Record> {
         private List<String> cells = new ArrayList<>();
+        private long size;
+        private boolean quotedLast;
 
         @Override
         protected void handleBegin(long line) {
             cells = new ArrayList<>(cells.size());
+            size = 0;
         }
 
         @Override
         protected void handleField(int index, char[] buffer, int offset, int length, boolean quoted) {
+            size += length;
+            if (index >= Table.MAX_COLUMNS || size > MAX_RECORD) {
+                throw new Unclear("line " + getStartingLineNumber() + " has more than "
+                        + (size > MAX_RECORD ? MAX_RECORD + " characters" : Table.MAX_COLUMNS + " cells")
+                        + "; are its line ends missing?");
+            }
+            quotedLast = quoted;
             var text = new String(buffer, offset, length);
             cells.add(quoted ? text : Cells.trimmed(text));
         }
 
         @Override
         protected Record buildRecord() {
-            return new Record(getStartingLineNumber(), cells);
+            return new Record(getStartingLineNumber(), cells, quotedLast);
         }
     }
 
@@ -62,6 +76,7 @@ record CsvFormat(char separator, char quote, int above, List<String> header) {
         return CsvReader.builder()
                 .fieldSeparator(separator)
                 .quoteCharacter(quote)
+                .maxBufferSize(MAX_RECORD)
                 .skipEmptyLines(true)
                 .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
                 .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
@@ -94,13 +109,16 @@ record CsvFormat(char separator, char quote, int above, List<String> header) {
      */
     static CsvFormat of(String start, @Nullable Character given, Predicate<String> known) {
         var first = NAMED.matcher(start.lines().findFirst().orElse(""));
-        var named = first.matches() ? first.group(1) : null;
+        var named = first.matches() && !first.group(1).equals("\"") ? first.group(1) : null;
+        if (given != null && "\"\r\n".indexOf(given) >= 0) {
+            throw new Unclear("--separator cannot be a quote or a line end; expected one such as , ; | or tab");
+        }
         var separators = given != null ? given.toString() : named != null ? named : SEPARATORS;
         Candidate best = null;
         Candidate second = null;
         for (char separator : separators.toCharArray()) {
             for (char quote : quotes(start).toCharArray()) {
-                var next = candidate(start, separator, quote, known);
+                var next = separator == quote ? null : candidate(start, separator, quote, known);
                 if (next == null) {
                     continue;
                 }
@@ -113,7 +131,7 @@ record CsvFormat(char separator, char quote, int above, List<String> header) {
             }
         }
         if (best == null) {
-            throw new Unclear("the file has no rows that can be read as a table; is a quote missing?");
+            throw new Unclear("line 1 cannot be read as the header of a table; is a quote missing, or one too many?");
         }
         if (second != null) {
             throw new Unclear("the separator is ambiguous: '" + best.format.separator + "' or '"
@@ -128,11 +146,14 @@ record CsvFormat(char separator, char quote, int above, List<String> header) {
     }
 
     private static @Nullable Candidate candidate(String start, char separator, char quote, Predicate<String> known) {
-        List<Record> records;
+        var records = new ArrayList<Record>();
         try (var reader = reader(new StringReader(start), separator, quote, true)) {
-            records = reader.stream().limit(SAMPLE_LINES).toList();
+            reader.stream().limit(SAMPLE_LINES).forEach(records::add);
         } catch (CsvParseException e) {
-            return null;
+            // The lines above a stray quote still show the format, and reading the table reports its line.
+            if (e.getCause() instanceof Unclear tooWide && records.isEmpty()) {
+                throw tooWide;
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -153,7 +174,20 @@ record CsvFormat(char separator, char quote, int above, List<String> header) {
                 .skip(at)
                 .filter(one -> one.cells().size() == records.get(at).cells().size())
                 .count();
-        return new Candidate(new CsvFormat(separator, quote, at, header), matches[at], header.size() > 1 ? even : 0);
+        var format = new CsvFormat(separator, quote, at, header, width(records.subList(at, records.size())));
+        return new Candidate(format, matches[at], header.size() > 1 ? even : 0);
+    }
+
+    // One row with a further empty cell may have a separator in a value; if most have it, it is their program's habit.
+    private static int width(List<Record> records) {
+        int header = records.getFirst().cells().size();
+        var rows = records.stream().skip(1).filter(one -> !one.isEmpty()).toList();
+        var wider = rows.stream()
+                .filter(one ->
+                        one.cells().size() > header && one.cells().getLast().isEmpty())
+                .mapToInt(one -> one.cells().size())
+                .summaryStatistics();
+        return wider.getCount() * 2 > rows.size() ? wider.getMin() : header;
     }
 
     // Trailing columns without a name are remnants of deleted ones.

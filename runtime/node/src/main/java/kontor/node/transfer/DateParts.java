@@ -17,10 +17,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param parts the numbers; a month's name is converted to its number
  * @param known the orders that the notation allows
+ * @param possible the orders that it can have if the user says so
  * @param shortYear whether the year has only two digits
  * @param rest the text after the date: a time of day, or empty
  */
-record DateParts(List<Integer> parts, List<Order> known, boolean shortYear, String rest) {
+record DateParts(List<Integer> parts, List<Order> known, List<Order> possible, boolean shortYear, String rest) {
     /** The order of day, month and year. */
     enum Order {
         YEAR_FIRST(2, 1, 0),
@@ -39,7 +40,11 @@ record DateParts(List<Integer> parts, List<Order> known, boolean shortYear, Stri
 
         /** Returns the order of a pattern such as {@code d/M/yyyy}, or null if the pattern is invalid. */
         static @Nullable Order of(String pattern) {
-            return switch (pattern.replaceAll("[^dMy]", "").replaceAll("(.)\\1+", "$1")) {
+            // Spreadsheets write dd/mm/yyyy or DD.MM.YYYY; beside an M, an m is a minute.
+            var usual = (pattern.contains("M") ? pattern : pattern.replace('m', 'M'))
+                    .replace('D', 'd')
+                    .replace('Y', 'y');
+            return switch (usual.replaceAll("[^dMy]", "").replaceAll("(.)\\1+", "$1")) {
                 case "yMd" -> YEAR_FIRST;
                 case "dMy" -> DAY_FIRST;
                 case "Mdy" -> MONTH_FIRST;
@@ -57,6 +62,7 @@ record DateParts(List<Integer> parts, List<Order> known, boolean shortYear, Stri
             Pattern.compile("(\\d{4})([-/.])(\\d{1,2})\\2(\\d{1,2})(?!\\d)(.*)", Pattern.DOTALL);
     private static final Pattern COMPACT =
             Pattern.compile("((?:19|20)\\d\\d)(\\d\\d)(\\d\\d)(?!\\d)(.*)", Pattern.DOTALL);
+    private static final Pattern DIGITS = Pattern.compile("(\\d\\d)(\\d\\d)(\\d{4}|\\d\\d)(?!\\d)(.*)", Pattern.DOTALL);
     private static final Pattern YEAR_LAST =
             Pattern.compile("(\\d{1,2})([-/.]) ?(\\d{1,2})\\2 ?(\\d{4}|\\d{2})(?!\\d)(.*)", Pattern.DOTALL);
     private static final Pattern DAY_AND_NAME =
@@ -66,6 +72,22 @@ record DateParts(List<Integer> parts, List<Order> known, boolean shortYear, Stri
 
     private static final Map<String, Integer> MONTHS = months();
 
+    /** Like {@link #of(String)}, but also reads digits without separators in the order that the user has given. */
+    static @Nullable DateParts of(String text, @Nullable Order given) {
+        var usual = of(text);
+        var digits = DIGITS.matcher(text);
+        if (given == null || !digits.matches()) {
+            return usual;
+        }
+        // Eight digits are never a date in both orders: no month is the 19th or the 20th.
+        var eight = digits.group(3).length() == 4;
+        if (eight && (given == Order.YEAR_FIRST || (usual != null && usual.date(Order.YEAR_FIRST, 0) != null))) {
+            return usual;
+        }
+        return parts(
+                List.of(given), List.of(given), digits.group(1), digits.group(2), digits.group(3), digits.group(4));
+    }
+
     /** Splits a text into parts; returns null if it does not begin with a date. */
     static @Nullable DateParts of(String text) {
         var first = YEAR_FIRST.matcher(text);
@@ -74,10 +96,10 @@ record DateParts(List<Integer> parts, List<Order> known, boolean shortYear, Stri
         }
         var last = YEAR_LAST.matcher(text);
         if (last.matches()) {
-            // Dates written with dots never have the month first.
+            // Dates written with dots have the month first only if the user says so.
             var orders =
                     last.group(2).equals(".") ? List.of(Order.DAY_FIRST) : List.of(Order.DAY_FIRST, Order.MONTH_FIRST);
-            return parts(orders, last.group(1), last.group(3), last.group(4), last.group(5));
+            return parts(orders, List.of(Order.values()), last.group(1), last.group(3), last.group(4), last.group(5));
         }
         var compact = COMPACT.matcher(text);
         return compact.matches()
@@ -96,7 +118,13 @@ record DateParts(List<Integer> parts, List<Order> known, boolean shortYear, Stri
             var month = month(dayFirst.group(2));
             return month == null
                     ? null
-                    : parts(List.of(Order.DAY_FIRST), dayFirst.group(1), month, dayFirst.group(3), dayFirst.group(4));
+                    : parts(
+                            List.of(Order.DAY_FIRST),
+                            List.of(Order.DAY_FIRST, Order.YEAR_FIRST),
+                            dayFirst.group(1),
+                            month,
+                            dayFirst.group(3),
+                            dayFirst.group(4));
         }
         var nameFirst = NAME_AND_DAY.matcher(text);
         var month = nameFirst.matches() ? month(nameFirst.group(1)) : null;
@@ -106,12 +134,27 @@ record DateParts(List<Integer> parts, List<Order> known, boolean shortYear, Stri
     }
 
     private static DateParts parts(List<Order> known, String one, String two, String three, String rest) {
-        var shortYear = known.getFirst() != Order.YEAR_FIRST && three.length() == 2;
+        return parts(known, known, one, two, three, rest);
+    }
+
+    private static DateParts parts(
+            List<Order> known, List<Order> possible, String one, String two, String three, String rest) {
+        var shortYear = one.length() <= 2 && three.length() == 2;
         return new DateParts(
                 List.of(Integer.valueOf(one), Integer.valueOf(two), Integer.valueOf(three)),
                 known,
+                three.length() == 4
+                        ? possible.stream()
+                                .filter(order -> order != Order.YEAR_FIRST)
+                                .toList()
+                        : possible,
                 shortYear,
                 Cells.trimmed(rest));
+    }
+
+    /** Whether day and month are both numbers before the year, so that either may come first. */
+    boolean isNumeric() {
+        return possible.containsAll(List.of(Order.DAY_FIRST, Order.MONTH_FIRST));
     }
 
     /** Returns the date for this order, or null if there is no such day. */

@@ -11,9 +11,11 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.TemporalAccessor;
-import java.util.EnumSet;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.stream.Stream;
 import kontor.kernel.model.Json;
 import kontor.node.transfer.DateParts.Order;
 import org.jspecify.annotations.Nullable;
@@ -48,44 +50,67 @@ final class DateTimeParser implements CellParser {
 
     private final String column;
     private final Kind kind;
-    private final Set<Order> proven = EnumSet.noneOf(Order.class);
+    private final Hints given;
+    private final Map<Order, Sighting> proven = new EnumMap<>(Order.class);
+    /** The order that the user has given or chosen. It holds for every cell that can have it. */
     private @Nullable Order order;
+
     private @Nullable Integer firstYear;
     private @Nullable ZoneId zone;
-    private @Nullable String ambiguous;
-    private @Nullable String shortYear;
-    private @Nullable String zoneless;
+    private @Nullable Sighting ambiguous;
+    private @Nullable Sighting dotted;
+    private @Nullable Sighting dottedMonthFirst;
+    private @Nullable Sighting dottedDayFirst;
+    private @Nullable Sighting unlikeOption;
+    private @Nullable Sighting shortYear;
+    private @Nullable Sighting zoneless;
 
     DateTimeParser(String column, Kind kind, Hints known) {
         this.column = column;
         this.kind = kind;
+        this.given = known;
         this.order = known.order;
         this.firstYear = known.firstYear;
         this.zone = known.zone;
     }
 
     @Override
-    public void inspect(String cell) {
-        var parts = DateParts.of(Cells.trimmed(cell));
+    public void inspect(String cell, long line) {
+        var parts = DateParts.of(Cells.trimmed(cell), given.order);
         if (parts == null) {
             return;
         }
+        var seen = new Sighting(cell, line);
         if (parts.shortYear() && shortYear == null) {
-            shortYear = cell;
+            shortYear = seen;
         }
         if (kind == Kind.MOMENT && zoneless == null && !TimeSyntax.hasZone(parts.rest())) {
-            zoneless = cell;
+            zoneless = seen;
         }
-        if (parts.known().size() == 1) {
-            return;
+        if (given.order != null
+                && unlikeOption == null
+                && !parts.isNumeric()
+                && !parts.possible().contains(given.order)) {
+            unlikeOption = seen;
         }
-        var dates = parts.known().stream()
+        if (parts.isNumeric()) {
+            inspectOrder(parts, seen);
+        }
+    }
+
+    private void inspectOrder(DateParts parts, Sighting seen) {
+        var dates = Stream.of(Order.DAY_FIRST, Order.MONTH_FIRST)
                 .filter(one -> parts.date(one, ANY) != null)
                 .toList();
-        if (dates.size() == 1) {
-            proven.add(dates.getFirst());
-        } else if (dates.size() == 2 && ambiguous == null && !sameEitherWay(parts)) {
-            ambiguous = cell;
+        var either = dates.size() == 2 && !sameEitherWay(parts);
+        if (parts.known().size() == 1) {
+            dotted = dotted == null && either ? seen : dotted;
+            dottedDayFirst = dottedDayFirst == null && dates.equals(parts.known()) ? seen : dottedDayFirst;
+            dottedMonthFirst = dates.equals(List.of(Order.MONTH_FIRST)) ? seen : dottedMonthFirst;
+        } else if (dates.size() == 1) {
+            proven.putIfAbsent(dates.getFirst(), seen);
+        } else if (either && ambiguous == null) {
+            ambiguous = seen;
         }
     }
 
@@ -97,11 +122,12 @@ final class DateTimeParser implements CellParser {
 
     @Override
     public void settle(Questions questions) {
-        if (order == null && proven.size() == 1) {
-            order = proven.iterator().next();
-        }
-        if (order == null && ambiguous != null) {
+        if (order == null && ambiguous != null && proven.size() != 1) {
             order = chosenOrder(questions, ambiguous);
+        }
+        // Beside 12.31.2023, the dots no longer say that 01.02.2024 is in February.
+        if (order == null && dotted != null && dottedMonthFirst != null && dottedDayFirst == null) {
+            order = chosenOrder(questions, dotted);
         }
         if (firstYear == null && shortYear != null) {
             firstYear = chosenYears(questions, shortYear);
@@ -111,30 +137,64 @@ final class DateTimeParser implements CellParser {
         }
     }
 
-    private Order chosenOrder(Questions questions, String cell) {
+    /** Returns the order of the column, or null if each cell has its own. */
+    private @Nullable Order settled() {
+        return order == null && proven.size() == 1 ? proven.keySet().iterator().next() : order;
+    }
+
+    @Override
+    public List<Note> notes() {
+        var texts = new ArrayList<String>();
+        var proof = dottedDayFirst == null ? dotted : dottedDayFirst;
+        if (given.order == null && order != null) {
+            texts.add("dates are read " + order.description() + ", as you chose");
+        } else if (order == null) {
+            proven.forEach((one, cell) -> texts.add((proven.size() == 1 ? "dates" : "some dates") + " are read "
+                    + one.description() + ", because of " + cell));
+            if (proof != null) {
+                texts.add("dates with dots are read day first, as " + proof);
+            }
+        }
+        if (unlikeOption != null) {
+            texts.add(unlikeOption + " has an order of its own, which --dates does not change");
+        }
+        if (shortYear != null && firstYear != null) {
+            texts.add("a year of two digits is read as one from " + firstYear + " to " + (firstYear + 99) + ", as in "
+                    + shortYear + (order == null ? "; if the year comes first, say --dates yy/MM/dd" : ""));
+        }
+        if (zoneless != null && given.zone == null) {
+            texts.add("times without a zone are read in " + zone + ", as " + zoneless);
+        }
+        return texts.stream()
+                .map(text -> new Note(Note.Kind.DATES, column, text))
+                .toList();
+    }
+
+    private Order chosenOrder(Questions questions, Sighting seen) {
+        var cell = seen.cell();
         var parts = DateParts.of(Cells.trimmed(cell));
         var orders = List.of(Order.DAY_FIRST, Order.MONTH_FIRST);
         var answers = orders.stream()
                 .map(one -> (parts == null ? cell : parts.date(one, ANY)) + " (" + one.description() + ")")
                 .toList();
         return orders.get(questions.choose(
-                "column '" + column + "': '" + cell + "' may mean " + String.join(" or ", answers),
+                seen.in(column) + " may mean " + String.join(" or ", answers),
                 answers,
                 "say --dates d/M/yyyy or --dates M/d/yyyy"));
     }
 
-    private int chosenYears(Questions questions, String cell) {
+    private int chosenYears(Questions questions, Sighting cell) {
         var years = List.of(1930, 2000);
         return years.get(questions.choose(
-                "column '" + column + "': the year of '" + cell + "' has two digits",
+                cell.in(column) + " has a year of two digits",
                 List.of("between 1930 and 2029", "between 2000 and 2099"),
                 "say from which year on, as in --years-from 1930"));
     }
 
-    private ZoneId chosenZone(Questions questions, String cell) {
+    private ZoneId chosenZone(Questions questions, Sighting cell) {
         var zones = List.<ZoneId>of(ZoneId.systemDefault(), ZoneOffset.UTC);
         return zones.get(questions.choose(
-                "column '" + column + "': '" + cell + "' has no time zone",
+                cell.in(column) + " has no time zone",
                 List.of(zones.get(0).getId(), "UTC"),
                 "say which zone it is in, as in --zone " + zones.get(0).getId() + " or --zone UTC"));
     }
@@ -144,7 +204,7 @@ final class DateTimeParser implements CellParser {
     @Override
     public JsonNode parse(String cell) {
         var text = Cells.trimmed(cell);
-        var parts = DateParts.of(text);
+        var parts = DateParts.of(text, given.order);
         var date = parts == null ? null : date(parts);
         if (isStandard(text)) {
             return Json.of(text);
@@ -178,8 +238,12 @@ final class DateTimeParser implements CellParser {
 
     private @Nullable LocalDate date(DateParts parts) {
         int first = firstYear == null ? ANY : firstYear;
-        if (order != null && parts.known().contains(order)) {
-            return parts.date(order, first);
+        if (order != null && (parts.isNumeric() || parts.possible().contains(order))) {
+            return parts.possible().contains(order) ? parts.date(order, first) : null;
+        }
+        var shown = settled();
+        if (shown != null && parts.known().contains(shown)) {
+            return parts.date(shown, first);
         }
         return parts.known().stream()
                 .map(one -> parts.date(one, first))
@@ -231,7 +295,8 @@ final class DateTimeParser implements CellParser {
             case LOCAL -> "date and time";
             case MOMENT -> zone == null ? "time" : "time in " + zone;
         };
-        return order == null ? what : what + ", " + order.description();
+        var shown = settled();
+        return shown == null ? what : what + ", " + shown.description();
     }
 
     // --- without a date

@@ -6,22 +6,54 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.util.ArrayList;
+import java.util.List;
+import kontor.kernel.Limits;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Shape;
 import kontor.node.transfer.DateTimeParser.Kind;
 import kontor.node.transfer.NounFields.Field;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A column of an imported file that maps to a field.
- *
- * @param index the column's index in a row
- * @param name the column's name in the file
- * @param field the field that it maps to
- * @param parser the parser for its cells
  */
-record ImportColumn(int index, String name, Field field, CellParser parser) {
+final class ImportColumn {
+    private final int index;
+    private final String name;
+    private final Field field;
+    private final CellParser parser;
+    private final LostDigits lostDigits;
+    private @Nullable Sighting marked;
+
+    private ImportColumn(int index, String name, Field field, CellParser parser) {
+        this.index = index;
+        this.name = name;
+        this.field = field;
+        this.parser = parser;
+        this.lostDigits = new LostDigits(name);
+    }
+
     static ImportColumn of(int index, String name, Field field, ImportOptions options) {
         return new ImportColumn(index, name, field, parser(name, field.shape(), options));
+    }
+
+    /** Returns the column's index in a row. */
+    int index() {
+        return index;
+    }
+
+    /** Returns the column's name in the file. */
+    String name() {
+        return name;
+    }
+
+    Field field() {
+        return field;
+    }
+
+    CellParser parser() {
+        return parser;
     }
 
     private static CellParser parser(String column, Shape shape, ImportOptions options) {
@@ -57,35 +89,89 @@ record ImportColumn(int index, String name, Field field, CellParser parser) {
     // --- cells
 
     /** Inspects a cell in the first pass, before any is parsed. */
-    void inspect(JsonNode cell, boolean escaped) {
+    void inspect(JsonNode cell, boolean escaped, long line) {
         if (cell instanceof TypedCell typed) {
-            inspect(typed);
+            inspect(typed, line);
         } else if (isRead(cell)) {
             var text = text(cell, escaped);
-            if (!text.isEmpty()) {
-                parser.inspect(text);
+            if (escaped && !Cells.plain(cell.asText()).equals(cell.asText())) {
+                marked = marked == null ? new Sighting(cell.asText(), line) : marked;
+            } else if (escaped) {
+                lostDigits.inspect(text, line);
+            }
+            if (!text.isEmpty() && text.length() <= longest()) {
+                parser.inspect(text, line);
             }
         }
     }
 
-    private void inspect(TypedCell cell) {
+    private void inspect(TypedCell cell, long line) {
+        var currency = cell.currency();
+        if (currency != null && parser instanceof NumberParser numbers) {
+            numbers.currency(currency, new Sighting(currency + " " + cell.asText(), line));
+        }
         try {
-            inspect(cell.as(field.shape()), false);
+            inspect(cell.as(field.shape()), false, line);
         } catch (CellFormatException _) {
             // Its row is refused in the second pass.
         }
     }
 
+    /** Returns the most characters of a cell; a longer one is refused unread. */
+    private int longest() {
+        return switch (field.shape()) {
+            case Shape.Text _, Shape.Any _, Shape.ListOf _, Shape.MapOf _, Shape.Struct _ -> Limits.ENTITY;
+            default -> Amount.MAX_LENGTH;
+        };
+    }
+
     /** Parses a cell, or throws {@link CellFormatException}. */
     JsonNode value(JsonNode cell, boolean escaped) {
         if (cell instanceof TypedCell typed) {
-            return value(typed.as(field.shape()), false);
+            return read(typed.as(field.shape()), false);
         }
+        refuseLostDigits(cell, escaped);
+        return read(cell, escaped);
+    }
+
+    private JsonNode read(JsonNode cell, boolean escaped) {
         if (!isRead(cell)) {
             return cell;
         }
         var text = text(cell, escaped);
+        if (text.length() > longest()) {
+            throw new CellFormatException(
+                    "it has " + text.length() + " characters; at most " + longest() + " are taken");
+        }
         return text.isEmpty() && !isText() ? NullNode.getInstance() : parser.parse(text);
+    }
+
+    private void refuseLostDigits(JsonNode cell, boolean escaped) {
+        if (cell.isBigDecimal()
+                && (field.shape() instanceof Shape.Text || field.shape() instanceof Shape.Whole)
+                && LostDigits.isShortened(cell.decimalValue())) {
+            throw LostDigits.refusal(cell.decimalValue().toString());
+        }
+        if (escaped && cell.isTextual()) {
+            var text = cell.textValue();
+            if (LostDigits.isShortened(Cells.trimmed(text), false) || lostDigits.isZeroed(text)) {
+                throw LostDigits.refusal(text);
+            }
+        }
+    }
+
+    /** Returns the guesses and omissions in reading the column. */
+    List<Note> notes() {
+        var notes = new ArrayList<>(parser.notes());
+        notes.addAll(lostDigits.notes());
+        if (marked != null) {
+            notes.add(new Note(
+                    Note.Kind.MARKS,
+                    name,
+                    "the apostrophe or other mark that protects text is removed: " + marked + " is read as "
+                            + Cells.quoted(Cells.plain(marked.cell()))));
+        }
+        return notes;
     }
 
     // A JSON value that already has the field's type needs no parsing.

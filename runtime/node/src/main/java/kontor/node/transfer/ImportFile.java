@@ -3,16 +3,21 @@ package kontor.node.transfer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.Sizes;
 import kontor.node.text.TextInput;
+import kontor.node.transfer.NonData.Verdict;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,19 +29,36 @@ public final class ImportFile {
     private static final Pattern TABLES = Pattern.compile(".*\\.(csv|tsv|txt|tab)");
     private static final Pattern OBJECTS = Pattern.compile(".*\\.(json|ndjson|jsonl)");
 
-    private static final Set<String> TOTALS =
-            Set.of("total", "totals", "grandtotal", "sum", "summe", "gesamt", "gesamtsumme", "insgesamt");
+    private static final int MAX_ROW_NOTES = 20;
 
     private final Path file;
     private final Table table;
     private final ColumnMapper.Mapping columns;
+    private final @Nullable NonData nonData;
+    private final @Nullable NumberParser[] numbers;
     private final RepeatedIds ids = new RepeatedIds();
+    private final UniqueCells uniqueCells;
+    private final List<Note> notes = new ArrayList<>();
+    private final List<Note> rowNotes = new ArrayList<>();
     private long rows;
+    private long leftOut;
+    private long noted;
 
-    private ImportFile(Path file, Table table, ColumnMapper.Mapping columns) {
+    private ImportFile(Path file, Table table, ColumnMapper.Mapping columns, NounFields fields, boolean allRows) {
         this.file = file;
         this.table = table;
         this.columns = columns;
+        this.numbers = new NumberParser[table.header().size()];
+        for (var column : columns.taken()) {
+            numbers[column.index()] = column.parser() instanceof NumberParser parser ? parser : null;
+        }
+        this.nonData =
+                table.isGrid() && !allRows ? new NonData(table, columns.id().index(), this::number) : null;
+        this.uniqueCells = new UniqueCells(
+                table,
+                columns.taken().stream()
+                        .filter(one -> fields.isUnique(one.field()))
+                        .toList());
     }
 
     /**
@@ -54,6 +76,15 @@ public final class ImportFile {
         public long line() {
             return row.line();
         }
+
+        /** Returns about how many bytes the row holds in memory, for bounding a batch. */
+        public long size() {
+            return row.source() != null
+                    ? Sizes.of(row.source()) + 8L * row.cells().size()
+                    : row.cells().stream()
+                            .mapToLong(cell -> 8 + cell.asText("").length())
+                            .sum();
+        }
     }
 
     /**
@@ -68,25 +99,43 @@ public final class ImportFile {
     /** Opens a file. Throws {@link Unclear} if an ambiguity is resolved neither by the options nor by asking. */
     public static ImportFile open(Path file, NounFields fields, ImportOptions options, Questions questions)
             throws IOException {
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new Unclear(file + " is a folder, a pipe or a device; an import needs a file that it can read twice");
+        }
         if (Files.size(file) == 0) {
             throw new Unclear(file + " is empty");
         }
         var columns = new ColumnMapper(fields, options);
         var workbook = Workbooks.table(file, options, columns::isKnown, questions);
-        var table = workbook == null ? textTable(file, options, columns) : workbook;
+        var table = workbook == null ? textTable(file, options, columns, questions) : workbook;
         if (table.header().isEmpty()) {
             throw new Unclear(file + " is empty");
         }
-        var opened = new ImportFile(file, table, columns.of(table.header()));
+        var idle = columns.idleOptions(table.header());
+        if (!idle.isEmpty() && table.isGrid()) {
+            throw new Unclear(idle.getFirst());
+        }
+        var opened = new ImportFile(file, table, columns.of(table.header()), fields, options.allRows());
+        // The columns of JSON are only the members that happen to occur.
+        idle.forEach(text -> opened.notes.add(new Note(Note.Kind.COLUMNS, null, text)));
         opened.survey(questions);
         return opened;
     }
 
-    private static Table textTable(Path file, ImportOptions options, ColumnMapper columns) throws IOException {
-        var text = TextInput.of(file, options.encoding());
-        return isTable(file, text)
-                ? CsvTable.of(text, options.separator(), columns::isKnown)
-                : JsonTable.of(text, columns::isRecord);
+    private static Table textTable(Path file, ImportOptions options, ColumnMapper columns, Questions questions)
+            throws IOException {
+        var text = TextInput.of(
+                file,
+                options.encoding(),
+                (question, answers, likely) ->
+                        questions.choose(question, answers, "say which encoding it has, as in --encoding " + likely));
+        if (isTable(file, text)) {
+            return CsvTable.of(text, options.separator(), columns::isKnown);
+        }
+        if (options.separator() != null) {
+            throw new Unclear("--separator applies only to CSV, and " + file + " is JSON");
+        }
+        return JsonTable.of(text, columns::isRecord);
     }
 
     private static boolean isTable(Path file, TextInput text) throws IOException {
@@ -106,75 +155,115 @@ public final class ImportFile {
     private void survey(Questions questions) throws IOException {
         table.each(row -> {
             rows++;
-            ids.see(id(row));
-            for (var column : columns.taken()) {
-                column.inspect(row.cell(column.index()), table.isText());
+            if (nonData != null) {
+                nonData.inspect(row);
+            }
+            // The cells of a flawed row are in the wrong columns, or incomplete.
+            if (row.flaw() == null) {
+                ids.see(id(row));
+                columns.id().inspect(row.cell(columns.id().index()), table.isText(), row.line());
+                for (var column : columns.taken()) {
+                    column.inspect(row.cell(column.index()), table.isText(), row.line());
+                }
             }
         });
         columns.taken().forEach(column -> column.parser().settle(questions));
+        if (uniqueCells.any()) {
+            table.each(uniqueCells::inspect);
+        }
     }
 
     private String id(Table.Row row) {
-        var cell = row.cell(columns.id());
+        var cell = row.cell(columns.id().index());
         var text = cell.isNumber() ? Json.text(cell) : cell.asText("");
         return table.isText() ? Cells.plain(text) : text;
     }
 
+    private @Nullable BigDecimal number(int column, JsonNode cell) {
+        var text = Cells.plain(cell.asText());
+        var parser = numbers[column];
+        return cell instanceof TypedCell
+                ? NumberParser.parsed(text, '.')
+                : parser == null ? NumberParser.either(text) : parser.value(text);
+    }
+
     // --- rows
 
-    /** Passes every row to the consumer. */
+    /** Passes every row to the consumer, except those that are certainly not data. */
     public void each(Consumer<Item> consumer) throws IOException {
-        table.each(row -> consumer.accept(item(row)));
+        var judge = nonData == null ? null : nonData.pass();
+        rowNotes.clear();
+        leftOut = 0;
+        noted = 0;
+        table.each(row -> {
+            var verdict = judge == null ? Verdict.DATA : judge.judge(row);
+            if (verdict.isLeftOut()) {
+                leftOut++;
+                note(row, verdict.text + ", and is left out");
+                return;
+            }
+            var flaw = row.flaw() == null && verdict.isDoubt()
+                    ? "it " + verdict.text + "; if it is data, say --all-rows"
+                    : row.flaw();
+            var item = flaw == null ? item(row) : new Item(row, null, flaw);
+            if (verdict == Verdict.UNLIKE && item.reason() == null) {
+                note(row, verdict.text);
+            }
+            consumer.accept(item);
+        });
+    }
+
+    private void note(Table.Row row, String what) {
+        if (++noted <= MAX_ROW_NOTES) {
+            var cells = row.cells().stream().map(cell -> cell.asText("")).filter(cell -> !cell.isEmpty());
+            rowNotes.add(new Note(
+                    Note.Kind.ROWS,
+                    null,
+                    table.place(row.line()) + " " + what + ": "
+                            + Cells.quoted(cells.collect(Collectors.joining(" ")))));
+        }
     }
 
     private Item item(Table.Row row) {
+        if (row.cells().stream().skip(table.header().size()).anyMatch(cell -> !cell.isNull())) {
+            return new Item(row, null, "it has more cells than the header");
+        }
         var id = id(row);
-        if (row.cell(columns.id()).isNull() || id.isEmpty()) {
+        var idCell = row.cell(columns.id().index());
+        if (idCell.isNull() || id.isEmpty()) {
             return new Item(row, null, "it has no id");
         }
-        var strange = table.isGrid() ? whyNotData(row, id) : null;
-        if (strange != null) {
-            return new Item(row, null, strange);
-        }
-        if (row.cell(columns.id()) instanceof TypedCell typed && typed.whyNoText() != null) {
-            return new Item(row, null, table.cellName(row.line(), columns.id()) + ": " + typed.whyNoText());
-        }
-        var before = ids.before(id, row.line());
+        var problems = new LinkedHashSet<String>();
+        var entity = Json.object().put("id", id);
+        read(row, columns.id(), problems, _ -> {});
+        var before = problems.isEmpty() ? ids.before(id, row.line()) : null;
         if (before != null) {
             return new Item(
-                    row, null, "the id '" + id + "' is in " + table.place(before) + " already; keep one of the two");
+                    row,
+                    null,
+                    "the id " + Cells.quoted(id) + " is in " + table.place(before) + " already; keep one of the two");
         }
-        var entity = Json.object().put("id", id);
-        var problems = new ArrayList<String>();
         for (var column : columns.taken()) {
-            try {
-                put(entity, column, row.cell(column.index()));
-            } catch (CellFormatException e) {
-                problems.add(table.cellName(row.line(), column.index()) + ": " + e.getMessage());
+            if (!column.field().name().equals("id")) {
+                read(row, column, problems, value -> put(entity, column, value));
             }
         }
-        return problems.isEmpty() ? new Item(row, entity, null) : new Item(row, null, String.join("; ", problems));
+        var reason = problems.isEmpty() ? uniqueCells.whyRepeated(row) : String.join("; ", problems);
+        return new Item(row, reason == null ? entity : null, reason);
     }
 
-    /**
-     * Returns why a line is not a data row, or null if it is one. Otherwise notes below a table would become entities.
-     */
-    private @Nullable String whyNotData(Table.Row row, String id) {
-        int columns = table.header().size();
-        if (row.cells().stream().skip(columns).anyMatch(cell -> !cell.isNull())) {
-            return "it has more cells than the header; is one with a separator in it not quoted?";
+    private void read(Table.Row row, ImportColumn column, Set<String> problems, Consumer<JsonNode> consumer) {
+        var cell = row.cell(column.index());
+        try {
+            if (!cell.isMissingNode()) {
+                consumer.accept(column.value(cell, table.isText()));
+            }
+        } catch (CellFormatException e) {
+            problems.add(table.cellName(row.line(), column.index()) + ": " + e.getMessage());
         }
-        if (row.cells().size() == 1 && columns > 2) {
-            return "it has one cell, and the header " + columns;
-        }
-        return TOTALS.contains(FuzzyNames.plain(id)) ? "it looks like the sum of the others, not like a row" : null;
     }
 
-    private void put(ObjectNode entity, ImportColumn column, JsonNode cell) {
-        if (cell.isMissingNode() || column.field().name().equals("id")) {
-            return;
-        }
-        var value = column.value(cell, table.isText());
+    private static void put(ObjectNode entity, ImportColumn column, JsonNode value) {
         var path = column.field().path();
         var parent = entity;
         for (var name : path.subList(0, path.size() - 1)) {
@@ -188,6 +277,42 @@ public final class ImportFile {
     /** Returns the number of rows. */
     public long rows() {
         return rows;
+    }
+
+    /** Returns the number of rows that {@link #each} has left out, because they are not data. */
+    public long leftOut() {
+        return leftOut;
+    }
+
+    /** Returns false if the file certainly has no row with this id. */
+    public boolean mayHave(String id) {
+        return ids.mayHave(id);
+    }
+
+    /** Returns everything that was guessed or dropped. It is complete after {@link #each}. */
+    public List<Note> notes() {
+        var all = new LinkedHashSet<>(table.notes());
+        all.addAll(notes);
+        var left = new ArrayList<>(columns.left());
+        left.remove(RefusedRows.REASON);
+        left.remove(columns.id().name());
+        if (!left.isEmpty()) {
+            all.add(new Note(
+                    Note.Kind.COLUMNS,
+                    null,
+                    "left out: " + SimpleParser.listed(left, Cells::brief)
+                            + (left.size() == 1 ? " (a column)" : " (columns)")));
+        }
+        all.addAll(columns.id().notes());
+        columns.taken().forEach(column -> all.addAll(column.notes()));
+        all.addAll(rowNotes);
+        if (noted > MAX_ROW_NOTES) {
+            all.add(new Note(
+                    Note.Kind.ROWS,
+                    null,
+                    "there are " + (noted - MAX_ROW_NOTES) + " more such rows; in all " + leftOut + " are left out"));
+        }
+        return List.copyOf(all);
     }
 
     /** Describes the detected format: encoding and separator. */
@@ -231,6 +356,10 @@ public final class ImportFile {
                         .normalize()
                         .equals(file.toAbsolutePath().normalize())) {
             throw new Unclear("--refused is the file that is imported; name another");
+        }
+        var folder = target == null ? null : target.toAbsolutePath().getParent();
+        if (target != null && (folder == null || !Files.isDirectory(folder) || Files.isDirectory(target))) {
+            throw new Unclear("--refused is '" + target + "'; expected a file in a folder that exists");
         }
         return new RefusedRows(table, target == null ? RefusedRows.beside(file) : target);
     }

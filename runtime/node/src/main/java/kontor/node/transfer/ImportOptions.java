@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param skipUnknown whether to skip every column that matches no field
  * @param id the id column
  * @param sheet the sheet of a workbook
+ * @param allRows whether rows that look like totals or remarks are data
  */
 public record ImportOptions(
         @Nullable Charset encoding,
@@ -35,7 +36,8 @@ public record ImportOptions(
         Set<String> skipped,
         boolean skipUnknown,
         @Nullable String id,
-        @Nullable String sheet) {
+        @Nullable String sheet,
+        boolean allRows) {
     /** No options: everything is detected. */
     public static final ImportOptions NONE =
             new ImportOptions(null, null, null, null, null, null, null, Map.of(), Set.of(), false, null);
@@ -48,6 +50,39 @@ public record ImportOptions(
         if (decimal != null && decimal != '.' && decimal != ',') {
             throw new Unclear("--decimal is '" + decimal + "'; expected . or ,");
         }
+        if (firstYear != null && (firstYear < 1000 || firstYear > 9900)) {
+            throw new Unclear("--years-from is " + firstYear + "; expected a year of four digits, such as 1930");
+        }
+    }
+
+    /** Options that leave out totals and remarks. */
+    public ImportOptions(
+            @Nullable Charset encoding,
+            @Nullable Character separator,
+            @Nullable Character decimal,
+            @Nullable String dates,
+            @Nullable Integer firstYear,
+            @Nullable ZoneId zone,
+            @Nullable Character lists,
+            Map<String, String> fields,
+            Set<String> skipped,
+            boolean skipUnknown,
+            @Nullable String id,
+            @Nullable String sheet) {
+        this(
+                encoding,
+                separator,
+                decimal,
+                dates,
+                firstYear,
+                zone,
+                lists,
+                fields,
+                skipped,
+                skipUnknown,
+                id,
+                sheet,
+                false);
     }
 
     /** Options that choose no sheet. */

@@ -16,12 +16,15 @@ final class ListParser implements CellParser {
     private final CellParser element;
     private final boolean numbers;
     private final TreeSet<Character> found = new TreeSet<>();
+    private final boolean given;
     private @Nullable Character separator;
+    private Sighting example = new Sighting("", 0);
 
     ListParser(String column, CellParser element, @Nullable Character separator) {
         this.column = column;
         this.element = element;
         this.numbers = element instanceof NumberParser;
+        this.given = separator != null;
         this.separator = separator;
     }
 
@@ -31,17 +34,17 @@ final class ListParser implements CellParser {
     }
 
     @Override
-    public void inspect(String cell) {
+    public void inspect(String cell, long line) {
         if (json(cell) != null) {
             return;
         }
         for (int i = 0; i < cell.length(); i++) {
-            if (SEPARATORS.indexOf(cell.charAt(i)) >= 0) {
-                found.add(cell.charAt(i));
+            if (SEPARATORS.indexOf(cell.charAt(i)) >= 0 && found.add(cell.charAt(i))) {
+                example = new Sighting(cell, line);
             }
         }
         var between = separator == null ? numbers ? ";|\n" : SEPARATORS : separator.toString();
-        parts(cell, between).forEach(element::inspect);
+        parts(cell, between).forEach(part -> element.inspect(part, line));
     }
 
     @Override
@@ -50,8 +53,8 @@ final class ListParser implements CellParser {
             var choices = new ArrayList<>(found);
             var answers = choices.stream().map(ListParser::name).toList();
             separator = choices.get(questions.choose(
-                    "column '" + column + "' holds lists, and " + String.join(" or ", answers)
-                            + " may separate their elements",
+                    example.in(column) + " is a list, and " + String.join(" or ", answers)
+                            + " may separate the elements",
                     answers,
                     "say which, as in --lists '" + (choices.contains(';') ? ';' : choices.getFirst()) + "'"));
         } else if (separator == null && !found.isEmpty()) {
@@ -86,6 +89,15 @@ final class ListParser implements CellParser {
         (separator == null ? List.of(cell) : parts(cell, separator.toString()))
                 .forEach(part -> list.add(element.parse(part)));
         return list;
+    }
+
+    @Override
+    public List<Note> notes() {
+        var notes = new ArrayList<>(element.notes());
+        if (!given && separator != null) {
+            notes.add(new Note(Note.Kind.LISTS, column, "lists are split at " + name(separator) + ", as " + example));
+        }
+        return notes;
     }
 
     @Override

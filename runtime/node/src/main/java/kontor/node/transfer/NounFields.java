@@ -10,6 +10,7 @@ import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class NounFields {
     private final String noun;
     private final List<Field> all = new ArrayList<>();
+    private final Set<String> unique = new HashSet<>();
 
     private NounFields(String noun, Shape.Struct shape) {
         this.noun = noun;
@@ -54,7 +56,21 @@ public final class NounFields {
     /** Returns the fields of a noun, or null if the description has no such noun. */
     public static @Nullable NounFields of(String noun, JsonNode openApi) {
         var schema = openApi.path("components").path("schemas").path(noun);
-        return schema.path("properties").has("id") ? new NounFields(noun, struct(schema)) : null;
+        if (!schema.path("properties").has("id")) {
+            return null;
+        }
+        var fields = new NounFields(noun, struct(schema));
+        openApi.path("components")
+                .path("schemas")
+                .path(noun + ".Import")
+                .path("x-unique")
+                .forEach(name -> fields.unique.add(name.asText()));
+        return fields;
+    }
+
+    /** Returns whether no two entities may have the same value in a field. */
+    boolean isUnique(Field field) {
+        return unique.contains(field.name());
     }
 
     private void collect(List<String> above, Shape.Struct struct) {

@@ -2,34 +2,44 @@ package kontor.node.transfer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import kontor.kernel.model.Json;
+import kontor.kernel.text.NumberText;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Parses numbers as people and spreadsheets write them: with a decimal point or comma, thousands separators and a
- * currency symbol. If all cells of a column are ambiguous, like {@code 1.234}, the user must decide.
+ * currency. If all cells of a column are ambiguous, like {@code 1.234}, the user must decide.
  */
 final class NumberParser implements CellParser {
     private static final String OPTION = "say --decimal , or --decimal .";
-    private static final String GROUPS = "'’ \u00a0\u202f_";
+    private static final String GROUPS = "'’ \u00a0\u202f\u2009_";
     private static final Pattern NUMBER = Pattern.compile("-?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d{1,3})?");
     /**
      * Three decimals followed by zeros, one of which was added so that the mark is not read as a thousands separator.
      */
     private static final Pattern MARKED = Pattern.compile("-?[1-9]\\d{0,2}\\.\\d{3}0+");
 
+    /** Lakhs and crores: 12,34,567. */
+    private static final Pattern INDIAN = Pattern.compile("[1-9]\\d?(,\\d\\d){1,8},\\d{3}");
+
     private static final Pattern AMBIGUOUS = Pattern.compile("-?[1-9]\\d{0,2}\\.\\d{3}0*");
 
     private final String column;
+    private final boolean given;
+    private final Currencies currencies;
     private @Nullable Character mark;
-    private boolean point;
-    private boolean comma;
-    private @Nullable String ambiguous;
+    private @Nullable Sighting point;
+    private @Nullable Sighting comma;
+    private @Nullable Sighting ambiguous;
+    private @Nullable Sighting booked;
 
     NumberParser(String column, @Nullable Character mark) {
         this.column = column;
+        this.given = mark != null;
+        this.currencies = new Currencies(column);
         this.mark = mark;
     }
 
@@ -41,20 +51,33 @@ final class NumberParser implements CellParser {
     }
 
     @Override
-    public void inspect(String cell) {
-        if (mark != null || isPlain(cell)) {
+    public void inspect(String cell, long line) {
+        var amount = isPlain(cell) ? null : Amount.of(Cells.trimmed(cell));
+        if (amount == null) {
             return;
         }
-        var one = parsed(cell, '.');
-        var other = parsed(cell, ',');
-        if (one != null && other != null) {
-            if (ambiguous == null && one.compareTo(other) != 0) {
-                ambiguous = cell;
-            }
-        } else {
-            point |= one != null;
-            comma |= other != null;
+        var one = parsed(amount, '.');
+        var other = parsed(amount, ',');
+        if (one == null && other == null) {
+            return;
         }
+        var seen = new Sighting(cell, line);
+        if (amount.currency() != null) {
+            currency(amount.currency(), seen);
+        }
+        booked = booked == null && amount.booked() ? seen : booked;
+        if (one == null) {
+            comma = comma == null ? seen : comma;
+        } else if (other == null) {
+            point = point == null ? seen : point;
+        } else if (ambiguous == null && one.compareTo(other) != 0) {
+            ambiguous = seen;
+        }
+    }
+
+    /** Notes the currency of a cell. */
+    void currency(String sign, Sighting cell) {
+        currencies.see(sign, cell);
     }
 
     // Plain digits mean the same with either decimal mark.
@@ -69,15 +92,15 @@ final class NumberParser implements CellParser {
 
     @Override
     public void settle(Questions questions) {
-        if (mark == null && point != comma) {
-            mark = point ? '.' : ',';
+        currencies.refuseMixed();
+        if (mark == null && (point == null) != (comma == null)) {
+            mark = point != null ? '.' : ',';
         }
         if (mark != null || ambiguous == null) {
             return;
         }
-        var answers = List.of(text(ambiguous, '.'), text(ambiguous, ','));
-        var question =
-                "column '" + column + "': '" + ambiguous + "' may mean " + answers.get(0) + " or " + answers.get(1);
+        var answers = List.of(text(ambiguous.cell(), '.'), text(ambiguous.cell(), ','));
+        var question = ambiguous.in(column) + " may mean " + answers.get(0) + " or " + answers.get(1);
         mark = questions.choose(question, answers, OPTION) == 0 ? '.' : ',';
     }
 
@@ -88,18 +111,66 @@ final class NumberParser implements CellParser {
 
     @Override
     public JsonNode parse(String cell) {
-        BigDecimal number;
-        if (mark == null) {
-            var one = parsed(cell, '.');
-            number = one == null ? parsed(cell, ',') : one;
-        } else {
-            number = parsed(cell, mark);
+        var number = value(cell);
+        var amount = number == null ? null : Amount.of(Cells.trimmed(cell));
+        if (number != null && !isStorable(number)) {
+            throw CellFormatException.expected("a number of at most " + NumberText.MOST_DIGITS + " digits", cell);
+        }
+        if (LostDigits.isShortened(amount == null ? cell : amount.figures(), true)) {
+            throw LostDigits.refusal(cell);
         }
         if (number == null) {
             throw CellFormatException.expected(
                     mark == null ? "a number" : "a number with a decimal " + name(mark), cell);
         }
         return number.scale() == 0 ? Json.of(number.toBigIntegerExact()) : Json.of(number);
+    }
+
+    /** Returns the number in a cell as the column has been settled, or null. */
+    @Nullable
+    BigDecimal value(String cell) {
+        return mark == null ? either(cell) : parsed(cell, mark);
+    }
+
+    /** Parses a cell with a decimal point or else a comma, or returns null. */
+    static @Nullable BigDecimal either(String cell) {
+        var amount = Amount.of(Cells.trimmed(cell));
+        var one = amount == null ? null : parsed(amount, '.');
+        return amount == null || one != null ? one : parsed(amount, ',');
+    }
+
+    static boolean isStorable(BigDecimal number) {
+        return Math.abs((long) number.scale()) <= NumberText.MOST_DIGITS
+                && (long) number.precision() - Math.min(0, number.scale()) <= NumberText.MOST_DIGITS;
+    }
+
+    @Override
+    public List<Note> notes() {
+        var notes = new ArrayList<>(currencies.notes());
+        var guess = given ? null : guess();
+        if (guess != null) {
+            notes.add(new Note(Note.Kind.NUMBERS, column, guess));
+        }
+        if (booked != null) {
+            notes.add(new Note(Note.Kind.NUMBERS, column, booked + " is read as negative"));
+        }
+        return notes;
+    }
+
+    // A decimal point needs no word, unless it decides the meaning of another cell.
+    private @Nullable String guess() {
+        if (mark == null) {
+            return point == null
+                    ? null
+                    : "it has decimal points, as " + point + ", and decimal commas, as " + comma
+                            + "; each is read as such";
+        }
+        var proof = mark == '.' ? point : comma;
+        if (ambiguous == null && (mark == '.' || proof == null)) {
+            return null;
+        }
+        return "read with a decimal " + name(mark) + (proof == null ? "" : ", because of " + proof)
+                + (ambiguous == null ? "" : "; so " + ambiguous + " is " + text(ambiguous.cell(), mark));
     }
 
     private static String name(char mark) {
@@ -115,15 +186,15 @@ final class NumberParser implements CellParser {
 
     /** Parses a cell with this decimal mark, or returns null. */
     static @Nullable BigDecimal parsed(String cell, char mark) {
-        var text = bare(cell);
-        var digits = new StringBuilder(text.length());
-        int at = 0;
-        if (at < text.length() && "+-−".indexOf(text.charAt(at)) >= 0) {
-            digits.append(text.charAt(at) == '+' ? "" : "-");
-            at++;
-        }
-        int end = end(text, at, mark);
-        if (!whole(text.substring(at, end), mark, digits)) {
+        var amount = Amount.of(Cells.trimmed(cell));
+        return amount == null ? null : parsed(amount, mark);
+    }
+
+    private static @Nullable BigDecimal parsed(Amount amount, char mark) {
+        var text = amount.figures();
+        var digits = new StringBuilder(amount.negative() ? "-" : "");
+        int end = end(text, mark);
+        if (!whole(text.substring(0, end), mark, digits)) {
             return null;
         }
         if (end < text.length() && text.charAt(end) == mark) {
@@ -135,8 +206,8 @@ final class NumberParser implements CellParser {
     }
 
     // Returns the index at which the decimals or the exponent begin.
-    private static int end(String text, int from, char mark) {
-        for (int i = from; i < text.length(); i++) {
+    private static int end(String text, char mark) {
+        for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) == mark || text.charAt(i) == 'e' || text.charAt(i) == 'E') {
                 return i;
             }
@@ -154,6 +225,10 @@ final class NumberParser implements CellParser {
 
     /** Appends the digits of the integer part. Returns false if their grouping is invalid. */
     private static boolean whole(String text, char mark, StringBuilder digits) {
+        if (INDIAN.matcher(text).matches()) {
+            digits.append(text.replace(",", ""));
+            return true;
+        }
         char group = 0;
         int since = 0;
         for (int i = 0; i < text.length(); i++) {
@@ -172,23 +247,5 @@ final class NumberParser implements CellParser {
             since = 0;
         }
         return group == 0 || since == 3;
-    }
-
-    // Removes a leading or trailing currency symbol.
-    private static String bare(String cell) {
-        var text = Cells.trimmed(cell);
-        if (text.isEmpty()) {
-            return text;
-        }
-        if (isCurrency(text.charAt(text.length() - 1))) {
-            text = Cells.trimmed(text.substring(0, text.length() - 1));
-        } else if (isCurrency(text.charAt(0))) {
-            text = Cells.trimmed(text.substring(1));
-        }
-        return text;
-    }
-
-    private static boolean isCurrency(char character) {
-        return Character.getType(character) == Character.CURRENCY_SYMBOL;
     }
 }

@@ -9,11 +9,12 @@ import kontor.kernel.message.Ids;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds duplicate ids in memory that does not grow with the file: the first pass records the hashes that occur more
+ * Finds duplicate ids, or values of a unique field, in memory that does not grow with the file: the first pass records the hashes that occur more
  * than once, and the second remembers only the ids with one of those hashes.
  */
 final class RepeatedIds {
     private static final int BITS = 1 << 26;
+    private static final int MAX_KEPT = 64;
 
     private final BitSet seen = new BitSet();
     private final Set<Integer> suspects = new HashSet<>();
@@ -28,6 +29,11 @@ final class RepeatedIds {
         seen.set(hash);
     }
 
+    /** Returns false if the first pass has certainly not seen the id. */
+    boolean mayHave(String id) {
+        return seen.get(hash(id));
+    }
+
     private static int hash(String id) {
         return Ids.shard(id, BITS);
     }
@@ -35,6 +41,8 @@ final class RepeatedIds {
     /** The second pass. Returns the line on which the id first occurred, or null if this is its first occurrence. */
     @Nullable
     Long before(String id, long line) {
-        return suspects.contains(hash(id)) ? lines.putIfAbsent(id, line) : null;
+        return suspects.contains(hash(id))
+                ? lines.putIfAbsent(id.length() <= MAX_KEPT ? id : Ids.hash(id), line)
+                : null;
     }
 }

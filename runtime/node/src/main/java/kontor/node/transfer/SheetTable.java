@@ -173,6 +173,15 @@ final class SheetTable implements Table {
     }
 
     @Override
+    public List<Note> notes() {
+        var all = new ArrayList<>(notes);
+        if (above > 0) {
+            all.add("the header is in row " + headerRow + ", and the rows above it are left out");
+        }
+        return all.stream().map(text -> new Note(Note.Kind.ROWS, null, text)).toList();
+    }
+
+    @Override
     public boolean isText() {
         return false;
     }

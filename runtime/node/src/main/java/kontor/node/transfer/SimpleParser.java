@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param value parses a cell, or returns null if it is invalid
  */
 record SimpleParser(String description, Function<String, @Nullable JsonNode> value) implements CellParser {
+    private static final int MAX_LISTED = 40;
     private static final Set<String> TRUE =
             Set.of("true", "yes", "y", "1", "on", "wahr", "ja", "j", "vrai", "oui", "verdadero", "si", "vero");
     private static final Set<String> FALSE =
@@ -62,7 +63,7 @@ record SimpleParser(String description, Function<String, @Nullable JsonNode> val
     /** Parses a cell as JSON, or returns null. */
     static @Nullable JsonNode parsed(String cell) {
         try {
-            var json = Json.parseOwn(cell);
+            var json = Json.parse(cell);
             return json.isMissingNode() ? null : json;
         } catch (KontorException e) {
             return null;
@@ -80,6 +81,11 @@ record SimpleParser(String description, Function<String, @Nullable JsonNode> val
 
     /** Quotes and joins names for a message. */
     static String listed(List<String> names) {
-        return names.stream().map(name -> "'" + name + "'").collect(Collectors.joining(", "));
+        return listed(names, Cells::quoted);
+    }
+
+    static String listed(List<String> names, Function<String, String> form) {
+        var first = names.stream().limit(MAX_LISTED).map(form).collect(Collectors.joining(", "));
+        return names.size() <= MAX_LISTED ? first : first + " and " + (names.size() - MAX_LISTED) + " more";
     }
 }

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The rows of a file in any format. They are streamed again on each pass, never held in memory. */
 interface Table {
+    /** The most columns of a table, as in a spreadsheet. */
+    int MAX_COLUMNS = 16_384;
+
     /** Returns the column names, in the order of the cells. */
     List<String> header();
 
@@ -18,6 +21,11 @@ interface Table {
 
     /** Describes the detected format: encoding, separator, lines above the header. */
     String description();
+
+    /** Returns the guesses and omissions in reading the format. It is complete after the first pass. */
+    default List<Note> notes() {
+        return List.of();
+    }
 
     /** Returns whether all cells are text, in which a leading apostrophe escapes a formula. */
     boolean isText();
@@ -46,8 +54,17 @@ interface Table {
      * @param line the line on which it begins
      * @param cells a value for each column, JSON null if there is none; a workbook has {@link TypedCell}s
      * @param source the original object, if the file is JSON
+     * @param flaw why its cells cannot be assigned to the columns; null if they can
      */
-    record Row(long line, List<JsonNode> cells, @Nullable JsonNode source) {
+    record Row(
+            long line,
+            List<JsonNode> cells,
+            @Nullable JsonNode source,
+            @Nullable String flaw) {
+        Row(long line, List<JsonNode> cells, @Nullable JsonNode source) {
+            this(line, cells, source, null);
+        }
+
         /** Returns the cell in a column, or JSON null if the row is too short. */
         JsonNode cell(int column) {
             return column < cells.size() ? cells.get(column) : NullNode.getInstance();

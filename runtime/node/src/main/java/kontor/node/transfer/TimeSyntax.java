@@ -106,7 +106,11 @@ final class TimeSyntax {
                     .plusNanos(nanos(found.group(5)));
             return found.group(1) == null ? length : length.negated();
         }
-        return inUnits(text.toLowerCase(Locale.ROOT));
+        try {
+            return inUnits(text.toLowerCase(Locale.ROOT));
+        } catch (ArithmeticException _) {
+            return null;
+        }
     }
 
     private static @Nullable Duration inUnits(String text) {
@@ -120,7 +124,7 @@ final class TimeSyntax {
             }
             var seconds =
                     new BigDecimal(found.group(1).replace(',', '.')).multiply(BigDecimal.valueOf(unit.toSeconds()));
-            sum = sum.plusMillis(seconds.movePointRight(3).longValue());
+            sum = sum.plusMillis(seconds.movePointRight(3).longValueExact());
             end = found.end();
         }
         return end == text.length() && end > 0 ? sum : null;

@@ -63,7 +63,8 @@ class ImportTest {
     void aMisspeltOptionIsRefusedInsteadOfIgnored() {
         assertThat(rows("\"noRules\":true,", "").at("/detail")).contains("/import/{noun}/no-rules");
         assertThat(rows("\"dry_run\":true,", "").at("/errors/0/pointer")).isEqualTo("/dry_run");
-        assertThat(node.post("/import/Account?noRules=true", "{\"rows\":[]}").status()).isEqualTo(422);
+        assertThat(node.post("/import/Account?noRules=true", "{\"rows\":[]}").status())
+                .isEqualTo(422);
     }
 
     @Test

@@ -17,8 +17,8 @@ import kontor.kernel.entity.StepKey;
 import kontor.kernel.message.HttpWrite;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
-import kontor.testkit.virtual.Chance;
 import kontor.testkit.simulation.Dice;
+import kontor.testkit.virtual.Chance;
 import kontor.testkit.virtual.Witness;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class WithoutRulesTest {
     private static final int SEEDS = Integer.getInteger("kontor.seeds", 5);
-    private static final List<String> IMPORTED = IntStream.range(0, 12).mapToObj(i -> "old-" + i).toList();
+    private static final List<String> IMPORTED =
+            IntStream.range(0, 12).mapToObj(i -> "old-" + i).toList();
 
     @TempDir
     Path folder;
@@ -41,7 +42,13 @@ class WithoutRulesTest {
             var random = dice.random().split();
             var first = Release.draw(random).getFirst();
             try (var partners = new Partners(random.split());
-                    var site = new Site(Files.createDirectory(folder.resolve("s" + seed)), club, first, partners, dice, Witness.NONE)) {
+                    var site = new Site(
+                            Files.createDirectory(folder.resolve("s" + seed)),
+                            club,
+                            first,
+                            partners,
+                            dice,
+                            Witness.NONE)) {
                 var clients = new Clients(site);
                 partners.fail(0);
                 clients.subscribe(partners.url(), List.of("Member.created", "Member.updated"), 1);
@@ -58,7 +65,9 @@ class WithoutRulesTest {
                 site.node().advance(Duration.ofDays(1));
 
                 for (var id : IMPORTED) {
-                    assertThat(await(site.store().history("Patron", id, 0, 10))).as("seed %d, %s", seed, id).hasSize(2);
+                    assertThat(await(site.store().history("Patron", id, 0, 10)))
+                            .as("seed %d, %s", seed, id)
+                            .hasSize(2);
                 }
                 assertThat(Records.messages(site.store()))
                         .as("seed %d", seed)
@@ -79,7 +88,12 @@ class WithoutRulesTest {
         var dice = new Dice(1);
         try (var partners = new Partners(dice.random());
                 var site = new Site(
-                        folder, new Club(Club.jars()), Release.draw(dice.random()).getFirst(), partners, Chance.NONE, Witness.NONE)) {
+                        folder,
+                        new Club(Club.jars()),
+                        Release.draw(dice.random()).getFirst(),
+                        partners,
+                        Chance.NONE,
+                        Witness.NONE)) {
             var noun = Clients.noun(site.model());
             var now = site.node().now();
             var write = HttpWrite.withoutRules(HttpWrite.create(

@@ -1,6 +1,5 @@
 package kontor.node.text;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -13,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Text is decoded as it was typed, or not at all. */
@@ -78,7 +78,13 @@ class TextInputTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"windows-1250,Dvořák", "windows-1250,Michał", "windows-1250,Kamiński", "windows-1254,Yılmaz", "windows-1251,Ян"})
+    @CsvSource({
+        "windows-1250,Dvořák",
+        "windows-1250,Michał",
+        "windows-1250,Kamiński",
+        "windows-1254,Yılmaz",
+        "windows-1251,Ян"
+    })
     void oneWordOfAnotherLanguageIsAskedForWithItsLine(String encoding, String word) {
         assertThatThrownBy(() -> of(("name\r\nAda\r\n" + word).getBytes(encoding), null))
                 .hasMessageContaining("line 3 may read")
@@ -88,9 +94,43 @@ class TextInputTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "Søren", "Hélène", "Muñoz", "João", "Niccolò", "Åsa", "Bjørn Høie", "Jääskeläinen", "Sigurður", "Þór", "Veselý",
-                "5 m³", "£5", "12 €", "1º", "à", "où", "Curaçao", "Gaëlle", "Anaïs", "São Paulo", "½", "© Acme™", "Nicolò Cantù",
-                "Ærø", "Pièce", "Œuvre", "Šimek", "§ 3", "µg", "„gut“", "Île", "È vero", "Straße", "Voilà", "créé", "Ångström"
+                "Søren",
+                "Hélène",
+                "Muñoz",
+                "João",
+                "Niccolò",
+                "Åsa",
+                "Bjørn Høie",
+                "Jääskeläinen",
+                "Sigurður",
+                "Þór",
+                "Veselý",
+                "5 m³",
+                "£5",
+                "12 €",
+                "1º",
+                "à",
+                "où",
+                "Curaçao",
+                "Gaëlle",
+                "Anaïs",
+                "São Paulo",
+                "½",
+                "© Acme™",
+                "Nicolò Cantù",
+                "Ærø",
+                "Pièce",
+                "Œuvre",
+                "Šimek",
+                "§ 3",
+                "µg",
+                "„gut“",
+                "Île",
+                "È vero",
+                "Straße",
+                "Voilà",
+                "créé",
+                "Ångström"
             })
     void oneWesternWordNeedsNoQuestion(String word) throws IOException {
         var bytes = ("name\n" + word).getBytes("windows-1252");

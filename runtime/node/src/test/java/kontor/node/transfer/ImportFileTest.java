@@ -174,12 +174,7 @@ class ImportFileTest {
     @Test
     void notesBelowATableAreNotRows() throws IOException {
         var items = items("a.csv", "id;lastName;weight\n1;Ada;5\nTotal;;5\nStand: heute\n", ImportOptions.NONE);
-        assertThat(items)
-                .extracting(Item::reason)
-                .containsExactly(
-                        null,
-                        "it looks like the sum of the others, not like a row",
-                        "it has one cell, and the header 3");
+        assertThat(items).singleElement().extracting(Item::reason).isNull();
     }
 
     @Test

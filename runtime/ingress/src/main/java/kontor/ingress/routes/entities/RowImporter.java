@@ -1,6 +1,5 @@
 package kontor.ingress.routes.entities;
 
-import kontor.kernel.shard.WriteForecast;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Problem;
 import kontor.kernel.port.Futures;
+import kontor.kernel.shard.WriteForecast;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -104,9 +104,13 @@ final class RowImporter {
                 // An owner may have given up its value since the refusal.
                 var mayPass = owners == null ? CONFLICTS.contains(refusal.code()) : owners.isEmpty();
                 if (!mayPass || attempt == MAX_ATTEMPTS) {
-                    var refused = owners == null ? refused(row, refusal) : refused(row, refusal).<ObjectNode>set("takenBy", owners);
+                    var refused = owners == null
+                            ? refused(row, refusal)
+                            : refused(row, refusal).<ObjectNode>set("takenBy", owners);
                     // A rule that listens to everything hears of a write that its entity refuses, too.
-                    return dryRun == null ? refused : refused.set("rules", Json.of(dryRun.rules(new WriteForecast(now, List.of(write)))));
+                    return dryRun == null
+                            ? refused
+                            : refused.set("rules", Json.of(dryRun.rules(new WriteForecast(now, List.of(write)))));
                 }
             }
         }

@@ -1,10 +1,13 @@
 package kontor.node.cli.transfer;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import kontor.kernel.model.Json;
 import kontor.node.cli.terminal.Progress;
 import kontor.node.cli.terminal.Text;
@@ -17,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class ImportTally {
     private static final List<String> OUTCOMES = List.of("created", "changed", "unchanged", "refused");
     private static final int MAX_PRINTED_REFUSALS = 5;
+    private static final int MAX_LISTED_REFUSALS = 100;
     private static final int BAR = 20;
     private static final int SHOWN_EACH = 500;
 
@@ -24,8 +28,11 @@ public final class ImportTally {
     private final @Nullable RefusedRows refusals;
     private final PrintWriter err;
     private final Progress progress;
+    private final ArrayNode firstRefusals = Json.list();
     private final long began = System.nanoTime();
     private final long[] counts = new long[OUTCOMES.size()];
+    private final Map<String, Long> rules = new TreeMap<>();
+    private boolean rulesUntold;
 
     /** Creates a tally. Refused rows are not written if {@code refusals} is null. */
     public ImportTally(ImportFile input, @Nullable RefusedRows refusals, PrintWriter err) {
@@ -38,6 +45,8 @@ public final class ImportTally {
     public void add(Item item, JsonNode outcome) {
         int which = OUTCOMES.indexOf(outcome.path("outcome").asText());
         counts[which]++;
+        outcome.path("rules").forEach(rule -> rules.merge(rule.asText(), 1L, Long::sum));
+        rulesUntold |= which < OUTCOMES.indexOf("unchanged") && !outcome.has("rules");
         if (which == OUTCOMES.size() - 1) {
             refuse(item, reason(outcome));
         }
@@ -54,6 +63,9 @@ public final class ImportTally {
         } else if (refused() == MAX_PRINTED_REFUSALS + 1) {
             progress.clear();
             err.println("…");
+        }
+        if (refused() <= MAX_LISTED_REFUSALS) {
+            firstRefusals.addObject().put("line", item.line()).put("reason", reason);
         }
         if (refusals != null) {
             refusals.add(item, reason);
@@ -115,12 +127,28 @@ public final class ImportTally {
                 + (file == null ? "" : "\nrefused rows, with the reasons: " + file);
     }
 
+    /** Says which rules the import would start, after a dry run. */
+    public String rules() {
+        if (rulesUntold || rules.isEmpty()) {
+            return rulesUntold ? "the node is too old to say which rules would start" : "no rule would start";
+        }
+        var lines = new ArrayList<>(List.of("rules that would start (--no-rules starts none):"));
+        rules.forEach((rule, runs) -> lines.add("  " + Text.plain(rule) + ": " + Text.count(runs, "run")));
+        return String.join("\n", lines);
+    }
+
+    /** Returns the runs that the import would start, by rule; JSON null if the node does not say. */
+    public JsonNode rulesJson() {
+        return Json.of(rulesUntold ? null : rules);
+    }
+
     public ObjectNode json() {
         var json = Json.object();
         for (int i = 0; i < counts.length; i++) {
             json.put(OUTCOMES.get(i), counts[i]);
         }
         var file = refusals == null ? null : refusals.file();
+        json.put("leftOut", input.leftOut()).set("refusals", firstRefusals);
         return json.put("refusedFile", file == null ? null : file.toString());
     }
 }
