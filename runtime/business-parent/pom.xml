@@ -26,6 +26,10 @@
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <!-- Eclipse and VS Code run annotation processors only where a project asks for it. -->
     <m2e.apt.activation>jdt_apt</m2e.apt.activation>
+    <!-- True for a jar without its libraries: a module that another one depends on, or one that is shaded. -->
+    <kontor.libraries.skip>false</kontor.libraries.skip>
+    <!-- The Jackson of the test kit. -->
+    <kontor.jackson.version>2.23.0</kontor.jackson.version>
   </properties>
 
   <dependencies>
@@ -77,6 +81,25 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.0</version>
+          <configuration>
+            <!-- Tests have one class path, on which an older Jackson of the business would displace the test kit's. -->
+            <classpathDependencyExcludes>
+              <exclude>com.fasterxml.jackson.core:*</exclude>
+              <exclude>com.fasterxml.jackson.datatype:jackson-datatype-jsr310</exclude>
+            </classpathDependencyExcludes>
+            <additionalClasspathDependencies>
+              <dependency>
+                <groupId>com.fasterxml.jackson.datatype</groupId>
+                <artifactId>jackson-datatype-jsr310</artifactId>
+                <version>${kontor.jackson.version}</version>
+              </dependency>
+            </additionalClasspathDependencies>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-dependency-plugin</artifactId>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -100,6 +123,60 @@
         </plugin>
       </plugins>
     </pluginManagement>
+
+    <!-- The business's jar holds its libraries, unchanged, in META-INF/lib. -->
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Otherwise a library that has left the pom would stay in the jar. -->
+            <id>earlier-libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.outputDirectory}/META-INF/lib</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <skip>${kontor.libraries.skip}</skip>
+              <silent>true</silent>
+              <includeScope>runtime</includeScope>
+              <excludeTypes>pom</excludeTypes>
+              <!-- Two groups may have an artifact of the same name. -->
+              <prependGroupId>true</prependGroupId>
+              <outputDirectory>${project.build.outputDirectory}/META-INF/lib</outputDirectory>
+              <!-- Their order, so that a class in two libraries is the same one on a node as in the tests. -->
+              <outputFile>${project.build.outputDirectory}/META-INF/lib/classpath</outputFile>
+              <prefix>.</prefix>
+              <fileSeparator>/</fileSeparator>
+              <pathSeparator>:</pathSeparator>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 
   <profiles>

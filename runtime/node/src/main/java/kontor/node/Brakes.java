@@ -2,6 +2,7 @@ package kontor.node;
 
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeModel;
@@ -9,6 +10,7 @@ import java.lang.classfile.CodeTransform;
 import java.lang.classfile.Label;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.MethodTransform;
+import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LabelTarget;
@@ -36,23 +38,35 @@ final class Brakes implements CodeTransform {
 
     private final MethodModel method;
     private final CodeModel code;
+    private final boolean loops;
     private final Set<Label> behind = new HashSet<>();
 
-    private Brakes(MethodModel method, CodeModel code) {
+    private Brakes(MethodModel method, CodeModel code, boolean loops) {
+        this.loops = loops;
         this.method = method;
         this.code = code;
     }
 
     /** Returns the class with brakes; null if it needs none, or cannot take them, as when a method would be too long. */
     static byte @Nullable [] added(byte[] bytes) {
+        return added(bytes, true);
+    }
+
+    /** Like {@link #added}, but leaves the loops as they are. */
+    static byte @Nullable [] addedWithoutLoops(byte[] bytes) {
+        return added(bytes, false);
+    }
+
+    private static byte @Nullable [] added(byte[] bytes, boolean loops) {
         try {
             var model = FILES.parse(bytes);
-            if (model.methods().stream().noneMatch(Brakes::needsBrake)) {
+            if (!(loops || namesGuardedCall(model))
+                    || model.methods().stream().noneMatch(one -> needsBrake(one, loops))) {
                 return null;
             }
             return FILES.transformClass(model, (builder, element) -> {
-                if (element instanceof MethodModel method && needsBrake(method)) {
-                    var brakes = new Brakes(method, method.code().orElseThrow());
+                if (element instanceof MethodModel method && needsBrake(method, loops)) {
+                    var brakes = new Brakes(method, method.code().orElseThrow(), loops);
                     builder.transformMethod(method, MethodTransform.transformingCode(brakes));
                 } else {
                     builder.with(element);
@@ -63,12 +77,22 @@ final class Brakes implements CodeTransform {
         }
     }
 
-    private static boolean needsBrake(MethodModel method) {
+    // Almost no class of a library has one, and this is much quicker than reading its instructions.
+    private static boolean namesGuardedCall(ClassModel model) {
+        for (var entry : model.constantPool()) {
+            if (entry instanceof MemberRefEntry member && (exits(member) || Fences.concern(member))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean needsBrake(MethodModel method, boolean loops) {
         var code = method.code().orElse(null);
         if (code == null) {
             return false;
         }
-        var brakes = new Brakes(method, code);
+        var brakes = new Brakes(method, code, loops);
         return brakes.isLambda()
                 || code.elementStream()
                         .anyMatch(
@@ -76,11 +100,14 @@ final class Brakes implements CodeTransform {
     }
 
     private boolean isLambda() {
-        return method.methodName().stringValue().startsWith("lambda$");
+        return loops && method.methodName().stringValue().startsWith("lambda$");
     }
 
     /** Must see every element, in order. */
     private boolean repeats(CodeElement element) {
+        if (!loops) {
+            return false;
+        }
         if (element instanceof LabelTarget target) {
             behind.add(target.label());
         }
@@ -91,10 +118,13 @@ final class Brakes implements CodeTransform {
     }
 
     private static boolean exits(CodeElement element) {
-        return element instanceof InvokeInstruction call
-                && (call.name().equalsString("exit") || call.name().equalsString("halt"))
+        return element instanceof InvokeInstruction call && exits(call.method());
+    }
+
+    private static boolean exits(MemberRefEntry method) {
+        return (method.name().equalsString("exit") || method.name().equalsString("halt"))
                 && Set.of("java/lang/System", "java/lang/Runtime")
-                        .contains(call.owner().asInternalName());
+                        .contains(method.owner().asInternalName());
     }
 
     @Override

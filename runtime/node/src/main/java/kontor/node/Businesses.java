@@ -1,29 +1,31 @@
 package kontor.node;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.MalformedURLException;
-import java.net.URL;
-import java.net.URLClassLoader;
+import java.lang.ref.Reference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import kontor.kernel.builtin.BuiltIn;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.lint.OutsideCall;
 import kontor.kernel.lint.OutsideScan;
-import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.ModelBuilder;
+import kontor.kernel.model.ReleaseContext;
+import kontor.node.config.NodeConfig;
+import kontor.node.jars.JarCopies;
+import kontor.node.jars.JarCopy;
 import kontor.pekko.PlatformWorkers;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
@@ -39,16 +41,73 @@ import org.jspecify.annotations.Nullable;
  */
 public record Businesses(List<Class<? extends Business>> classes, ClassLoader loader) {
     private static final Duration LOADING_LIMIT = Duration.ofSeconds(60);
+    private static final int MAX_CAUSES = 32;
+
+    /** The release stays loaded while this object, or a model that it has built, is reachable. */
+    public Businesses(List<Class<? extends Business>> classes, ClassLoader loader) {
+        this.classes = classes;
+        this.loader = loader;
+        if (loader instanceof ReleaseClassLoader release) {
+            release.unloading().heldBy(this);
+        }
+    }
 
     /**
      * Loads business jars. A jar lists its businesses in {@code META-INF/services/kontor.sdk.Business}; a jar with only
-     * a vocabulary lists none. All jars share one class loader, so that patterns compose over one vocabulary.
+     * a vocabulary lists none. All jars share one class loader, so that patterns compose over one vocabulary. It reads
+     * copies of them in the temporary folder, and the libraries inside them.
      *
-     * <p>Refused with KON-1033 if a jar is missing or one of its businesses cannot be loaded.
+     * <p>Refused with KON-1033 if a jar is missing or damaged, or one of its businesses cannot be loaded.
      */
     public static Businesses load(List<Path> jars) {
-        ClassLoader parent = Businesses.class.getClassLoader();
-        var loader = jars.isEmpty() ? parent : new Jars(jars, parent);
+        return load(jars, List.of(temporary()));
+    }
+
+    /** Loads the jars that a node is configured with. Their copies outlive any cleaning of the temporary folder. */
+    static Businesses loadForNode(NodeConfig config) {
+        // A node of a cluster may have no data folder.
+        boolean hasData = config.cassandra() == null || Files.isDirectory(config.data());
+        return load(config.businesses(), hasData ? List.of(config.data(), temporary()) : List.of(temporary()));
+    }
+
+    private static Path temporary() {
+        return Path.of(System.getProperty("java.io.tmpdir"));
+    }
+
+    private static Businesses load(List<Path> jars, List<Path> places) {
+        if (jars.isEmpty()) {
+            return declaredIn(Businesses.class.getClassLoader());
+        }
+        var copies = JarCopies.of(jars, places);
+        return load(jars, copies.jars(), copies::close);
+    }
+
+    /** Loads the jars of a stored release, where they are. Refused like {@link #load(List)}. */
+    public static Businesses loadCopies(List<JarCopy> jars) {
+        return load(jars.stream().map(JarCopy::file).toList(), jars, () -> {});
+    }
+
+    private static Businesses load(List<Path> originals, List<JarCopy> copies, Runnable deletion) {
+        ReleaseClassLoader loader;
+        try {
+            var files = new ReleaseFiles(List.copyOf(originals), copies, new ClassSources(copies), deletion);
+            loader = new ReleaseClassLoader(files, Businesses.class.getClassLoader());
+        } catch (IOException | SecurityException e) {
+            deletion.run();
+            throw new KontorException(
+                    Code.BUSINESS_NOT_LOADED,
+                    "a jar of " + originals + " cannot be read: " + e.getMessage() + "; build or copy it again",
+                    e);
+        }
+        try {
+            return declaredIn(loader);
+        } catch (RuntimeException e) {
+            loader.unloading().now();
+            throw e;
+        }
+    }
+
+    private static Businesses declaredIn(ClassLoader loader) {
         var classes = new ArrayList<Class<? extends Business>>();
         classes.add(BuiltIn.class);
         try {
@@ -57,12 +116,31 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
                     .filter(type -> !classes.contains(type))
                     .forEach(classes::add);
         } catch (ServiceConfigurationError | LinkageError e) {
-            throw new KontorException(
-                    Code.BUSINESS_NOT_LOADED,
-                    "a business cannot be loaded: " + e.getMessage() + "; give every jar that it needs with --business",
-                    e);
+            throw notLoaded("a business", e);
         }
         return new Businesses(List.copyOf(classes), loader);
+    }
+
+    private static KontorException notLoaded(String what, Throwable failure) {
+        var absent = absentClass(failure);
+        return new KontorException(
+                Code.BUSINESS_NOT_LOADED,
+                what + " cannot be loaded: "
+                        + (absent == null
+                                ? failure.getMessage() + "; give every jar that it needs with --business"
+                                : new MissingClass(absent, "it").line()),
+                failure);
+    }
+
+    private static @Nullable String absentClass(Throwable failure) {
+        // Bounded, since a business's exceptions may cause each other.
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .filter(one -> one instanceof NoClassDefFoundError || one instanceof TypeNotPresentException)
+                .map(one -> one.getCause() instanceof ClassNotFoundException absent ? absent.getMessage() : null)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     /** Returns the built-in business and the given ones, which are on this program's own class path. */
@@ -76,23 +154,9 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
         return new Businesses(List.copyOf(classes), loader);
     }
 
-    private static URL url(Path jar) {
-        if (!Files.isReadable(jar)) {
-            throw new KontorException(Code.BUSINESS_NOT_LOADED, "there is no business jar " + jar.toAbsolutePath());
-        }
-        try {
-            return jar.toRealPath().toUri().toURL();
-        } catch (MalformedURLException e) {
-            throw new KontorException(Code.BUSINESS_NOT_LOADED, "not a path of a jar: " + jar, e);
-        } catch (IOException e) {
-            throw new KontorException(
-                    Code.BUSINESS_NOT_LOADED, "the business jar " + jar + " cannot be read: " + e.getMessage(), e);
-        }
-    }
-
     /** Builds the combined model of the businesses. Refused with KON-11xx if they do not fit together. */
     public Model model(Function<Object, String> fingerprint) {
-        return guarded(() -> ModelBuilder.build(indexes(), classes, fingerprint));
+        return holding(inContext(() -> ModelBuilder.build(indexes(), classes, fingerprint)));
     }
 
     /** Returns whether any of the vocabularies declares a verb with this wire name. */
@@ -104,7 +168,48 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
 
     /** Returns the model together with the analysis of the class files. */
     public BusinessCode code() {
-        return guarded(() -> new BusinessCode(indexes(), classes, this::classFile));
+        var code = inContext(() -> new BusinessCode(indexes(), classes, this::classFile));
+        holding(code.model());
+        return code;
+    }
+
+    // All models that are derived from this one share its rules.
+    private Model holding(Model model) {
+        if (loader instanceof ReleaseClassLoader release) {
+            release.unloading().heldBy(model.rules().iterator().next());
+        }
+        Reference.reachabilityFence(this);
+        return model;
+    }
+
+    private <T> T inContext(Supplier<T> loading) {
+        return guarded(() -> {
+            // Not before: a check first puts its fence around the loader.
+            if (loader instanceof ReleaseClassLoader release) {
+                Drivers.register(release);
+            }
+            try (var _ = loader instanceof ReleaseContext release ? release.enter() : ReleaseContext.Scope.NONE) {
+                return loading.get();
+            }
+        });
+    }
+
+    /** Returns the classes that the rules need and that neither the jars nor the node have. */
+    public List<MissingClass> missingClasses() {
+        return loader instanceof ReleaseClassLoader release ? MissingClasses.of(release, classes) : List.of();
+    }
+
+    /**
+     * Returns whether a class, given by its internal name, is a business's own code and not a library's: it is in a jar
+     * that declares a business or a vocabulary, and was not compiled for an older Java than they were.
+     */
+    public boolean isOwn(String internalName) {
+        try {
+            var source = loader instanceof ReleaseClassLoader release ? release.source(internalName) : null;
+            return source != null && source.isOwn();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns the calls that constructing the businesses would make outside, without executing any of their code. */
@@ -117,6 +222,9 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
         try {
             return Guard.within(LOADING_LIMIT, PlatformWorkers.SHARED, loading);
         } catch (Guard.Failure e) {
+            if (absentClass(e) != null) {
+                throw notLoaded("a business", e);
+            }
             if (e.getCause() instanceof KontorException refused) {
                 throw refused;
             }
@@ -141,88 +249,18 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
      * path.
      */
     public List<Path> jars() {
-        return loader instanceof Jars jars ? jars.paths : List.of();
+        return loader instanceof ReleaseClassLoader release ? release.files().originals() : List.of();
     }
 
-    /** Closes the jars. */
+    /** Returns the class path as it is stored: the copies of {@link #jars} without their libraries, then these. */
+    public List<JarCopy> copies() {
+        return loader instanceof ReleaseClassLoader release ? release.files().copies() : List.of();
+    }
+
+    /** Unloads the release at once: deregisters its drivers, closes its jars and deletes their copies. */
     public void unload() {
-        try {
-            if (loader instanceof Jars jars) {
-                jars.close();
-                Json.forgetClasses();
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static final class Jars extends URLClassLoader {
-        static {
-            registerAsParallelCapable();
-        }
-
-        private final List<Path> paths;
-        private final ClassSources sources;
-
-        Jars(List<Path> paths, ClassLoader parent) {
-            super("businesses", paths.stream().map(Businesses::url).toArray(URL[]::new), parent);
-            this.paths = List.copyOf(paths);
-            this.sources = new ClassSources(paths, getURLs());
-        }
-
-        @Override
-        protected Class<?> findClass(String name) throws ClassNotFoundException {
-            var file = name.replace('.', '/') + ".class";
-            var url = findResource(file);
-            var source = url == null ? null : sources.read(url, file);
-            var changed = source == null ? null : rewritten(source.bytes());
-            if (source == null || changed == null) {
-                return super.findClass(name);
-            }
-            definePackageOf(name, source);
-            return defineClass(name, changed, 0, changed.length, source.origin());
-        }
-
-        /** Returns null if the class stays as it is. */
-        private static byte @Nullable [] rewritten(byte[] bytes) {
-            var braked = Brakes.added(bytes);
-            var both = UncheckedConstructor.added(braked == null ? bytes : braked);
-            return both == null ? braked : both;
-        }
-
-        private void definePackageOf(String name, ClassSources.Source source) {
-            var pack = name.substring(0, Math.max(0, name.lastIndexOf('.')));
-            if (source.manifest() != null && !pack.isEmpty() && getDefinedPackage(pack) == null) {
-                try {
-                    definePackage(pack, source.manifest(), source.origin().getLocation());
-                } catch (IllegalArgumentException defined) {
-                    // Another thread was first.
-                }
-            }
-        }
-
-        @Override
-        public void close() throws IOException {
-            try (sources) {
-                super.close();
-            }
-        }
-
-        // Without the JVM's cache of jar files: closing this loader would close them under other readers, the node's
-        // own jar too.
-        @Override
-        public @Nullable InputStream getResourceAsStream(String name) {
-            var url = getResource(name);
-            if (url == null) {
-                return null;
-            }
-            try {
-                var connection = url.openConnection();
-                connection.setUseCaches(false);
-                return connection.getInputStream();
-            } catch (IOException e) {
-                return null;
-            }
+        if (loader instanceof ReleaseClassLoader release) {
+            release.unloading().now();
         }
     }
 
@@ -231,11 +269,7 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
         try {
             ServiceLoader.load(Index.class, loader).forEach(index -> byClass.putIfAbsent(index.getClass(), index));
         } catch (ServiceConfigurationError | LinkageError e) {
-            throw new KontorException(
-                    Code.BUSINESS_NOT_LOADED,
-                    "a vocabulary cannot be loaded: " + e.getMessage()
-                            + "; give every jar that it needs with --business",
-                    e);
+            throw notLoaded("a vocabulary", e);
         }
         return List.copyOf(byClass.values());
     }

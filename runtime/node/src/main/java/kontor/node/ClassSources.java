@@ -2,88 +2,125 @@ package kontor.node;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URL;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.CodeSigner;
+import java.nio.ByteBuffer;
 import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.zip.ZipFile;
+import kontor.node.jars.JarCopy;
+import kontor.node.jars.JarLayout;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads class files from the jars and folders of a class loader, which does not hand out the bytes that it defines. The
- * jars stay open, as the loader's own do, so both read the same file when one is replaced.
- */
+/** Reads the files of a release's jars, which stay open. The first jar that has a file wins. */
 final class ClassSources implements Closeable {
+    private static final int VERSION_OFFSET = 6;
+
     private final List<Place> places = new ArrayList<>();
 
-    /** A jar, or a folder if {@code jar} is null. */
-    private record Place(Path path, URL url, @Nullable JarFile jar) {
-        boolean has(URL resource) {
-            return resource.toString().startsWith(jar == null ? url.toString() : "jar:" + url + "!/");
+    /** The oldest class file version among the businesses and vocabularies. */
+    private int ownVersion = Integer.MAX_VALUE;
+
+    private record Place(URL url, JarFile jar, boolean declares) {}
+
+    private record Found(Place place, JarEntry entry) {
+        InputStream open() throws IOException {
+            return place.jar().getInputStream(entry);
         }
     }
 
-    /** A class file, with its jar's signers and manifest. */
+    /**
+     * A class file, with its jar's signers and manifest.
+     *
+     * @param isCurrent whether it was compiled for the same Java as the businesses, which a library hardly ever is
+     * @param isOwn whether it is also in a jar that declares a business or a vocabulary
+     */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    record Source(byte[] bytes, CodeSource origin, @Nullable Manifest manifest) {}
+    record Source(byte[] bytes, CodeSource origin, @Nullable Manifest manifest, boolean isCurrent, boolean isOwn) {}
 
-    ClassSources(List<Path> paths, URL[] urls) {
-        for (int i = 0; i < urls.length; i++) {
-            var path = paths.get(i);
-            try {
-                var jar = Files.isDirectory(path)
-                        ? null
-                        : new JarFile(path.toFile(), true, ZipFile.OPEN_READ, Runtime.version());
-                places.add(new Place(path, urls[i], jar));
-            } catch (IOException e) {
-                // The loader skips a file that is no jar, too.
+    ClassSources(List<JarCopy> copies) throws IOException {
+        try {
+            var declared = new ArrayList<String>();
+            for (var copy : copies) {
+                var jar = new JarFile(copy.file().toFile(), true, ZipFile.OPEN_READ, Runtime.version());
+                var names = JarLayout.declared(jar).stream()
+                        .filter(name -> !name.startsWith("kontor.sdk."))
+                        .toList();
+                places.add(new Place(copy.file().toUri().toURL(), jar, !names.isEmpty()));
+                declared.addAll(names);
             }
+            for (var name : declared) {
+                var source = read(name.replace('.', '/') + ".class");
+                ownVersion = source == null ? ownVersion : Math.min(ownVersion, version(source.bytes()));
+            }
+        } catch (IOException | RuntimeException e) {
+            close();
+            throw e;
         }
     }
 
-    /** Reads the file that the loader has found; null if it is in none of these places, or cannot be read. */
+    URL[] urls() {
+        return places.stream().map(Place::url).toArray(URL[]::new);
+    }
+
+    boolean has(String file) {
+        return find(file) != null;
+    }
+
+    /** Returns null if no jar has the file. */
     @Nullable
-    Source read(URL resource, String file) {
+    InputStream open(String file) throws IOException {
+        var found = find(file);
+        return found == null ? null : found.open();
+    }
+
+    /** Returns null if no jar has the class file. */
+    @Nullable
+    Source read(String file) throws IOException {
+        var found = find(file);
+        if (found == null) {
+            return null;
+        }
+        try (var in = found.open()) {
+            // The signers are known only when the entry has been read.
+            var bytes = in.readAllBytes();
+            var place = found.place();
+            boolean isCurrent = version(bytes) >= ownVersion;
+            return new Source(
+                    bytes,
+                    new CodeSource(place.url(), found.entry().getCodeSigners()),
+                    place.jar().getManifest(),
+                    isCurrent,
+                    isCurrent && place.declares());
+        }
+    }
+
+    private static int version(byte[] bytes) {
+        return bytes.length < VERSION_OFFSET + 2 ? 0 : ByteBuffer.wrap(bytes).getChar(VERSION_OFFSET);
+    }
+
+    private @Nullable Found find(String file) {
         try {
             for (var place : places) {
-                if (place.has(resource)) {
-                    return read(place, file);
+                var entry = place.jar().getJarEntry(file);
+                if (entry != null) {
+                    return new Found(place, entry);
                 }
             }
             return null;
-        } catch (IOException e) {
+        } catch (IllegalStateException closed) {
             return null;
-        }
-    }
-
-    private static Source read(Place place, String file) throws IOException {
-        var jar = place.jar();
-        if (jar == null) {
-            var bytes = Files.readAllBytes(place.path().resolve(file));
-            return new Source(bytes, new CodeSource(place.url(), (CodeSigner[]) null), null);
-        }
-        var entry = jar.getJarEntry(file);
-        if (entry == null) {
-            throw new IOException(file + " is gone from " + place.path());
-        }
-        try (var in = jar.getInputStream(entry)) {
-            // The signers are known only when the entry has been read.
-            var bytes = in.readAllBytes();
-            return new Source(bytes, new CodeSource(place.url(), entry.getCodeSigners()), jar.getManifest());
         }
     }
 
     @Override
     public void close() throws IOException {
         for (var place : places) {
-            if (place.jar() != null) {
-                place.jar().close();
-            }
+            place.jar().close();
         }
     }
 }

@@ -6,6 +6,8 @@ import static java.lang.constant.ConstantDescs.CD_void;
 
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
+import java.lang.classfile.constantpool.FieldRefEntry;
+import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
@@ -31,6 +33,18 @@ final class Fences {
             case InvokeDynamicInstruction dynamic -> beforeReference(dynamic);
             default -> null;
         };
+    }
+
+    /** Returns whether a class that names this member may need a fence. */
+    static boolean concern(MemberRefEntry member) {
+        var owner = member.owner().asInternalName();
+        return !(member instanceof FieldRefEntry)
+                && (owner.startsWith("java/lang/reflect/")
+                        || check(
+                                        owner,
+                                        member.name().stringValue(),
+                                        member.type().stringValue())
+                                != null);
     }
 
     private static @Nullable Consumer<CodeBuilder> beforeCall(InvokeInstruction call) {

@@ -165,6 +165,7 @@ public final class KontorNode implements AutoCloseable {
     private static Candidate candidate(Businesses businesses) {
         var candidate = new Candidate(businesses);
         candidate.code().refuseFutileWaits();
+        businesses.missingClasses().forEach(missing -> LOG.warn("{} {}", Code.MISSING_CLASS, missing.line()));
         candidate.code().findings().forEach(finding -> LOG.warn("a rule is not the same on every replay: {}", finding));
         candidate.code().warnings().forEach(LOG::warn);
         candidate.code().outsideCalls().forEach(call -> LOG.warn("{}", call));

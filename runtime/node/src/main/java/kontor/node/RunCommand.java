@@ -52,7 +52,7 @@ final class RunCommand implements Callable<Integer> {
         var config = config();
         Logs.use(config.log());
         config.report().remarks().forEach(LOG::warn);
-        var businesses = Businesses.load(config.businesses());
+        var businesses = Businesses.loadForNode(config);
         var lost = new AtomicReference<@Nullable String>();
         var stop = new CountDownLatch(1);
         var stopped = new CountDownLatch(1);

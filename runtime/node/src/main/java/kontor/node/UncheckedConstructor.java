@@ -31,6 +31,9 @@ final class UncheckedConstructor {
     static byte @Nullable [] added(byte[] bytes) {
         try {
             var model = ClassFile.of().parse(bytes);
+            if (model.majorVersion() < ClassFile.JAVA_16_VERSION) {
+                return null;
+            }
             var components = model.findAttribute(Attributes.record())
                     .map(RecordAttribute::components)
                     .orElse(List.of());

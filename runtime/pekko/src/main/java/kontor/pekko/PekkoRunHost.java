@@ -456,7 +456,11 @@ final class PekkoRunHost implements RunHost {
         var place = traces.trace().call(key, from);
         var outcome = Called.FAILED;
         String error = Code.CALL_FAILED.id();
+        var thread = Thread.currentThread();
+        var release = thread.getContextClassLoader();
         try {
+            // A connector must find the node's libraries, and its threads must not keep a release in memory.
+            thread.setContextClassLoader(PekkoRunHost.class.getClassLoader());
             var answer = ScopedValue.where(Tracing.CURRENT, place).call(() -> connector.call(operation, request, key));
             outcome = connector.outcome(operation, answer);
             error = null;
@@ -466,6 +470,7 @@ final class PekkoRunHost implements RunHost {
             error = e.code();
             throw e;
         } finally {
+            thread.setContextClassLoader(release);
             var took = System.nanoTime() - began;
             node.status().meters().called(connector.name(), operation, outcome, took);
             if (traces.isRecorded()) {

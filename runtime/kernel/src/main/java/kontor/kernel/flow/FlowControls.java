@@ -13,6 +13,7 @@ import kontor.kernel.flow.FlowControl.Limit;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.ReleaseContext;
 import kontor.kernel.model.RuleModel;
 import kontor.sdk.FlowOptions;
 import kontor.sdk.KontorException;
@@ -33,19 +34,21 @@ public final class FlowControls<P> {
     private static final int MAX_KEY_LENGTH = 512;
 
     private final String rule;
+    private final Class<?> code;
     private final Function<Message, P> payload;
     private final List<Limit> limits = new ArrayList<>();
     private @Nullable Collect collect;
     private @Nullable KeyFunction<P> turnKey;
 
-    private FlowControls(String rule, Function<Message, P> payload) {
+    private FlowControls(String rule, Object lambda, Function<Message, P> payload) {
         this.rule = rule;
+        this.code = lambda.getClass();
         this.payload = payload;
     }
 
     /** Returns the flow control of a rule that reacts to messages. Refused with KON-1740 or KON-1741. */
     public static <P> FlowControl of(String name, Rule.On<P> rule, Function<Message, P> payload) {
-        var builder = new FlowControls<>(name, payload);
+        var builder = new FlowControls<>(name, rule.lambda(), payload);
         var flow = builder.build(rule.flow());
         if (flow.collect() != null && rule.source() instanceof Command<?, ?>) {
             throw builder.misfit("each command needs its own answer, so its messages cannot be debounced or batched;"
@@ -63,7 +66,7 @@ public final class FlowControls<P> {
 
     /** Returns the flow control of a rule that runs by a schedule. Refused with KON-1740. */
     public static FlowControl of(String name, Rule.Every rule) {
-        return new FlowControls<Object>(name, message -> message).build(rule.flow());
+        return new FlowControls<Object>(name, rule.body(), message -> message).build(rule.flow());
     }
 
     /** Refuses (KON-1742) rules that share limits under one name, and disagree about them. */
@@ -111,7 +114,7 @@ public final class FlowControls<P> {
                 collect,
                 exclusive != null,
                 key(turnKey),
-                priority == null ? null : message -> priority.of(payload.apply(message)),
+                priority == null ? null : message -> called(priority::of, message),
                 group);
     }
 
@@ -166,7 +169,13 @@ public final class FlowControls<P> {
     }
 
     private @Nullable Function<Message, String> key(@Nullable KeyFunction<P> key) {
-        return key == null ? null : new Key(message -> key.of(payload.apply(message)));
+        return key == null ? null : new Key(message -> called(key::of, message));
+    }
+
+    private <T extends @Nullable Object> T called(Function<P, T> function, Message message) {
+        try (var _ = ReleaseContext.enter(code)) {
+            return function.apply(payload.apply(message));
+        }
     }
 
     /** Returns a key as it is stored: a text as it is, any other value as JSON. */

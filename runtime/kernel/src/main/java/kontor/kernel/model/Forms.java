@@ -1,7 +1,6 @@
 package kontor.kernel.model;
 
 import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Modifier;
@@ -43,7 +42,7 @@ final class Forms {
 
     private @Nullable Form of(JavaType type) {
         var raw = type.getRawClass();
-        if (raw == Object.class || raw == Ref.class || raw.isEnum() || JsonNode.class.isAssignableFrom(raw)) {
+        if (raw == Object.class || raw == Ref.class || raw.isEnum() || ForeignCode.isTree(raw)) {
             return null;
         }
         if (type.isCollectionLikeType() || type.isMapLikeType()) {

@@ -62,6 +62,8 @@ public final class Json {
                     .build()))
             .addModule(new JavaTimeModule())
             .addModule(wireForms())
+            .addModule(ForeignCode.trees())
+            .annotationIntrospector(new ForeignAnnotations())
             .accessorNaming(new ComponentsOnly())
             .nodeFactory(new StorableNodes())
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
@@ -265,7 +267,7 @@ public final class Json {
 
     /** Converts JSON to a value of the type, or to null for JSON null. Refused (KON-1422) if it does not fit. */
     public static <T> @Nullable T as(JsonNode node, Class<T> type) {
-        try {
+        try (var _ = ReleaseContext.enter(type)) {
             return MAPPER.treeToValue(node, type);
         } catch (JsonProcessingException e) {
             throw new KontorException(
@@ -275,7 +277,7 @@ public final class Json {
 
     /** Converts a stored entity to its record, also if its person was forgotten. Refused (KON-1422) if it does not fit. */
     public static <T> @Nullable T row(JsonNode node, Class<T> type) {
-        try {
+        try (var _ = ReleaseContext.enter(type)) {
             return MAPPER.treeToValue(node, type);
         } catch (JsonProcessingException e) {
             return UnreadableRows.despite(e, node, type);

@@ -36,6 +36,7 @@ final class RuleBodies {
         var when = when(rule, flow);
         var sender = rule.source() instanceof From<?> from ? from.sender() : null;
         Body body = message -> {
+            enter(rule.lambda());
             if (sender != null && !SenderFilter.isFrom(sender, message)) {
                 return Json.of(null);
             }
@@ -56,12 +57,21 @@ final class RuleBodies {
                 flow);
     }
 
+    // Never left: the thread belongs to this attempt, whose compensations execute after the body has ended.
+    private static void enter(Object lambda) {
+        var _ = ReleaseContext.enter(lambda.getClass());
+    }
+
     private static <P> When when(Rule.On<P> rule, FlowControl flow) {
         var test = rule.when();
         if (test == null) {
             return _ -> true;
         }
-        When when = message -> test.test(payload(rule.source(), message));
+        When when = message -> {
+            try (var _ = ReleaseContext.enter(rule.lambda().getClass())) {
+                return test.test(payload(rule.source(), message));
+            }
+        };
         if (test.getClass().getName().startsWith("kontor.kernel.builtin.")) {
             return lenient(when);
         }
@@ -74,6 +84,7 @@ final class RuleBodies {
         var body = Objects.requireNonNull(rule.batchBody());
         var test = rule.when();
         return message -> {
+            enter(rule.lambda());
             var payloads = message.data()
                     .valueStream()
                     .map(data -> payload(rule.source(), message.as(message.type(), data)))
@@ -100,6 +111,7 @@ final class RuleBodies {
     static RuleModel every(String name, String business, Rule.Every rule, String fingerprint) {
         var cron = cron(name, rule);
         Body body = _ -> {
+            enter(rule.body());
             rule.body().run();
             return Json.of(null);
         };

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Report what new business jars would do to the open runs and the data; nothing is changed.",
             "",
-            "Queries a running node, or reads the store with --data or --conf. Exits with 1 if a run would be blocked, a wait could never match, or data would be lost."
+            "Queries a running node, or reads the store with --data or --conf. Exits with 1 if a run would be blocked, a wait could never match, a class is missing, or data would be lost."
         },
         footer = {
             "",
@@ -72,19 +72,23 @@ final class CheckCommand extends NodeCommand {
         if (jars.isEmpty()) {
             throw usage("which release? Name all its jars with --business");
         }
-        var outside = new OutsideCalls(Businesses.load(jars), allowsOutsideCalls, this::warn);
+        var businesses = Businesses.load(jars);
+        var missing = businesses.missingClasses();
+        var outside = new OutsideCalls(businesses, allowsOutsideCalls, this::warn);
         var candidate = outside.load();
         var node = direct ? null : new NodeInventory(client);
         var report = node == null ? checkStore(candidate, outside, config) : check(candidate, outside, node);
         var names =
                 ConfigurationCheck.of(candidate.code().needs(), config, node == null ? Map.of() : node.configured());
-        var safe = report.isSafe(dropping) && names.isSafe();
+        var safe = report.isSafe(dropping) && names.isSafe() && missing.isEmpty();
         if (json()) {
             var json = ((ObjectNode) Json.of(report)).put("safe", safe);
             json.set("configuration", Json.of(names.unmet()));
             json.set("outside", OutsideCalls.json(candidate.code().outsideCalls()));
+            json.set("missing", Json.of(missing));
             printJson(json.set("stopped", Json.of(outside.stopped())));
         } else {
+            missing.forEach(one -> out().println(Text.plain("MISSING  " + one.line())));
             report.lines().forEach(line -> out().println(Text.plain(line)));
             names.lines().forEach(line -> out().println(Text.plain(line)));
             outside.stopped().forEach(call -> out().println(Text.plain("stopped  " + call)));

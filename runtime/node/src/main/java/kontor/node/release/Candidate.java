@@ -13,6 +13,7 @@ import kontor.kernel.release.DataCheck;
 import kontor.kernel.release.Inventory;
 import kontor.kernel.release.Manifest;
 import kontor.node.Businesses;
+import kontor.node.jars.JarCopy;
 import kontor.store.journal.JournalStore;
 import org.jspecify.annotations.Nullable;
 
@@ -22,21 +23,18 @@ public final class Candidate {
 
     final Businesses businesses;
     final BusinessCode code;
-    final List<JarContent> jars;
+    final List<JarCopy> jars;
     final String id;
 
     /** Reads businesses. Refused with KON-1033 or KON-11xx. */
     public Candidate(Businesses businesses) {
         this.businesses = businesses;
         this.code = businesses.code();
-        this.jars = businesses.jars().stream().map(JarContent::new).toList();
+        this.jars = businesses.copies();
         var content = jars.isEmpty()
                 ? Wire.write(Manifest.of(code), Manifest.class)
-                : jars.stream()
-                        .map(jar -> jar.hash)
-                        .collect(Collectors.joining())
-                        .getBytes(StandardCharsets.US_ASCII);
-        this.id = JarContent.hash(content).substring(0, ID_LENGTH);
+                : jars.stream().map(JarCopy::hash).collect(Collectors.joining()).getBytes(StandardCharsets.US_ASCII);
+        this.id = JarCopy.hash(content).substring(0, ID_LENGTH);
     }
 
     public BusinessCode code() {

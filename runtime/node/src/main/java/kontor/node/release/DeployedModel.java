@@ -20,8 +20,8 @@ public final class DeployedModel {
         var releases = new ReleaseStore(store.plain());
         var catalog = releases.read().catalog();
         var newest = catalog.newest().filter(release -> !release.jars().isEmpty());
-        // ReleaseLoader.get would close the jars once its own model is garbage-collected, and this is another model.
-        var businesses = newest.map(release -> Businesses.load(new ReleaseLoader(releases, scratch).jars(release.id())))
+        var businesses = newest.map(
+                        release -> Businesses.loadCopies(new ReleaseLoader(releases, scratch).jars(release.id())))
                 .orElseGet(otherwise);
         var candidate = new Candidate(businesses);
         return releases.model(candidate.id, candidate.code, catalog);

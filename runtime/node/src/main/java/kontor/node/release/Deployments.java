@@ -228,11 +228,14 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
         if (before.catalog().deployments() == model.deployment().number()
                 && before.catalog().releases().size() > 1) {
             var after = before.catalog().swept(inventory.needed(model), now, SWEEP);
-            if (!after.equals(before.catalog()) && releases.replace(before, after)) {
-                releases.delete(before.catalog(), after);
+            if (!after.equals(before.catalog())) {
+                // If another node was quicker, the next sweep tries again.
+                var _ = releases.drop(before, after);
             }
         }
-        loader.deleteCopies(releases.read().catalog());
+        var catalog = releases.read().catalog();
+        releases.delete(before.catalog(), catalog);
+        loader.deleteCopies(catalog);
     }
 
     @Override

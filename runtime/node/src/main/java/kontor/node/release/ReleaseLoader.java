@@ -2,7 +2,6 @@ package kontor.node.release;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.ref.Cleaner;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -13,6 +12,7 @@ import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.model.Model;
 import kontor.kernel.release.Catalog;
 import kontor.node.Businesses;
+import kontor.node.jars.JarCopy;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ReleaseLoader {
     private static final Logger LOG = LoggerFactory.getLogger(ReleaseLoader.class);
-    private static final Cleaner CLEANER = Cleaner.create();
 
     private final ReleaseStore store;
     private final Map<String, Loaded> loaded = new ConcurrentHashMap<>();
@@ -76,11 +75,8 @@ final class ReleaseLoader {
         }
         var jars = jars(id);
         try {
-            var businesses = Businesses.load(jars);
+            var businesses = Businesses.loadCopies(jars);
             var one = new Loaded(businesses, businesses.code());
-            // A run may still be executing in an unloaded release. It holds a model, and all models of a release share
-            // their rules, so the jars are closed only when a rule becomes unreachable.
-            CLEANER.register(one.code.model().rules().iterator().next(), businesses::unload);
             loaded.put(id, one);
             LOG.info("release {} is loaded from the store", id);
             return one;
@@ -93,8 +89,10 @@ final class ReleaseLoader {
     }
 
     /** Returns a release's jars as local files. */
-    List<Path> jars(String id) {
-        return entry(id).jars().stream().map(this::file).toList();
+    List<JarCopy> jars(String id) {
+        return entry(id).jars().stream()
+                .map(jar -> new JarCopy(jar.name(), file(jar), jar.hash()))
+                .toList();
     }
 
     private Catalog.Release entry(String id) {
@@ -108,8 +106,7 @@ final class ReleaseLoader {
     private Path file(Catalog.Jar jar) {
         try {
             var file = folder().resolve(jar.hash() + ".jar");
-            if (!Files.exists(file)
-                    || !JarContent.hash(Files.readAllBytes(file)).equals(jar.hash())) {
+            if (!Files.exists(file) || !JarCopy.hash(file).equals(jar.hash())) {
                 var bytes = store.bytes(jar);
                 Files.move(
                         Files.write(Files.createTempFile(folder(), jar.hash(), ".part"), bytes),
@@ -134,7 +131,7 @@ final class ReleaseLoader {
         return Files.createDirectories(folder);
     }
 
-    /** Unloads the releases that have not been used since the last call. */
+    /** Drops the releases that have not been used since the last call. Each is unloaded when no run executes in it. */
     void unloadIdle() {
         loaded.values().removeIf(release -> !release.used);
         loaded.values().forEach(release -> release.used = false);

@@ -2,11 +2,19 @@ package kontor.node.release;
 
 import static kontor.kernel.port.Futures.await;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.time.Instant;
-import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Lineage;
@@ -15,6 +23,7 @@ import kontor.kernel.release.Catalog;
 import kontor.kernel.release.Catalog.Jar;
 import kontor.kernel.release.Manifest;
 import kontor.node.internal.Journals;
+import kontor.node.jars.JarCopy;
 import kontor.node.restore.Timelines;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -37,6 +46,7 @@ final class ReleaseStore {
     private static final Bounds ALL = new Bounds(0, Long.MAX_VALUE, 0, Long.MAX_VALUE);
 
     private final PlainJournal journal;
+    private final Uploads uploads;
     private final Map<String, Manifest> manifests = new ConcurrentHashMap<>();
     private volatile State last = new State(0, Catalog.EMPTY);
 
@@ -45,6 +55,7 @@ final class ReleaseStore {
 
     ReleaseStore(PlainJournal journal) {
         this.journal = journal;
+        this.uploads = new Uploads(journal);
     }
 
     State read() {
@@ -79,15 +90,12 @@ final class ReleaseStore {
     /** Stores a candidate, except for the jars that the catalog already has. This does not deploy it. */
     Catalog.Release upload(Candidate candidate, Catalog catalog) {
         long upload = catalog.deployments() + 1;
+        var stored = catalog.jars().stream().collect(Collectors.toMap(Jar::hash, jar -> jar, (first, _) -> first));
         var jars = candidate.jars.stream()
-                .map(content -> catalog.jars().stream()
-                        .filter(jar -> jar.hash().equals(content.hash))
-                        .findFirst()
-                        .orElseGet(() -> {
-                            var jar = new Jar(content.name, content.hash, content.bytes.length, upload);
-                            save(key(jar), content.bytes);
-                            return jar;
-                        }))
+                .map(copy -> stored.computeIfAbsent(
+                        copy.hash(),
+                        _ -> new Jar(
+                                copy.name(), copy.hash(), copy.file().toFile().length(), upload)))
                 .toList();
         var release = new Catalog.Release(
                 candidate.id,
@@ -96,21 +104,47 @@ final class ReleaseStore {
                 Lineage.NONE,
                 Instant.EPOCH,
                 null);
+        uploads.note(keys(release).filter(key -> upload(key) == upload).toList());
+        for (int i = 0; i < jars.size(); i++) {
+            if (jars.get(i).upload() == upload) {
+                save(jars.get(i), candidate.jars.get(i));
+            }
+        }
         if (release.upload() == upload) {
-            save(key(release), Wire.write(Manifest.of(candidate.code), Manifest.class));
+            var manifest = Wire.write(Manifest.of(candidate.code), Manifest.class);
+            try {
+                save(key(release), new ByteArrayInputStream(manifest));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
         return release;
     }
 
-    /** Deletes the releases and jars that are no longer in the catalog. */
+    /** Replaces the catalog by one without some releases. A crash leaves them to the next {@link #delete}. */
+    boolean drop(State before, Catalog next) {
+        var kept = keys(next);
+        // An earlier version of Kontor may have stored them.
+        uploads.note(
+                keys(before.catalog).stream().filter(key -> !kept.contains(key)).toList());
+        return replace(before, next);
+    }
+
+    /**
+     * Deletes the releases and jars that are no longer in the catalog, and those that a failed deployment or an
+     * interrupted deletion has left.
+     */
     void delete(Catalog before, Catalog after) {
-        before.releases().stream()
-                .filter(release -> after.release(release.id()).isEmpty())
-                .forEach(release -> await(journal.deleteSnapshots(key(release), ALL)));
-        before.jars().stream()
-                .distinct()
-                .filter(jar -> !after.jars().contains(jar))
-                .forEach(jar -> await(journal.deleteSnapshots(key(jar), ALL)));
+        var unused = keys(before);
+        unused.addAll(uploads.noted());
+        unused.removeAll(keys(after));
+        for (var key : unused) {
+            // The next deployment may be uploading on another node. An earlier one can no longer enter the catalog.
+            if (upload(key) <= after.deployments()) {
+                await(journal.deleteSnapshots(key, ALL));
+                uploads.forget(key);
+            }
+        }
     }
 
     /** Refused with KON-1404 if there is no such release. */
@@ -136,13 +170,25 @@ final class ReleaseStore {
     /** Refused with KON-1035 if the bytes do not match the jar's hash. */
     byte[] bytes(Jar jar) {
         var bytes = load(key(jar));
-        if (!JarContent.hash(bytes).equals(jar.hash())) {
+        if (!JarCopy.hash(bytes).equals(jar.hash())) {
             throw new KontorException(
                     Code.RELEASE_NOT_LOADED,
                     "the stored jar " + jar.name() + " does not have its SHA-256 " + jar.hash()
                             + "; restore the store from a backup");
         }
         return bytes;
+    }
+
+    private static Set<String> keys(Catalog catalog) {
+        return catalog.releases().stream().flatMap(ReleaseStore::keys).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private static Stream<String> keys(Catalog.Release release) {
+        return Stream.concat(Stream.of(key(release)), release.jars().stream().map(ReleaseStore::key));
+    }
+
+    private static long upload(String key) {
+        return Long.parseLong(key.substring(key.lastIndexOf('|') + 1));
     }
 
     private static String key(Jar jar) {
@@ -153,15 +199,21 @@ final class ReleaseStore {
         return "kontor|release|" + release.id() + "|" + release.upload();
     }
 
+    private void save(Jar jar, JarCopy copy) {
+        try (var in = Files.newInputStream(copy.file())) {
+            save(key(jar), in);
+        } catch (IOException e) {
+            throw new KontorException(
+                    Code.BUSINESS_NOT_LOADED, "the node's copy of " + jar.name() + " cannot be read: " + e, e);
+        }
+    }
+
     // The last chunk is never full, which marks the end.
-    private void save(String key, byte[] bytes) {
-        for (int from = 0; from <= bytes.length; from += CHUNK) {
-            await(journal.save(new Snapshot(
-                    key,
-                    from,
-                    0,
-                    Journals.packed(Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + CHUNK))),
-                    null)));
+    private void save(String key, InputStream content) throws IOException {
+        var chunk = new byte[CHUNK];
+        for (long from = 0; chunk.length == CHUNK; from += CHUNK) {
+            chunk = content.readNBytes(CHUNK);
+            await(journal.save(new Snapshot(key, from, 0, Journals.packed(chunk), null)));
         }
     }
 

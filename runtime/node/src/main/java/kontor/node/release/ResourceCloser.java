@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.guard.Thrown;
+import kontor.kernel.model.ReleaseContext;
 import kontor.kernel.provision.Resources.Retired;
 import kontor.pekko.PlatformWorkers;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,7 @@ final class ResourceCloser {
     }
 
     private static @Nullable String problemOfClosing(Retired retired) {
-        try {
+        try (var _ = ReleaseContext.enter(retired.resource().getClass())) {
             retired.resource().close();
             return null;
         } catch (Exception e) {

@@ -49,7 +49,10 @@ public final class NodeWebhooks implements AutoCloseable {
 
     /** Wraps a release listener so that each release gets the node's webhooks first. */
     public Consumer<Deployed> before(Consumer<Deployed> listener) {
-        return next -> listener.accept(addTo(next));
+        return next -> {
+            index.followRelease();
+            listener.accept(addTo(next));
+        };
     }
 
     @Override

@@ -92,6 +92,11 @@ final class SubscriptionIndex implements AutoCloseable {
                 .orElse(List.of());
     }
 
+    /** Lets go of the previous release, which an index that nobody asks would keep in memory. */
+    void followRelease() {
+        followModel();
+    }
+
     private synchronized Index followModel() {
         index = Index.of(index.all(), models.get());
         return index;

@@ -64,16 +64,32 @@ public record Sources(Map<String, String> files) {
 
     /** Builds a new jar in a folder. Beside the sdk, its sources see the class path entries of the given classes. */
     public Path jar(Path folder, Class<?>... uses) {
+        return compiled(folder, List.of("-cp", classPath(uses)));
+    }
+
+    /** Builds a new jar in a folder. Beside the sdk, its sources see the given jars, which it does not contain. */
+    public Path jarUsing(Path folder, List<Path> libraries) {
+        var all = Stream.concat(Stream.of(classPath()), libraries.stream().map(Path::toString));
+        return compiled(folder, List.of("-cp", all.collect(Collectors.joining(File.pathSeparator))));
+    }
+
+    /** Builds a library for Java 11 in a folder. Its sources see the given jars alone. */
+    public Path library(Path folder, Path... uses) {
+        var all = Stream.concat(Stream.of(folder), Stream.of(uses)).map(Path::toString);
+        return compiled(
+                folder,
+                List.of("-proc:none", "--release", "11", "-cp", all.collect(Collectors.joining(File.pathSeparator))));
+    }
+
+    private Path compiled(Path folder, List<String> options) {
         try {
             var work = Files.createTempDirectory(folder, "release");
             var classes = Files.createDirectory(work.resolve("classes"));
-            var arguments = new ArrayList<>(List.of(
-                    "-d",
-                    classes.toString(),
-                    "-cp",
-                    classPath(uses),
-                    "-processor",
-                    VocabularyProcessor.class.getName()));
+            var arguments = new ArrayList<>(
+                    List.of("-d", classes.toString(), "-processor", VocabularyProcessor.class.getName()));
+            // A jar that was built here holds its sources, too.
+            arguments.add("-implicit:none");
+            arguments.addAll(options);
             for (var entry : files.entrySet()) {
                 var file = classes.resolve(entry.getKey());
                 Files.createDirectories(file.getParent());

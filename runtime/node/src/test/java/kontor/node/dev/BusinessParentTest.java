@@ -31,6 +31,12 @@ class BusinessParentTest {
     }
 
     @Test
+    void rehearsalsGetTheJacksonOfTheBuild() throws Exception {
+        assertThat(read("business-parent/pom.xml").getProperties().getProperty("kontor.jackson.version"))
+                .isEqualTo(read("../pom.xml").getProperties().getProperty("jackson.version"));
+    }
+
+    @Test
     void pluginsHaveTheVersionsThatTheBuildIsTestedWith() throws Exception {
         assertThat(versions(read("../pom.xml"))).containsAllEntriesOf(versions(read("business-parent/pom.xml")));
     }

@@ -25,6 +25,8 @@ class SnippetsTest {
     @TestFactory
     Stream<DynamicTest> theJavaOfEveryDocumentIsTrue() throws IOException {
         var documents = Document.all().stream()
+                // Its Java needs libraries: TutorialIT builds it with Maven.
+                .filter(document -> !document.name().equals("docs/libraries.md"))
                 .filter(document -> document.blocks().stream()
                         .anyMatch(block -> block.language().equals("java")))
                 .toList();

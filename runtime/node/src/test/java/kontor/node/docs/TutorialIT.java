@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>The mark of a block says more: {@code before} is the reader's own preparation; {@code until} only looks, and is
  * repeated until it sees what is promised; {@code stays} belongs to a second terminal, whose command keeps running
- * until {@code ^C}. Port 8080 is replaced by a free one.
+ * until {@code ^C}; {@code dependencies} is added to the pom. Port 8080 is replaced by a free one.
  */
 class TutorialIT {
     private static final Duration LOOKING = Patience.LONG;
@@ -37,6 +37,7 @@ class TutorialIT {
     Path folder;
 
     private final Map<String, String> variables = new HashMap<>();
+    private String page = "";
     private int port;
     private @Nullable Terminal second;
 
@@ -49,7 +50,17 @@ class TutorialIT {
 
     @Test
     void theTutorialDoesWhatItSays() throws Exception {
-        var blocks = new ArrayDeque<>(Document.read("docs/tutorial.md").blocks());
+        follow("docs/tutorial.md");
+    }
+
+    @Test
+    void aBusinessWithLibrariesRunsAsTheManualSays() throws Exception {
+        follow("docs/libraries.md");
+    }
+
+    private void follow(String name) throws Exception {
+        page = name;
+        var blocks = new ArrayDeque<>(Document.read(page).blocks());
         port = FreePorts.one();
         var empty = Files.createDirectory(folder.resolve("anywhere"));
         try (var repository = LocalRepository.make(folder.resolve("repository"));
@@ -63,6 +74,11 @@ class TutorialIT {
     private void follow(Block block, Deque<Block> rest, Shell shell) throws Exception {
         if (block.isFile()) {
             write(block, folder(shell));
+            return;
+        }
+        if (block.mark().equals("dependencies")) {
+            var pom = folder(shell).resolve("pom.xml");
+            Files.writeString(pom, Files.readString(pom).replace("</project>", block.text() + "</project>"));
             return;
         }
         if (block.mark().equals("stays")) {
@@ -110,8 +126,8 @@ class TutorialIT {
         var until = System.nanoTime() + LOOKING.toNanos();
         while (!excerpt.isIn(terminal.said())) {
             if (System.nanoTime() > until) {
-                throw new AssertionError("docs/tutorial.md:%d promises\n%s\nbut the second terminal says\n%s"
-                        .formatted(promise.line(), promise.text(), terminal.said()));
+                throw new AssertionError("%s:%d promises\n%s\nbut the second terminal says\n%s"
+                        .formatted(page, promise.line(), promise.text(), terminal.said()));
             }
             LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
         }
@@ -141,9 +157,9 @@ class TutorialIT {
         }
     }
 
-    private static AssertionError unkept(Block block, Block promise, String said) {
-        return new AssertionError("docs/tutorial.md:%d promises\n%s\nbut\n%s\nsays\n%s"
-                .formatted(promise.line(), promise.text(), block.text(), said));
+    private AssertionError unkept(Block block, Block promise, String said) {
+        return new AssertionError("%s:%d promises\n%s\nbut\n%s\nsays\n%s"
+                .formatted(page, promise.line(), promise.text(), block.text(), said));
     }
 
     private String here(String commands) {

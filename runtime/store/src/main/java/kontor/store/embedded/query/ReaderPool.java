@@ -50,7 +50,12 @@ public final class ReaderPool {
                 1,
                 TimeUnit.MINUTES,
                 new LinkedBlockingQueue<>(MAX_WAITING),
-                Thread.ofPlatform().daemon().name("kontor-store-reader-", 0).factory());
+                // A thread that a run starts must not inherit its class loader, and so keep its release in memory.
+                Thread.ofPlatform()
+                        .daemon()
+                        .inheritInheritableThreadLocals(false)
+                        .name("kontor-store-reader-", 0)
+                        .factory());
     }
 
     @FunctionalInterface

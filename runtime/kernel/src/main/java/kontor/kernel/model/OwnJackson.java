@@ -1,0 +1,39 @@
+package kontor.kernel.model;
+
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes classes that extend a business's own Jackson, whose types are not the node's. JSON passes as text, and no
+ * signature names a type of Jackson. Internal.
+ */
+public interface OwnJackson {
+    /** Writes a value that a business's serializer hands back to its Jackson, as the node would. */
+    Function<Object, String> NODE_WRITES = value -> Json.text(Json.of(value));
+
+    /** Reads a value that a business's deserializer asks its Jackson for, as the node would. */
+    BiFunction<String, Class<?>, @Nullable Object> NODE_READS = (json, type) -> Json.as(Json.parseOwn(json), type);
+
+    /** Writes a value with a serializer; without one, the value must be a tree or write itself. */
+    String write(@Nullable Class<?> serializer, @Nullable Object value);
+
+    @Nullable
+    Object read(Class<?> deserializer, String json);
+
+    /** Returns the value that a deserializer has for JSON's null. */
+    @Nullable
+    Object readNull(Class<?> deserializer);
+
+    Object tree(String json);
+
+    String writeKey(Class<?> serializer, Object key);
+
+    Object readKey(Class<?> deserializer, String key);
+
+    @Nullable
+    Object convert(Class<?> converter, Object value);
+
+    /** Returns a property's name under a naming strategy. */
+    String name(Class<?> strategy, String name);
+}

@@ -1,0 +1,8 @@
+/**
+ * Classes of the node that each release's class loader defines for itself, because they must see that release's
+ * libraries. The node knows them only by name and by an interface. Internal.
+ */
+@NullMarked
+package kontor.node.guest;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,100 @@
+package kontor.node.jars;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import kontor.sdk.Business;
+import kontor.sdk.words.Index;
+
+/** The places of a business's declarations and libraries in its jar; see docs/libraries.md. */
+public final class JarLayout {
+    /** The folder of service files. */
+    public static final String SERVICES = "META-INF/services/";
+
+    private static final Pattern LIBRARY = Pattern.compile("META-INF/lib/[^/]+\\.jar");
+    private static final String ORDER = "META-INF/lib/classpath";
+
+    private JarLayout() {}
+
+    /** Returns the classes of the businesses and vocabularies that a jar declares. A library declares none. */
+    public static List<String> declared(ZipFile jar) throws IOException {
+        var classes = new ArrayList<String>();
+        for (var service : List.of(Business.class, Index.class)) {
+            text(jar, SERVICES + service.getName())
+                    .lines()
+                    .map(line -> line.replaceFirst("#.*", "").strip())
+                    .filter(name -> !name.isEmpty())
+                    .forEach(classes::add);
+        }
+        return classes;
+    }
+
+    static boolean isLibrary(ZipEntry entry) {
+        return LIBRARY.matcher(entry.getName()).matches();
+    }
+
+    /** Returns the jars inside a jar: first those of its list, then the others in the order of their entries. */
+    static List<? extends ZipEntry> libraries(ZipFile jar) throws IOException {
+        var listed = Stream.of(text(jar, ORDER).split("[:\\r\\n]+"))
+                .map(JarLayout::fileName)
+                .toList();
+        return jar.stream()
+                .filter(JarLayout::isLibrary)
+                .sorted(Comparator.comparing(
+                        entry -> listed.indexOf(fileName(entry.getName())), Integer::compareUnsigned))
+                .toList();
+    }
+
+    static String fileName(String entry) {
+        return entry.substring(entry.lastIndexOf('/') + 1);
+    }
+
+    /** Returns the existing files that a jar's manifest names as its {@code Class-Path}. */
+    static List<Path> classPath(ZipFile jar, Path original) throws IOException {
+        var entry = jar.getEntry(JarFile.MANIFEST_NAME);
+        if (entry == null) {
+            return List.of();
+        }
+        try (var in = jar.getInputStream(entry)) {
+            var names = new Manifest(in).getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
+            return Stream.of(Objects.requireNonNullElse(names, "").split("\\s+"))
+                    .filter(name -> !name.isEmpty())
+                    .flatMap(name -> beside(original, name))
+                    .toList();
+        }
+    }
+
+    private static Stream<Path> beside(Path original, String name) {
+        try {
+            var place = original.toUri().resolve(URI.create(name));
+            return "file".equals(place.getScheme()) ? Stream.of(Path.of(place)).filter(Files::exists) : Stream.empty();
+        } catch (IllegalArgumentException e) {
+            // The JVM skips such a name, too.
+            return Stream.empty();
+        }
+    }
+
+    private static String text(ZipFile jar, String name) throws IOException {
+        var entry = jar.getEntry(name);
+        if (entry == null) {
+            return "";
+        }
+        try (var in = jar.getInputStream(entry)) {
+            return new String(in.readAllBytes(), UTF_8);
+        }
+    }
+}
