@@ -49,32 +49,34 @@ class ImageTest {
         assertThat(said).contains("openjdk version").doesNotContain("warning");
     }
 
-    /** Prints what a rule gets from modules that no class of the node refers to. */
+    /** Writes to a file what a rule gets from modules that no class of the node refers to. */
     static final class Rule {
         private Rule() {}
 
         public static void main(String[] arguments) throws Exception {
-            System.out.println(String.format(Locale.GERMANY, "%,.2f", 1234.5));
-            System.out.println(Month.DECEMBER.getDisplayName(TextStyle.FULL, Locale.GERMANY));
-            System.out.println(Charset.forName("IBM1141").name());
-            System.out.println(KeyPairGenerator.getInstance("EC")
+            var results = new ArrayList<Object>();
+            results.add(String.format(Locale.GERMANY, "%,.2f", 1234.5));
+            results.add(Month.DECEMBER.getDisplayName(TextStyle.FULL, Locale.GERMANY));
+            results.add(Charset.forName("IBM1141").name());
+            results.add(KeyPairGenerator.getInstance("EC")
                     .generateKeyPair()
                     .getPublic()
                     .getAlgorithm());
-            System.out.println(XMLSignatureFactory.getInstance().getMechanismType());
-            System.out.println(ImageIO.write(
+            results.add(XMLSignatureFactory.getInstance().getMechanismType());
+            results.add(ImageIO.write(
                     new BufferedImage(1, 1, BufferedImage.TYPE_INT_RGB), "png", new ByteArrayOutputStream()));
-            System.out.println(RowSetProvider.newFactory().createCachedRowSet().size());
+            results.add(RowSetProvider.newFactory().createCachedRowSet().size());
+            Files.write(
+                    Path.of(arguments[0]), results.stream().map(String::valueOf).toList());
         }
     }
 
-    private static String run(Path program, String... arguments) throws Exception {
+    private static void run(Path program, String... arguments) throws Exception {
         var command = new ArrayList<>(List.of(program.toString()));
         command.addAll(List.of(arguments));
         var process = new ProcessBuilder(command).redirectErrorStream(true).start();
         var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(said).isZero();
-        return said;
     }
 
     @Test
@@ -95,14 +97,17 @@ class ImageTest {
                 runtime.toString());
         var classes = Path.of(
                 Rule.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        var results = folder.resolve("results");
 
-        assertThat(run(
-                                runtime.resolve("bin/java"),
-                                "-Djava.awt.headless=true",
-                                "-cp",
-                                classes.toString(),
-                                Rule.class.getName())
-                        .lines())
+        run(
+                runtime.resolve("bin/java"),
+                "-Djava.awt.headless=true",
+                "-cp",
+                classes.toString(),
+                Rule.class.getName(),
+                results.toString());
+
+        assertThat(Files.readAllLines(results))
                 .containsExactly("1.234,50", "Dezember", "IBM01141", "EC", "DOM", "true", "0");
     }
 
