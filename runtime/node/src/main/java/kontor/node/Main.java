@@ -1,6 +1,7 @@
 package kontor.node;
 
 import kontor.node.cli.Commands;
+import kontor.node.cli.GarbledArguments;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -45,6 +46,7 @@ public final class Main {
         // launcher's flags.
         System.getProperties().putIfAbsent("jdk.trackAllThreads", "false");
         StartUpCache.discardUnlessTrained();
+        GarbledArguments.exitIfAny(args);
         UnsafeWarning.silence();
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();

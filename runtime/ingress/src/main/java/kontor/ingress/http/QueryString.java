@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.text.NumberText;
@@ -27,11 +28,14 @@ public final class QueryString {
     /** The parameter that JavaScript libraries add to bypass a cache. */
     private static final String CACHE_BUSTER = "_";
 
+    /** A mail address with a bare {@code @} that is the whole value, or a whole string of JSON. */
+    private static final Pattern ADDRESS = Pattern.compile("(?:^|%22)[\\w.+-]++@[\\w.-]++(?:$|%22)");
+
     private final Map<String, List<String>> values = new LinkedHashMap<>();
 
     private QueryString() {}
 
-    /** Parses a raw query; {@code +} is a space, as in forms. */
+    /** Parses a raw query; {@code +} is a space, as in forms, unless the value was evidently typed. */
     static QueryString of(@Nullable String raw) {
         var query = new QueryString();
         if (raw == null || raw.isEmpty()) {
@@ -49,7 +53,17 @@ public final class QueryString {
     }
 
     private static String decode(String raw) {
-        return UrlPaths.decode(raw.replace('+', ' '));
+        return UrlPaths.decode(raw.indexOf('+') < 0 || isTyped(raw) ? raw : raw.replace('+', ' '));
+    }
+
+    // A program that writes a space as + also encodes braces, quotes and the @ of an address.
+    private static boolean isTyped(String raw) {
+        if (raw.indexOf('{') < 0 && raw.indexOf('"') < 0) {
+            return ADDRESS.matcher(raw).find();
+        }
+        // Between the members of an object, a + can only be a space.
+        var text = UrlPaths.decode(raw);
+        return text.startsWith("{") && isJson(text);
     }
 
     /** Returns a parameter; null if it is absent or empty. */

@@ -9,6 +9,8 @@ import java.util.Map;
 import kontor.kernel.run.RunState;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class QueryStringTest {
     @Test
@@ -34,6 +36,30 @@ class QueryStringTest {
     void aParameterIsDecodedAsFormsAndAsUrisWriteIt() {
         assertThat(QueryString.of("where=%7B%22a%22%3A+%22b%20c%22%7D").text("where"))
                 .isEqualTo("{\"a\": \"b c\"}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"email":"ada+1@example.com"}                 | {"email":"ada+1@example.com"}
+            {%22phone%22:%20%22+49%2030%22}               | {"phone": "+49 30"}
+            %7B%22email%22:%22ada+1@example.com%22%7D     | {"email":"ada+1@example.com"}
+            {"n":1e+3}                                    | {"n":1e+3}
+            ada+1@example.com                             | ada+1@example.com
+            {"name":+"Ada+Lovelace"}                      | {"name": "Ada Lovelace"}
+            %7B%22name%22:%22Ada+Lovelace%22%7D           | {"name":"Ada Lovelace"}
+            %7B%22to%22%3A%22a+b%2B1%40example.com%22%7D  | {"to":"a b+1@example.com"}
+            write+to+ada%40example.com                    | write to ada@example.com
+            "red+shoes"+cheap                             | "red shoes" cheap
+            """)
+    void aPlusIsASpaceUnlessTheValueWasTyped(String raw, String value) {
+        var query = QueryString.of("where=" + raw + "&q=a+b");
+        assertThat(query.text("where")).isEqualTo(value);
+        assertThat(query.text("q")).isEqualTo("a b");
+    }
+
+    @Test
+    void aTypedOffsetIsUnderstood() {
+        assertThat(QueryString.of("at=2026-11-01T10:00:00+01:00").instant("at")).isEqualTo("2026-11-01T09:00:00Z");
     }
 
     @Test
