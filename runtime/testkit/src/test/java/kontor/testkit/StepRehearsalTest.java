@@ -205,6 +205,16 @@ class StepRehearsalTest {
     }
 
     @Test
+    void theErrorNamesTheCauseThatALibraryHasWrapped() {
+        var wrapped = new IllegalStateException("posting failed", new RuntimeException(new IOException("no route")));
+
+        assertThat(error(playing(() -> step("crm", key -> {
+                    throw wrapped;
+                }))))
+                .contains("IllegalStateException: posting failed", ", caused by IOException: no route");
+    }
+
+    @Test
     void aRefusalEndsTheRunAtOnce() {
         var rehearsal = playing(() -> step("crm", key -> {
             throw refuse(counted(key, "no such customer"));
@@ -330,7 +340,7 @@ class StepRehearsalTest {
         var offer = new Offer("Acme", BigDecimal.ONE, List.of());
         return Stream.of(
                 Arguments.of(Object.class, new Object(), "KON-2514 the result of step 'own' cannot be stored as JSON"),
-                Arguments.of(Loose.class, new Loose(Optional.of(1)), "KON-2514 the result of step 'own' cannot be"),
+                Arguments.of(Loose.class, new Loose(Optional.of(1)), "`java.util.Optional` not supported; return text"),
                 Arguments.of(WithoutConstructor.class, new WithoutConstructor(1, 2), "cannot be read back as Without"),
                 Arguments.of(Drifting.class, new Drifting(1), "read back as Drifting: it comes back with other values"),
                 Arguments.of(List.class, List.of(offer), "read back as List: Offer comes back as LinkedHashMap"),

@@ -1,15 +1,25 @@
 package kontor.kernel.guard;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Describes what a business's code has thrown, and where. Any method of its exception may throw in turn. */
 public final class Thrown {
     private static final int MAX_LENGTH = 2_000;
+    private static final int MAX_CAUSES = 20;
 
-    private static final List<String> NOT_AUTHORS =
-            List.of("java.", "jdk.", "sun.", "com.fasterxml.jackson.", "kontor.kernel.");
+    private static final List<String> NOT_AUTHORS = List.of(
+            "java.",
+            "jdk.",
+            "sun.",
+            "com.fasterxml.jackson.",
+            "kontor.kernel.",
+            "kontor.sdk.Do",
+            "kontor.pekko.BodyThread");
 
     private Thrown() {}
 
@@ -20,9 +30,27 @@ public final class Thrown {
 
     /** Describes an exception; the text passes a filter before it is shortened. */
     public static String describe(Throwable thrown, UnaryOperator<String> filter) {
+        // The error of a static initialiser says nothing without its cause.
+        return describe(thrown, filter, () -> thrown instanceof LinkageError ? thrown.getCause() : null);
+    }
+
+    /** Describes an exception with its innermost cause: a library wraps what has gone wrong. */
+    public static String describeWithCause(Throwable thrown, UnaryOperator<String> filter) {
+        return describe(
+                thrown,
+                filter,
+                () -> causes(thrown).skip(1).reduce((_, inner) -> inner).orElse(null));
+    }
+
+    /** Returns an exception and its causes, which may form a cycle. */
+    public static Stream<Throwable> causes(Throwable thrown) {
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
+    }
+
+    private static String describe(
+            Throwable thrown, UnaryOperator<String> filter, Supplier<@Nullable Throwable> reason) {
         try {
-            // The error of a static initialiser says nothing without its cause.
-            var cause = thrown instanceof LinkageError ? thrown.getCause() : null;
+            var cause = reason.get();
             var text = filter.apply(cause == null ? line(thrown) : line(thrown) + ", caused by " + line(cause));
             return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH);
         } catch (Throwable unreadable) {

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import kontor.kernel.guard.Thrown;
 import kontor.kernel.model.Model;
 import kontor.kernel.provision.Provisions;
@@ -22,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  * can interrupt the body and give it up. Everything that leaves a body passes {@link #stored} or {@link #ending}.
  */
 public final class OwnCode extends InsideStep {
-    private static final int MAX_CAUSES = 20;
-
     private final OwnStep step;
     private final String run;
     private final Model code;
@@ -161,14 +158,13 @@ public final class OwnCode extends InsideStep {
         var isRetried = thrown instanceof KontorException e && Code.fateOf(e.code()) == Code.Fate.RETRIED;
         return new Ending.Failed(
                 isRetried ? ((KontorException) thrown).code() : Code.STEP_FAILED.id(),
-                title() + " failed: " + Thrown.describe(thrown, secrets::struck));
+                title() + " failed: " + Thrown.describeWithCause(thrown, secrets::struck));
     }
 
     // A word that is refused on another thread arrives as the cause of that thread's failure.
     private static @Nullable KontorException fault(Throwable thrown) {
         try {
-            return Stream.iterate(thrown, cause -> cause != null, Throwable::getCause)
-                    .limit(MAX_CAUSES)
+            return Thrown.causes(thrown)
                     .filter(KontorException.class::isInstance)
                     .map(KontorException.class::cast)
                     .filter(e -> Code.fateOf(e.code()) == Code.Fate.FINAL || Code.WORD_OUTSIDE_RULE.is(e.code()))

@@ -10,9 +10,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kontor.kernel.Limits;
-import kontor.kernel.guard.Thrown;
 import kontor.kernel.model.Equivalence;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Sizes;
@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 final class StepResults {
     private static final String ADVICE =
             "; return text, a number, a record or an array of records, such as Offer[].class";
+
+    /** The parts of Jackson's messages about its settings and its input, which an author cannot change. */
+    private static final Pattern JACKSONS_ADVICE = Pattern.compile(
+            "(?s)( by default: add Module| and no properties discovered|: Failed to construct BeanSerializer|\\s+at \\[Source).*");
 
     private StepResults() {}
 
@@ -163,8 +167,11 @@ final class StepResults {
         }
     }
 
+    // Not shortened here: a part of a secret would not be struck.
     private static String reason(Throwable thrown) {
-        return Excerpts.brief(Thrown.describe(thrown).lines().findFirst().orElse(""));
+        var message = Objects.requireNonNullElse(
+                thrown.getMessage(), thrown.getClass().getSimpleName());
+        return JACKSONS_ADVICE.matcher(message).replaceAll("");
     }
 
     private static KontorException unusable(OwnStep step, String problem) {

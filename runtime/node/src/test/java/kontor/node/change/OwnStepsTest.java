@@ -270,6 +270,24 @@ class OwnStepsTest {
         assertThat(crm.keys("tell", "j-ada")).hasSize(1);
     }
 
+    @Test
+    void aRunThatAStopHasCutOffInABodyContinuesWithTheFixedBodyAndItsKey() throws IOException, InterruptedException {
+        var own = Files.createDirectory(folder.resolve("stopped"));
+        var settings = "kontor { shards = 8, shutdown = 1 ms }";
+        postsGet(Answer.NONE);
+        String run;
+        try (var before = new Stage(own, first, settings)) {
+            run = before.operator().send("Client.plain", "{'id':'r'}");
+            awaitPost("r");
+        }
+
+        try (var after = new Stage(own, desk.edit("Crm.call(\"post\"", "Crm.call(\"fixed\""), settings)) {
+            after.operator().awaitState(run, "completed");
+        }
+
+        assertThat(crm.keys("fixed", "r")).hasSize(1).isEqualTo(crm.keys("post", "r"));
+    }
+
     // --- persons and roles
 
     @Test
