@@ -36,6 +36,12 @@ public final class Limits {
     /** The parent's message and steps in a page of an {@code each}: above this size the page only names its parent. */
     public static final int EACH_PARENT = 4 * KIB;
 
+    /** The number of items of one {@code all} or {@code first}: as many as a list of entities has. */
+    public static final int BRANCHES = 10_000;
+
+    /** The results of one {@code all} together. Each is written on its own, but their run reads them all. */
+    public static final int BRANCH_RESULTS = 32 * 1024 * KIB;
+
     /** The messages of one run of a rule with {@code batch}: above this size the batch ends early. */
     public static final int BATCH = 1024 * KIB;
 

@@ -93,7 +93,7 @@ function Step({ step, from, length }) {
         "summary",
         null,
         h("span", { class: "faint number" }, step.index),
-        h("span", null, h("strong", null, step.kind), " ", step.target),
+        h("span", null, h("strong", null, step.kind), " ", step.kind === "branch" && step.request ? h("a", { href: link.run(step.request.run) }, `item ${step.target}`) : step.target),
         h("span", { class: "track" }, h("i", { class: step.endedAt ? (refused ? "refused" : "") : "open", style: { left, width } })),
         h("span", { class: "faint" }, step.endedAt ? span(end - start) : "in progress", step.attempts > 1 ? ` ×${step.attempts}` : ""),
       ),
@@ -102,6 +102,13 @@ function Step({ step, from, length }) {
         : h("div", { class: "pair" }, h("div", null, h("span", { class: "faint" }, "Request"), h(Json, { value: step.request })), h("div", null, h("span", { class: "faint" }, "Result"), h(Json, { value: step.result ?? step.error ?? null }))),
     ),
   );
+}
+
+function Branches({ count, completed, failed, open }) {
+  return [
+    h("div", null, `${completed} of ${count} completed`, failed ? `, ${failed} did not` : ""),
+    open.map((one) => h("div", { key: one.item }, h("a", { href: link.run(one.run) }, `item ${one.item}`), " ", h(State, { state: one.state }))),
+  ];
 }
 
 export function RunPage({ id }) {
@@ -119,7 +126,9 @@ export function RunPage({ id }) {
     ["Event", h("a", { href: link.event(run.event) }, run.type)],
     ["About", run.subject],
     ["Data", run.hidden ? ["needs the permission ", h("code", null, run.hidden)] : null],
-    ["Row", run.row],
+    ["Part of", run.parent ? h("a", { href: link.run(run.parent) }, h("code", null, run.parent)) : null],
+    ["Row or item", run.row],
+    ["Branches", run.branches ? h(Branches, run.branches) : null],
     ["Started", h(Time, { at: run.startedAt })],
     ["Ended", run.endedAt ? [h(Time, { at: run.endedAt }), ` after ${span(new Date(run.endedAt) - new Date(run.startedAt))}`] : null],
     ["Queued at", run.queuedAt ? queuedAt(run.queuedAt) : null],

@@ -168,7 +168,7 @@ final class RunExecutor {
     CompletionStage<Optional<ActiveRun>> parent(EachPage page) {
         var key = page.parent() + "." + page.step();
         var read = parents.computeIfAbsent(
-                key, _ -> node.store().parked(page.parent()).toCompletableFuture());
+                key, _ -> node.store().parked(page.parent(), page.step()).toCompletableFuture());
         return read.whenComplete((_, _) -> parents.remove(key, read));
     }
 

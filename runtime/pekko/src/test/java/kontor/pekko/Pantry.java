@@ -50,6 +50,18 @@ public final class Pantry implements Business {
         each($.Jar, _ -> each($.Jar, jar -> db.update($.Jar, jar.id(), $.Jar.count.plus(layers))));
     });
 
+    final Rule divided = on($.Jar.divided, use -> {
+        var parts = IntStream.range(0, use.amount()).boxed().toList();
+        var results = all(parts, Integer.class, atOnce(20), part -> {
+            Run.current().call("slow", "take", 500, Void.class);
+            db.upsert($.Jar, use.jar(), $.Jar.count.plus(1));
+            return part;
+        });
+        if (!results.equals(parts)) {
+            throw refuse("the results are " + results);
+        }
+    });
+
     final Rule hurried = on($.Jar.hurried, use -> Run.current().call("slow", "take", use.amount(), Void.class))
             .timeout(Duration.ofMillis(300))
             .retry(new Retry(3, Duration.ofMillis(1), Duration.ofMillis(1)));

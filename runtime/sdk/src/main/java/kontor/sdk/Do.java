@@ -4,9 +4,11 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.Period;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedCollection;
 import java.util.function.Supplier;
 import kontor.sdk.Lambdas.Answer;
 import kontor.sdk.Lambdas.Body;
@@ -22,6 +24,7 @@ import kontor.sdk.spi.StepPolicy;
 import kontor.sdk.words.Action;
 import kontor.sdk.words.AnyOf;
 import kontor.sdk.words.Awaitable;
+import kontor.sdk.words.Branching;
 import kontor.sdk.words.Command;
 import kontor.sdk.words.Condition;
 import kontor.sdk.words.Event;
@@ -476,6 +479,68 @@ public final class Do {
      */
     public static <T> Supplier<T> resource(Opener<T> opener) {
         return new ReleaseResource<>(opener);
+    }
+
+    // --- branches
+
+    /**
+     * Runs a branch for every item, side by side, and returns the results in the order of the items:
+     * {@code all(insurers, Offer.class, name -> api.fetch(url(name)).as(Offer.class))}.
+     *
+     * <p>Each branch is a child run, which may use every word and must not modify anything that it captures. If one
+     * fails or refuses, the others run to their end, and then this method throws. Items and results are recorded as
+     * JSON.
+     */
+    public static <T, R extends @Nullable Object> List<R> all(
+            SequencedCollection<T> items, Class<R> type, Answer<T, R> branch) {
+        return all(items, type, Branching.DEFAULT, branch);
+    }
+
+    /** Runs a branch for every item. After the timeout, it stops those that have not ended, and throws. */
+    public static <T, R extends @Nullable Object> List<R> all(
+            SequencedCollection<T> items, Class<R> type, Duration timeout, Answer<T, R> branch) {
+        return all(items, type, Branching.DEFAULT.timeout(timeout), branch);
+    }
+
+    /** Runs a branch for every item, with the options that begin with {@link #atOnce}. */
+    public static <T, R extends @Nullable Object> List<R> all(
+            SequencedCollection<T> items, Class<R> type, Branching options, Answer<T, R> branch) {
+        return Run.current().all(new ArrayList<>(items), type, options, branch);
+    }
+
+    /** Runs a branch without a result for every item: {@code all(shops, atOnce(10), shop -> ...)}. */
+    @SuppressWarnings("NullAway") // Void has only null.
+    public static <T> void all(SequencedCollection<T> items, Branching options, Body<T> branch) {
+        all(items, Void.class, options, item -> {
+            branch.run(item);
+            return null;
+        });
+    }
+
+    /**
+     * Runs a branch for every item, side by side, returns the result of the first that completes, and stops the others.
+     * It throws if none completes.
+     */
+    public static <T, R extends @Nullable Object> R first(
+            SequencedCollection<T> items, Class<R> type, Answer<T, R> branch) {
+        return first(items, type, Branching.DEFAULT, branch);
+    }
+
+    /** Returns the first result of the branches. After the timeout, it stops them all, and throws. */
+    public static <T, R extends @Nullable Object> R first(
+            SequencedCollection<T> items, Class<R> type, Duration timeout, Answer<T, R> branch) {
+        return first(items, type, Branching.DEFAULT.timeout(timeout), branch);
+    }
+
+    /** Returns the first result of the branches, with the options that begin with {@link #atOnce}. */
+    public static <T, R extends @Nullable Object> R first(
+            SequencedCollection<T> items, Class<R> type, Branching options, Answer<T, R> branch) {
+        return Run.current().first(new ArrayList<>(items), type, options, branch);
+    }
+
+    /** Limits how many branches of {@code all} or {@code first} are under way; the default is 100. */
+    public static Branching atOnce(int branches) {
+        return new Branching(branches, null, false);
     }
 
     // --- values

@@ -13,12 +13,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.Translation;
 import kontor.kernel.port.Store;
+import kontor.kernel.run.Branches;
 import kontor.kernel.run.DryRun;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.RunRecord;
@@ -149,7 +152,7 @@ final class ExportedRuns {
 
     private static Optional<StepRecord> openEach(OpenRun open) {
         return open.steps().stream()
-                .filter(step -> StepKind.EACH.is(step) && step.outcome() == null)
+                .filter(step -> (StepKind.EACH.is(step) || Branches.begin(step)) && step.outcome() == null)
                 .findFirst();
     }
 
@@ -158,11 +161,28 @@ final class ExportedRuns {
         var pages = runs.stream()
                 .map(open -> EachPage.in(open.message()))
                 .filter(Objects::nonNull)
-                .filter(page -> page.parent().equals(parent.run().id()))
+                .filter(page -> page.parent().equals(parent.run().id()) && page.step() == each.index())
                 .map(EachPage::page)
                 .distinct()
                 .toList();
+        if (Branches.begin(each)) {
+            return branches(parent, each, pages);
+        }
         return new EachState(each.target(), each.request(), null, true, 0, pages, 0, 0);
+    }
+
+    /** Branches go on with the items that have not begun. */
+    private static EachState branches(OpenRun parent, StepRecord all, List<Integer> inFile) {
+        var ended = parent.steps().stream()
+                .filter(step -> step.index() > all.index() && StepKind.BRANCH.is(step))
+                .toList();
+        var items = ended.stream().map(step -> Integer.valueOf(step.target())).toList();
+        var open = inFile.stream().filter(item -> !items.contains(item)).toList();
+        int next = Stream.concat(items.stream(), open.stream()).reduce(-1, Math::max) + 1;
+        long failed = ended.stream()
+                .filter(step -> step.outcome() instanceof Outcome.Refused)
+                .count();
+        return EachState.of(Branches.Plan.of(all), next, open, ended.size() - failed, failed);
     }
 
     private Message local(Message message) {

@@ -96,7 +96,14 @@ final class Simulation implements Witness {
 
     final Transcript transcript = new Transcript();
 
+    private final List<Event<Tally.Hit>> verbs;
+
     Simulation(Model model, long seed) {
+        this(model, seed, VERBS);
+    }
+
+    Simulation(Model model, long seed, List<Event<Tally.Hit>> verbs) {
+        this.verbs = verbs;
         this.dice = new Dice(seed);
         this.random = dice.random().split();
         this.model = model;
@@ -160,7 +167,7 @@ final class Simulation implements Witness {
     }
 
     private void submit() {
-        var verb = VERBS.get(random.nextInt(VERBS.size()));
+        var verb = verbs.get(random.nextInt(verbs.size()));
         var hit = new Tally.Hit(subject(), subject(), number++);
         if (verb == $.Tally.listened) {
             listening.add(hit.number());

@@ -25,6 +25,14 @@ class SimulatorTest {
     }
 
     @Test
+    void everyBranchBeginsOnceAndReportsOnceWhateverHappens() {
+        var model = RehearsalModel.model(List.of(Playground.class, Lockers.class, Forks.class));
+        var only = Long.getLong("kontor.seed");
+        var seeds = only == null ? LongStream.range(0, Long.getLong("kontor.seeds", SEEDS / 5)) : LongStream.of(only);
+        seeds.parallel().forEach(seed -> simulate(seed, new Simulation(model, seed, Forks.VERBS)));
+    }
+
+    @Test
     void aSeedReplaysExactly() {
         for (long seed = 0; seed < 5; seed++) {
             assertThat(simulate(seed)).isEqualTo(simulate(seed)).isNotEqualTo(simulate(seed + 1));
@@ -33,10 +41,14 @@ class SimulatorTest {
 
     /** Runs and checks a seed; returns all that happened. */
     static String simulate(long seed) {
+        return simulate(seed, new Simulation(MODEL, seed));
+    }
+
+    private static String simulate(long seed, Simulation simulation) {
         try {
-            var simulation = new Simulation(MODEL, seed);
             simulation.run();
             new Verdict(simulation).check();
+            new BranchVerdict(simulation).check();
             return simulation.transcript.text();
         } catch (RuntimeException | AssertionError e) {
             throw new AssertionError(

@@ -40,6 +40,8 @@ final class Verdict {
             "Playground.regretted", List.of("KON-2500", "KON-5002"),
             "Playground.toggled", List.of("KON-2409", "KON-2404", "KON-2410"),
             "Playground.swept", List.of("KON-5150"),
+            "Forks.gathered", List.of("KON-2500", "KON-2501", "KON-2530", "KON-2531"),
+            "Forks.raced", List.of("KON-2500", "KON-2530", "KON-2531"),
             "Playground.wondered", List.of("KON-2501"));
 
     private final Simulation simulation;

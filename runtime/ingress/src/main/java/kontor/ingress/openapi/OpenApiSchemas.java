@@ -252,6 +252,11 @@ final class OpenApiSchemas {
                 "operations":{"type":"array","items":{"$ref":"#Operation"}},
                 "queuedAt":{"type":"object","description":"The gate of flow control that the run waits at","properties":{
                 "option":{"type":"string"},"key":{"type":["string","null"]}}},
+                "parent":{"type":"string","description":"The run whose each, all or first has started this one"},
+                "branches":{"type":"object","description":"The progress of the branches that the run waits for","properties":{
+                "count":{"type":"integer"},"completed":{"type":"integer"},"failed":{"type":"integer"},
+                "open":{"type":"array","description":"The oldest branches under way","items":{"type":"object","properties":{
+                "item":{"type":"integer"},"run":{"type":"string"},"state":{"type":"string"}}}}}},
                 "each":{"type":"object","description":"The progress of the each that the run waits for","properties":{
                 "noun":{"type":"string"},"completed":{"type":"integer"},"failed":{"type":"integer"}}}}}""");
         own("Operation", """

@@ -15,6 +15,7 @@ import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.port.Store.Page;
+import kontor.kernel.run.Branches;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
 import org.jspecify.annotations.Nullable;
@@ -125,6 +126,9 @@ public final class RoleFilter {
                 view.putNull("stays");
             }
             hideDetail(view);
+        } else if (Branches.hasResult(run) && !call.rights().hasAll(READ)) {
+            // Like the step that its parent has of it: it may be an entity of any noun.
+            view.putNull("result");
         }
         return view;
     }

@@ -24,6 +24,7 @@ import kontor.kernel.port.Store.RunWithSteps;
 import kontor.kernel.port.Store.Tick;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
+import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.EachState;
 import kontor.kernel.text.TimeText;
 import org.jspecify.annotations.Nullable;
@@ -179,6 +180,9 @@ public final class Views {
                 .put("startedAt", time(run.startedAt()))
                 .put("endedAt", time(run.endedAt()))
                 .put("wakeAt", time(run.wakeAt()));
+        if (run.row() != null) {
+            view.put("parent", EachPage.parentOf(run));
+        }
         view.set("error", error(run.error()));
         return view.set("result", run.result() == null ? Json.of(null) : run.result());
     }

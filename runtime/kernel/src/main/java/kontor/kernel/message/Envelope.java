@@ -38,16 +38,37 @@ public sealed interface Envelope {
             int page,
             int completed,
             int failed,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RowFailure> failures)
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RowFailure> failures,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            BranchEnd branch)
             implements Envelope {
         public PageDone {
             // Nodes of earlier releases send no list.
             failures = failures == null ? List.of() : List.copyOf(failures);
         }
 
+        /** Reports a page of rows. */
+        public PageDone(String run, int step, int page, int completed, int failed, List<RowFailure> failures) {
+            this(run, step, page, completed, failed, failures, null);
+        }
+
+        /** Returns a copy that reports a branch. */
+        public PageDone of(BranchEnd end) {
+            return new PageDone(run, step, page, completed, failed, List.of(), end);
+        }
+
         /** Names no failures. */
         public PageDone(String run, int step, int page, int completed, int failed) {
             this(run, step, page, completed, failed, List.of());
+        }
+    }
+
+    /** The only run of a page of an {@code all} or {@code first}, when it began, and its outcome. */
+    record BranchEnd(String run, Instant startedAt, Outcome outcome) {
+        /** Returns a copy with another form of the outcome. */
+        public BranchEnd with(Outcome other) {
+            return new BranchEnd(run, startedAt, other);
         }
     }
 

@@ -48,6 +48,7 @@ public final class Erasure {
             return null;
         }
         var leavesWork = persons.hasDeclared()
+                || hasLostOnlyBranch(message, steps)
                 || steps.stream().anyMatch(step -> StepKind.FORGET.is(step) || StepKind.UNDO.is(step));
         return leavesWork
                 ? new Outcome.Refused(
@@ -55,6 +56,15 @@ public final class Erasure {
                         "a person in this run's record was forgotten, so it can neither continue nor be undone. Look at its"
                                 + " steps, do what is left manually, then cancel it")
                 : new Outcome.Refused(RUN_ENDED, "the person that this run is about was forgotten, so it ends here");
+    }
+
+    // A person whom the run has first met in a branch is not the one that the run is about.
+    private static boolean hasLostOnlyBranch(Message message, Collection<StepRecord> steps) {
+        return !message.hash().equals(HASH)
+                && steps.stream()
+                        .filter(step -> step.hash().equals(HASH))
+                        .limit(1)
+                        .anyMatch(StepKind.BRANCH::is);
     }
 
     /** Returns the refusal to forget an entity that is not a person. */

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,6 +35,8 @@ public final class RunPersons {
 
     /** A value that more persons share identifies none of them. */
     private static final int MAX_SHARING = 16;
+
+    private static final String QUOTATIONS = "personal";
 
     private final PersonalData data;
 
@@ -80,6 +83,7 @@ public final class RunPersons {
             case ENTITIES, SCORED_ENTITIES -> seeEntities(layout, entities(step, value));
             case PAYLOADS -> seePayloads(step.target(), value);
             case REPLY -> seeAnswer(step.target(), value);
+            case BRANCH -> seeQuotations(value);
             case MESSAGE -> seeMatch(step.target(), value);
             case OWN, VALUE -> {}
             case null -> {}
@@ -98,6 +102,29 @@ public final class RunPersons {
             forEachInMember(type, member, this::declared);
             see(copiedInto(member), member.path("data"));
         });
+    }
+
+    private void seeQuotations(JsonNode result) {
+        for (var quotation : result.path(QUOTATIONS)) {
+            hasDeclared = true;
+            see(copiedInto(quotation), quotation.path("data"));
+        }
+    }
+
+    /** Adds to the result of a branch a list of its texts that quote a person, each with its persons. */
+    public JsonNode withQuotations(ObjectNode result) {
+        var texts = new LinkedHashSet<JsonNode>();
+        Phrases.leaves(result, texts::add);
+        for (var text : texts) {
+            var quoted = quotedIn(text);
+            if (!quoted.isEmpty()) {
+                result.withArrayProperty(QUOTATIONS)
+                        .addObject()
+                        .<ObjectNode>set("data", text)
+                        .set("copied", Json.of(quoted));
+            }
+        }
+        return result;
     }
 
     private void seeMatch(String type, JsonNode match) {
@@ -147,7 +174,7 @@ public final class RunPersons {
     public boolean returnsEntities(StepRecord step) {
         return switch (StepKind.of(step).answer()) {
             case ENTITIES, SCORED_ENTITIES -> true;
-            case OWN, PAYLOADS, REPLY, MESSAGE, VALUE -> false;
+            case OWN, PAYLOADS, REPLY, BRANCH, MESSAGE, VALUE -> false;
         };
     }
 

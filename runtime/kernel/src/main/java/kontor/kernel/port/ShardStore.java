@@ -61,6 +61,17 @@ public interface ShardStore {
     /** Loads a suspended run in order to resume it. */
     CompletionStage<Optional<ActiveRun>> parked(String run);
 
+    /** Loads a run with its steps up to an index. A child run needs no later ones, and a parent may have thousands. */
+    default CompletionStage<Optional<ActiveRun>> parked(String run, int lastStep) {
+        return parked(run)
+                .thenApply(found -> found.map(all -> new ActiveRun(
+                        all.run(),
+                        all.message(),
+                        all.steps().stream()
+                                .filter(step -> step.index() <= lastStep)
+                                .toList())));
+    }
+
     /** Returns the suspended runs and delayed messages of a shard that are due in (after, until]. */
     CompletionStage<List<Due>> due(int shard, Instant after, Instant until);
 

@@ -79,7 +79,9 @@ public final class WriteSizes {
             case Envelope.Sent(var message, var _) -> message(message);
             case Envelope.Reply(var _, int _, var outcome) -> outcome(outcome);
             case Envelope.Flow(var signal) -> signal.bytes();
-            case Envelope.PageDone _, Envelope.PageCancelled _ -> EVENT;
+            case Envelope.PageDone done ->
+                EVENT + (done.branch() == null ? 0 : outcome(done.branch().outcome()));
+            case Envelope.PageCancelled _ -> EVENT;
         };
     }
 

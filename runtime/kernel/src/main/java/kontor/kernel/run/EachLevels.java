@@ -10,7 +10,7 @@ import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run's position in nested {@code each} steps. A run that is not a row has no levels. A row's run executes its
+ * A run's position in nested {@code each} steps; a branch counts as a row. A run that is not a row has no levels. A row's run executes its
  * parent's body from the top: it replays the parent's steps under the parent's id until it reaches the row's
  * {@code each}.
  */
@@ -38,7 +38,7 @@ final class EachLevels {
                     new RunHost.End.Stopped(
                             Code.PARENT_DELETED,
                             "the run " + page.parent()
-                                    + ", whose each(...) this row belongs to, was deleted by retention; cancel this run, and send the message again"));
+                                    + ", whose each(...) or all(...) this run belongs to, was deleted by retention; cancel this run, and send the message again"));
         }
         return page.carrying(
                 parent.orElseThrow(), withParent(parent.orElseThrow().message(), host));
@@ -47,6 +47,23 @@ final class EachLevels {
     /** The message that triggered the rule; for a row, the outermost parent's. */
     Message message() {
         return levels.isEmpty() ? ticket.message() : levels.getFirst().message();
+    }
+
+    /**
+     * The message of the nearest run that is no branch. A branch waits for the messages that its parent would wait for,
+     * and those who wait for its parent wait for it.
+     */
+    Message origin() {
+        var message = ticket.message();
+        for (int i = levels.size() - 1; i >= 0 && levels.get(i).branch(); i--) {
+            message = levels.get(i).message();
+        }
+        return message;
+    }
+
+    /** Whether the run is a branch of an {@code all} or {@code first}. */
+    boolean isBranch() {
+        return !levels.isEmpty() && levels.getLast().branch();
     }
 
     /** When the outermost parent began. */

@@ -77,7 +77,8 @@ final class EarlierWork {
             return step.outcome() != null
                     || Doubts.recorded(step) != null
                     || StepKind.ASK.is(step)
-                    || StepKind.EACH.is(step);
+                    || StepKind.EACH.is(step)
+                    || Branches.begin(step);
         }
     }
 
@@ -95,12 +96,26 @@ final class EarlierWork {
 
     private static Role role(StepKind kind) {
         return switch (kind) {
-            case CREATE, UPSERT, UPDATE, DELETE, WRITE, FORGET, EMBED, EACH, SEND, ASK, NEXT, CALL, STEP, UNKNOWN ->
-                Role.EFFECT;
+            case CREATE,
+                    UPSERT,
+                    UPDATE,
+                    DELETE,
+                    WRITE,
+                    FORGET,
+                    EMBED,
+                    EACH,
+                    ALL,
+                    FIRST,
+                    SEND,
+                    ASK,
+                    NEXT,
+                    CALL,
+                    STEP,
+                    UNKNOWN -> Role.EFFECT;
             case GET, FIND, CREATED_AT, LIST, SEARCH, COUNT, SUM, MIN, MAX, COUNT_BY, SUM_BY, ARRIVED, SETTING ->
                 Role.READ;
             case SLEEP -> Role.PAUSE;
-            case ROW, BATCH, PAYLOADS, CLOCK, CALENDAR, UNDO, UNDOING, UNDONE, DISCARDED -> Role.NONE;
+            case ROW, BRANCH, FAILURES, BATCH, PAYLOADS, CLOCK, CALENDAR, UNDO, UNDOING, UNDONE, DISCARDED -> Role.NONE;
         };
     }
 
@@ -209,7 +224,8 @@ final class EarlierWork {
         passed = Math.max(passed, found.position);
         var isCall = StepKind.CALL.is(found.step);
         var mayQuote = !exact && distrustsAnswers && (isCall || StepKind.ASK.is(found.step));
-        if (found.hasAnswer() && !mayQuote) {
+        // The results of branches are steps of their own, which a copy of this one would lack.
+        if (found.hasAnswer() && !mayQuote && !Branches.begin(found.step)) {
             return new Verdict.Done(found.step);
         }
         if (isCall && Doubts.recorded(found.step) == null) {

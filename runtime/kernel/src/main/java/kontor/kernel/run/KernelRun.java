@@ -30,6 +30,7 @@ import kontor.sdk.Allowance;
 import kontor.sdk.Embedding;
 import kontor.sdk.Found;
 import kontor.sdk.KontorException;
+import kontor.sdk.Lambdas.Answer;
 import kontor.sdk.Lambdas.Body;
 import kontor.sdk.Lambdas.StepBody;
 import kontor.sdk.Lambdas.Task;
@@ -43,6 +44,7 @@ import kontor.sdk.spi.Run;
 import kontor.sdk.spi.StepPolicy;
 import kontor.sdk.words.Action;
 import kontor.sdk.words.Awaitable;
+import kontor.sdk.words.Branching;
 import kontor.sdk.words.Change;
 import kontor.sdk.words.Command;
 import kontor.sdk.words.Condition;
@@ -258,6 +260,24 @@ public final class KernelRun implements Run {
         var model = noun(noun.name());
         var filter = Filters.of(model, where);
         steps.each(model, filter, row -> body.run(Values.row(row, noun.type())));
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // A result is null if its branch returns null, or with partial().
+    public <T, R extends @Nullable Object> List<R> all(
+            List<T> items, Class<R> type, Branching options, Answer<T, R> branch) {
+        return branches().all(new BranchSteps.Call<>(StepKind.ALL, items, type, options, branch));
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // As above.
+    public <T, R extends @Nullable Object> R first(
+            List<T> items, Class<R> type, Branching options, Answer<T, R> branch) {
+        return branches().first(new BranchSteps.Call<>(StepKind.FIRST, items, type, options, branch));
+    }
+
+    private BranchSteps branches() {
+        return new BranchSteps(rule.answers(), host, steps);
     }
 
     // --- entities

@@ -60,9 +60,10 @@ final class MessageSteps {
         var answering = requireAnswering(command);
         var data = Json.of(payload);
         return steps.ask(StepKind.ASK, command.name(), data, step -> {
-            var replyTo = ticket.message().replyTo();
+            var origin = steps.levels().origin();
+            var replyTo = origin.replyTo();
             var chain = new ArrayList<>(replyTo == null ? List.<String>of() : replyTo.chain());
-            chain.add(rule.name() + "|" + ticket.message().subject());
+            chain.add(rule.name() + "|" + origin.subject());
             var message = message(command, data, step, new ReplyTo(ticket.run().shard(), steps.runId(), step, chain));
             if (chain.contains(answering.name() + "|" + message.subject())) {
                 throw new KontorException(

@@ -1,6 +1,7 @@
 package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.stream.Stream;
 import kontor.kernel.entity.EntityCommand;
@@ -80,6 +81,11 @@ final class PersonalSteps {
             persons.seeAnswer(type, answer);
         }
         return outcome;
+    }
+
+    /** Adds to the result of a branch whose values it quotes: its parent may not have seen these persons. */
+    JsonNode withQuotations(ObjectNode result) {
+        return persons == null ? result : persons.withQuotations(result);
     }
 
     /** Returns the cause of a message, with the persons whose values were copied into it. */

@@ -80,7 +80,7 @@ public interface RunHost {
 
     /** Reads the run that a page of an {@code each} names. Every row of the page calls this. */
     default CompletionStage<Optional<ActiveRun>> parent(EachPage page) {
-        return store().parked(page.parent());
+        return store().parked(page.parent(), page.step());
     }
 
     /** Sends a request to an entity. On the way to another shard and back, each log is made durable first. */
@@ -172,6 +172,10 @@ public interface RunHost {
 
         /** The run waits for the rows of an {@code each}. */
         record Each(int step, String noun, JsonNode where) implements Suspension {}
+
+        /** The run waits for the branches of an {@code all} or {@code first}, at most until a time. */
+        record Branch(
+                int step, Branches.Plan plan, @Nullable Instant until) implements Suspension {}
     }
 
     /** How an attempt ends. */

@@ -156,7 +156,8 @@ final class RunJournal {
     /** Begins a step. Returns its record, or null if the step is new. Stops the run if another step was recorded in its place. */
     @Nullable
     StepRecord begin(StepKind kind, String target, JsonNode request) {
-        advance();
+        // A branch that is stopped during a step must still register the compensation of that step.
+        advance(kind != StepKind.UNDO || !levels.isBranch());
         this.kind = kind;
         this.target = target;
         this.request = request;
@@ -228,6 +229,10 @@ final class RunJournal {
 
     /** Moves on to the next index, after checking the limits and whether the run was cancelled. */
     void advance() {
+        advance(true);
+    }
+
+    private void advance(boolean mayBeCancelled) {
         if (next - skipped >= MAX_STEPS) {
             end(new End.Stopped(
                     Code.TOO_MANY_STEPS,
@@ -236,8 +241,25 @@ final class RunJournal {
         if (unrecordedBytes > Limits.PROGRESS) {
             flush();
         }
-        host.checkpoint(new Progress(List.copyOf(unrecordedSteps), List.copyOf(sends)));
+        if (mayBeCancelled) {
+            host.checkpoint(new Progress(List.copyOf(unrecordedSteps), List.copyOf(sends)));
+        }
         index = next++;
+    }
+
+    /** Passes the steps of a kind that the shard has recorded after the current one, and returns them. */
+    List<StepRecord> takeFollowing(StepKind kind) {
+        var following = new ArrayList<StepRecord>();
+        for (var step = recorded.get(next); step != null && kind.is(step); step = recorded.get(++next)) {
+            following.add(step);
+            exemptNext();
+        }
+        return following;
+    }
+
+    /** Keeps the next step from counting towards {@link #MAX_STEPS}. */
+    void exemptNext() {
+        skipped++;
     }
 
     static String hash(StepKind kind, String target, JsonNode request) {
@@ -275,12 +297,27 @@ final class RunJournal {
 
     private boolean isEquivalent(StepRecord before, StepKind kind, String target, JsonNode request) {
         return match.isSameAction(before, kind, target)
-                && (before.index() < forced || match.isSameRequest(Doubts.without(before), request));
+                && (isForced(before) || match.isSameRequest(Doubts.without(before), request));
+    }
+
+    /** Whether an operator has let a step count as done, whatever its values were. */
+    boolean isForced(StepRecord step) {
+        return step.index() < forced;
+    }
+
+    /** Stops a branch whose code does not lead to the place where its parent started it. Never returns. */
+    void diverge(String reason) {
+        differs(reason);
+        finish(new End.Stopped(
+                Code.REPLAY_DIFFERS,
+                "the code behaves differently when it is replayed: " + reason
+                        + ". The items must be the same, and in the same order, at each replay: sort those of a set"));
     }
 
     // --- the trial of other code
 
-    private void differs(String reason) {
+    /** Rejects the code on trial, and then never returns. Does nothing for code that the run follows. */
+    void differs(String reason) {
         if (trial != null) {
             trial.differs(reason);
         }
@@ -473,6 +510,9 @@ final class RunJournal {
      * compensations. Never returns.
      */
     void end(End end) {
+        if (end instanceof End.Returned && levels.isBranch() && !levels.isOwn()) {
+            diverge("it ends before step " + levels.nextEach() + ", which started this branch");
+        }
         if (compensations.isReplaying()) {
             requireAllReplayed(end);
             compensate();

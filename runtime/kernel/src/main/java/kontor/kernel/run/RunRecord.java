@@ -211,6 +211,14 @@ public record RunRecord(
         return copy(state, attempts, fingerprint, endedAt, wakeAt, error, result, more, release);
     }
 
+    /** Returns a copy without its cancellations. */
+    public RunRecord uncancelled() {
+        var others = operations.stream()
+                .filter(one -> one.operation() != Operation.CANCEL)
+                .toList();
+        return copy(state, attempts, fingerprint, endedAt, wakeAt, error, result, others, release);
+    }
+
     /** Returns a copy that follows other code. */
     public RunRecord following(RunRelease release, String fingerprint) {
         return copy(state, attempts, fingerprint, endedAt, wakeAt, error, result, operations, release);

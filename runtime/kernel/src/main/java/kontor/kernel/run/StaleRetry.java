@@ -68,7 +68,7 @@ final class StaleRetry {
 
     private boolean goesOnRegardless(StepRecord step) {
         return switch (StepKind.of(step)) {
-            case SLEEP, NEXT, EACH -> !rule.flow().exclusive();
+            case SLEEP, NEXT, EACH, ALL, FIRST -> !rule.flow().exclusive();
             case UNDOING -> true;
             default -> false;
         };

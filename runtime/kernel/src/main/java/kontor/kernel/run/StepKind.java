@@ -35,6 +35,13 @@ public enum StepKind {
     SUM_BY("sumBy", Request.QUERY, Answer.VALUE, Repeated.ALWAYS, Shown.AS_TARGET),
     EACH("each", Request.CONDITION, Answer.OWN, Repeated.IF_STORE_REFUSED, Shown.AS_TARGET),
 
+    /** Starts {@link Branches}. Items and results may hold entities of any noun, so the target names none. */
+    ALL("all", Request.VALUE, Answer.OWN, Repeated.NEVER, Shown.AS_TARGET),
+    FIRST("first", Request.VALUE, Answer.OWN, Repeated.NEVER, Shown.AS_TARGET),
+    /** The outcome of one branch. Its target is the place of the item. */
+    BRANCH("branch", Request.OWN, Answer.BRANCH, Repeated.NEVER, Shown.AS_TARGET),
+    /** Looks whether an operator has retried the branches that did not complete. */
+    FAILURES("failures", Request.OWN, Answer.OWN, Repeated.ALWAYS, Shown.AS_RULE),
     SEND("send", Request.MESSAGE, Answer.OWN, Repeated.NEVER, Shown.AS_TARGET),
     /** A command. Its refusal stays, because its message was sent under the step's id. */
     ASK("ask", Request.MESSAGE, Answer.REPLY, Repeated.NEVER, Shown.AS_TARGET),
@@ -97,6 +104,8 @@ public enum StepKind {
         PAYLOADS,
         /** The answer of another run. */
         REPLY,
+        /** The result of a child run, with the personal values that it quotes. */
+        BRANCH,
         /** A message that the run has waited for. */
         MESSAGE,
         /** Anything else. It may be derived from any person that the run has seen. */

@@ -37,7 +37,7 @@ final class StepResults {
      * @param secretIn returns the name of a secret that JSON contains
      */
     static JsonNode stored(@Nullable Object result, OwnStep step, Function<JsonNode, Optional<String>> secretIn) {
-        var json = written(result, step);
+        var json = written(result, step.title());
         // First, because the other refusals may quote the result.
         var secret = secretIn.apply(json);
         if (secret.isPresent()) {
@@ -46,19 +46,29 @@ final class StepResults {
                     "the result of " + step.title() + " contains the secret '" + secret.get()
                             + "', and is not recorded; return it without the secret");
         }
+        return readBack(result, json, step.type(), step.title());
+    }
+
+    /** Returns the JSON of the result of a branch, which cannot read a secret. */
+    static JsonNode stored(@Nullable Object result, Class<?> type, String title) {
+        return readBack(result, written(result, title), type, title);
+    }
+
+    private static JsonNode readBack(@Nullable Object result, JsonNode written, Class<?> type, String title) {
+        var json = written;
         String problem;
         try {
             json = Json.parseOwn(Json.bytes(json));
-            problem = difference(result, Json.as(json, step.type()), json);
-            var recorded = new ResultShape(step.type()).withoutSecrets(json);
+            problem = difference(result, Json.as(json, type), json);
+            var recorded = new ResultShape(type).withoutSecrets(json);
             if (!recorded.equals(json)) {
-                Json.as(recorded, step.type());
+                Json.as(recorded, type);
             }
         } catch (RuntimeException | StackOverflowError e) {
             problem = reason(e);
         }
         if (problem != null) {
-            throw unusable(step, "cannot be read back as " + step.type().getSimpleName() + ": " + problem);
+            throw unusable(title, "cannot be read back as " + type.getSimpleName() + ": " + problem);
         }
         return json;
     }
@@ -68,19 +78,19 @@ final class StepResults {
         try {
             return step.type() == Void.class ? null : Json.as(Json.of(answer), step.type());
         } catch (RuntimeException e) {
-            throw unusable(step, "cannot be taken from the rehearsal's answer: " + reason(e));
+            throw unusable(step.title(), "cannot be taken from the rehearsal's answer: " + reason(e));
         }
     }
 
-    private static JsonNode written(@Nullable Object result, OwnStep step) {
+    private static JsonNode written(@Nullable Object result, String title) {
         JsonNode json;
         try {
             json = Json.of(result);
         } catch (RuntimeException | StackOverflowError e) {
-            throw unusable(step, "cannot be stored as JSON: " + reason(e));
+            throw unusable(title, "cannot be stored as JSON: " + reason(e));
         }
         long bytes = Sizes.of(json);
-        var what = "the result of " + step.title();
+        var what = "the result of " + title;
         if (Sizes.isTooDeep(json, bytes)) {
             throw new KontorException(Code.STEP_TOO_LARGE, Sizes.tooDeep(what));
         }
@@ -174,7 +184,7 @@ final class StepResults {
         return JACKSONS_ADVICE.matcher(message).replaceAll("");
     }
 
-    private static KontorException unusable(OwnStep step, String problem) {
-        return new KontorException(Code.STEP_RESULT_UNUSABLE, "the result of " + step.title() + " " + problem + ADVICE);
+    private static KontorException unusable(String title, String problem) {
+        return new KontorException(Code.STEP_RESULT_UNUSABLE, "the result of " + title + " " + problem + ADVICE);
     }
 }

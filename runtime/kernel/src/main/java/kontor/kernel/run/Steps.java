@@ -116,6 +116,10 @@ final class Steps {
         return new IllegalStateException("a blocked run continued");
     }
 
+    EachLevels levels() {
+        return levels;
+    }
+
     RunJournal journal() {
         return journal;
     }
@@ -305,7 +309,8 @@ final class Steps {
                         step, newest(noun).name(), FilterTranslation.of(noun, newest(noun), where)));
     }
 
-    private JsonNode suspend(StepKind kind, String target, JsonNode request, IntFunction<Suspension> suspension) {
+    /** A step whose outcome the shard records while the run has no thread. */
+    JsonNode suspend(StepKind kind, String target, JsonNode request, IntFunction<Suspension> suspension) {
         var before = journal.begin(kind, target, request);
         if (before != null && before.outcome() != null) {
             now = before.endedAt() == null || before.endedAt().isBefore(now) ? now : before.endedAt();

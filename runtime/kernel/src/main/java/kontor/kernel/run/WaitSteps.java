@@ -170,7 +170,7 @@ public final class WaitSteps {
             where.put(verb.subject(), where.remove(Condition.SUBJECT));
         }
         return new Case(
-                type, where, steps.seen().new Wait(type, ticket.message().accepted()));
+                type, where, steps.seen().new Wait(type, steps.levels().origin().accepted()));
     }
 
     private static void equalities(Condition<?> condition, Map<String, String> equals) {

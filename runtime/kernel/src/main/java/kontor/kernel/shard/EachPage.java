@@ -1,5 +1,6 @@
 package kontor.kernel.shard;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +8,7 @@ import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
 import kontor.kernel.run.RunHost;
+import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunTrace;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param row the parent's row in that page
  * @param ids the rows
  * @param code the code that the parent follows; null in a page of a version without releases
+ * @param branch whether its only row is a branch of an {@code all} or {@code first}; the id is then the item's place
  */
 public record EachPage(
         String parent,
@@ -41,9 +44,27 @@ public record EachPage(
         @Nullable EachPage within,
         @Nullable String row,
         List<String> ids,
-        RunHost.@Nullable Choice code) {
+        RunHost.@Nullable Choice code,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean branch) {
     /** The type of the message that carries a page. */
     public static final String TYPE = "kontor.each";
+
+    /** Creates a page of an {@code each}. */
+    public EachPage(
+            String parent,
+            int shard,
+            int step,
+            int page,
+            String rule,
+            Message message,
+            @Nullable List<StepRecord> prefix,
+            Instant startedAt,
+            @Nullable EachPage within,
+            @Nullable String row,
+            List<String> ids,
+            RunHost.@Nullable Choice code) {
+        this(parent, shard, step, page, rule, message, prefix, startedAt, within, row, ids, code, false);
+    }
 
     /** Creates a page whose rows run with the newest code. */
     public EachPage(
@@ -73,8 +94,24 @@ public record EachPage(
                 run.id(), run.shard(), step, page, run.rule(), message, null, began, null, run.row(), ids, code);
     }
 
+    /** Returns the page of the same step that starts the branch of an item. */
+    EachPage ofBranch(int item) {
+        var only = List.of(Integer.toString(item));
+        return new EachPage(parent, shard, step, item, rule, message, prefix, startedAt, within, row, only, code, true);
+    }
+
+    /** Whether a message starts a branch. */
+    public static boolean isBranch(Message message) {
+        return message.type().equals(TYPE) && message.data().path("branch").asBoolean();
+    }
+
+    /** Returns the run that has started the run of a row or a branch. */
+    public static String parentOf(RunRecord child) {
+        return child.message().split("\\.", 2)[0];
+    }
+
     /** The id of the message that carries a page. */
-    static String id(String parent, int step, int page) {
+    public static String id(String parent, int step, int page) {
         return parent + "." + step + "." + page;
     }
 
@@ -96,6 +133,7 @@ public record EachPage(
     public EachPage carrying(ActiveRun run, @Nullable EachPage above) {
         var steps = new ArrayList<>(above == null || above.prefix() == null ? List.of() : above.prefix());
         run.steps().stream().filter(one -> one.index() <= step).forEach(steps::add);
-        return new EachPage(parent, shard, step, page, rule, run.message(), steps, startedAt, above, row, ids, code);
+        return new EachPage(
+                parent, shard, step, page, rule, run.message(), steps, startedAt, above, row, ids, code, branch);
     }
 }

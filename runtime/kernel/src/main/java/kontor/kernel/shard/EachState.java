@@ -4,8 +4,12 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.RowFailure;
+import kontor.kernel.model.Json;
+import kontor.kernel.port.WriteSizes;
+import kontor.kernel.run.Branches;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param completed rows whose run completed
  * @param failed rows whose run did not complete
  * @param failures a sample of the failed rows
+ * @param branches null unless the step is an {@code all} or {@code first}. That has no noun, and a page for each item
  */
 public record EachState(
         String noun,
@@ -30,10 +35,25 @@ public record EachState(
         List<Integer> inFlight,
         long completed,
         long failed,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RowFailure> failures) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RowFailure> failures,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Branches.@Nullable Plan branches) {
     public EachState {
         // States that earlier releases stored have no such list.
         failures = failures == null ? List.of() : List.copyOf(failures);
+    }
+
+    /** Creates the state of an {@code each}. */
+    public EachState(
+            String noun,
+            JsonNode where,
+            @Nullable String after,
+            boolean exhausted,
+            int nextPage,
+            List<Integer> inFlight,
+            long completed,
+            long failed,
+            List<RowFailure> failures) {
+        this(noun, where, after, exhausted, nextPage, inFlight, completed, failed, failures, null);
     }
 
     /** Creates a state that names no failed rows. */
@@ -52,6 +72,29 @@ public record EachState(
     /** Returns the state before the first page. */
     static EachState initial(String noun, JsonNode where) {
         return new EachState(noun, where, null, false, 0, List.of(), 0, 0);
+    }
+
+    /** Returns the state of branches that have begun up to an item, with some of them under way. */
+    public static EachState of(Branches.Plan plan, int next, List<Integer> inFlight, long completed, long failed) {
+        return new EachState(
+                "", Json.object(), null, next >= plan.count(), next, inFlight, completed, failed, List.of(), plan);
+    }
+
+    /** Returns a copy with another form of its filter. */
+    public EachState with(JsonNode filter) {
+        return new EachState(noun, filter, after, exhausted, nextPage, inFlight, completed, failed, failures, branches);
+    }
+
+    /** Whether the branch of the next item may begin. */
+    boolean hasRoomForBranch() {
+        return branches != null && !exhausted && inFlight.size() < branches.atOnce();
+    }
+
+    /** Returns the state after the branch of the next item has begun. */
+    EachState afterBranch() {
+        var pages = new ArrayList<>(inFlight);
+        pages.add(nextPage);
+        return of(Objects.requireNonNull(branches), nextPage + 1, List.copyOf(pages), completed, failed);
     }
 
     /** Returns the state after these ids were read. Unless there are none, they are the page {@code nextPage}. */
@@ -84,7 +127,8 @@ public record EachState(
                 pages,
                 completed + done.completed(),
                 failed + done.failed(),
-                RowFailures.joined(failures, done.failures()));
+                RowFailures.joined(failures, done.failures()),
+                branches == null ? null : branches.plus(WriteSizes.envelope(done)));
     }
 
     /** Whether all pages were handed out and have reported. */

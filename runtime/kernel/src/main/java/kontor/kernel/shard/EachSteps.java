@@ -1,11 +1,13 @@
 package kontor.kernel.shard;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import kontor.kernel.Limits;
+import kontor.kernel.flow.RunKeys;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
@@ -15,13 +17,18 @@ import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.WriteSizes;
+import kontor.kernel.run.Branches;
+import kontor.kernel.run.Branches.Stop;
 import kontor.kernel.shard.ShardMachine.Settings;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.shard.ShardSnapshot.OpenEach;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
-/** Hands out the rows of {@code each} steps in pages, spread over all shards, a few pages at a time. */
+/**
+ * Hands out the rows of {@code each} steps in pages, spread over all shards, a few pages at a time. The branches of
+ * {@code all} and {@code first} are pages of one row, which report an outcome.
+ */
 final class EachSteps {
     private final Settings settings;
     private final Outbox outbox;
@@ -34,10 +41,24 @@ final class EachSteps {
         EachState state;
         boolean reading;
 
+        /** Starts further branches without a read. It has no data of the parent, which may be forgotten meanwhile. */
+        @Nullable
+        Template template;
+
         OpenStep(String run, int step, EachState state) {
             this.run = run;
             this.step = step;
             this.state = state;
+        }
+    }
+
+    /** The parts that all pages of a step share. */
+    private record Template(EachPage page, @Nullable RunKeys keys, int depth) {
+        Message message(EachPage data, Instant now) {
+            var id = EachPage.id(data.parent(), data.step(), data.page());
+            var tree = keys == null ? Wire.tree(data) : keys.addTo(Wire.tree(data));
+            return Message.of(id, Message.RUNS, EachPage.TYPE, id, now, tree, Ids.hash(id))
+                    .atDepth(depth);
         }
     }
 
@@ -58,12 +79,17 @@ final class EachSteps {
         steps.forEach(each -> advance(open.get(key(each.run(), each.step())), now, out));
     }
 
-    void open(String run, int step, String noun, JsonNode where, Instant now, Out out) {
-        var state = EachState.initial(noun, where);
+    void open(String run, int step, EachState state, Instant now, Out out) {
         var each = new OpenStep(run, step, state);
         open.put(key(run, step), each);
         out.event(new ShardEvent.EachMoved(run, step, state));
         advance(each, now, out);
+    }
+
+    /** Whether a run waits at this step for branches. */
+    boolean hasBranches(String run, int step) {
+        var each = open.get(key(run, step));
+        return each != null && each.state.branches() != null;
     }
 
     void close(String run, int step, Out out) {
@@ -91,16 +117,22 @@ final class EachSteps {
         }
         var state = each.state;
         if (state.allPagesDone()) {
-            var result = Json.object().put("completed", state.completed()).put("failed", state.failed());
-            if (!state.failures().isEmpty()) {
-                result.set("failures", Json.of(state.failures()));
-            }
-
-            end(each, new Done(result), now, out);
-        } else if (!state.exhausted() && !each.reading && state.inFlight().size() < settings.pagesInFlight()) {
+            end(each, new Done(summary(state)), now, out);
+        } else if (!each.reading && hasRoom(state)) {
             each.reading = true;
             out.effect(new Effect.ReadPage(each.run, each.step, state, settings.pageSize()));
         }
+    }
+
+    private boolean hasRoom(EachState state) {
+        return state.branches() == null
+                ? !state.exhausted() && state.inFlight().size() < settings.pagesInFlight()
+                : state.hasRoomForBranch();
+    }
+
+    private static ObjectNode summary(EachState state) {
+        var result = Json.object().put("completed", state.completed()).put("failed", state.failed());
+        return state.failures().isEmpty() ? result : result.set("failures", Json.of(state.failures()));
     }
 
     private void end(OpenStep each, Outcome outcome, Instant now, Out out) {
@@ -132,26 +164,48 @@ final class EachSteps {
             return;
         }
         each.reading = false;
-        var before = each.state;
-        each.state = before.afterRead(ids, settings.pageSize());
+        var named = EachPage.naming(parent, step, each.state.nextPage(), ids);
+        var template = new Template(
+                named, runs.passes().keysOf(parent), parent.message().depth() + 1);
+        var page = isSmall(parent) ? named.carrying(parent, null) : named;
+        if (each.state.branches() != null) {
+            each.template = template;
+            startBranches(each, template, page, now, out);
+            return;
+        }
+        each.state = each.state.afterRead(ids, settings.pageSize());
         if (!each.state.allPagesDone()) {
-            out.event(new ShardEvent.EachMoved(each.run, each.step, each.state));
+            save(each, out);
         }
         if (!ids.isEmpty()) {
-            var page = message(parent, step, before.nextPage(), ids, now);
-            outbox.post(Ids.shard(page.id(), settings.shards()), new Envelope.Sent(page), now, out);
+            post(template.message(page, now), now, out);
         }
         advance(open.get(key(each.run, each.step)), now, out);
     }
 
-    private Message message(ActiveRun parent, int step, int page, List<String> ids, Instant now) {
-        var run = parent.run();
-        var named = EachPage.naming(parent, step, page, ids);
-        var data = isSmall(parent) ? named.carrying(parent, null) : named;
-        var id = EachPage.id(run.id(), step, page);
-        var tree = runs.passes().withKeys(Wire.tree(data), parent);
-        return Message.of(id, Message.RUNS, EachPage.TYPE, id, now, tree, Ids.hash(id))
-                .atDepth(parent.message().depth() + 1);
+    private void startBranches(OpenStep each, Template template, EachPage page, Instant now, Out out) {
+        while (each.state.hasRoomForBranch()) {
+            startBranch(each, template, page, now, out);
+            if (out.isFull()) {
+                save(each, out);
+                out.boundary();
+            }
+        }
+        save(each, out);
+    }
+
+    private void startBranch(OpenStep each, Template template, EachPage page, Instant now, Out out) {
+        var message = template.message(page.ofBranch(each.state.nextPage()), now);
+        each.state = each.state.afterBranch();
+        post(message, now, out);
+    }
+
+    private static void save(OpenStep each, Out out) {
+        out.event(new ShardEvent.EachMoved(each.run, each.step, each.state));
+    }
+
+    private void post(Message page, Instant now, Out out) {
+        outbox.post(Ids.shard(page.id(), settings.shards()), new Envelope.Sent(page), now, out);
     }
 
     // Carrying a few bytes costs less than reading the parent for each page.
@@ -170,9 +224,39 @@ final class EachSteps {
             return;
         }
         each.state = each.state.afterPage(done);
+        if (done.branch() != null && !goesOnAfter(each, done.page(), done.branch(), now, out)) {
+            return;
+        }
         if (!each.state.allPagesDone()) {
-            out.event(new ShardEvent.EachMoved(done.run(), done.step(), each.state));
+            save(each, out);
         }
         advance(each, now, out);
+    }
+
+    /**
+     * Records the outcome of a branch, and starts the next one or stops the others. A read of the parent stays valid: it
+     * continues only after the step's end, and a stream of results must not starve a cancellation or a timeout.
+     */
+    private boolean goesOnAfter(OpenStep each, int item, Envelope.BranchEnd end, Instant now, Out out) {
+        int index = each.step + (int) (each.state.completed() + each.state.failed());
+        var ended = Branches.ended(index, item, end.run(), end.outcome(), end.startedAt(), now);
+        out.event(new ShardEvent.Stepped(each.run, List.of(ended)));
+        var plan = Objects.requireNonNull(each.state.branches());
+        var isFirst = plan.first() && end.outcome() instanceof Done;
+        if (isFirst || plan.bytes() > Limits.BRANCH_RESULTS) {
+            stop(each.run, each.step, isFirst ? Stop.FIRST_RESULT : Stop.RESULTS_TOO_LARGE, now, out);
+            return false;
+        }
+        if (each.template != null && each.state.hasRoomForBranch()) {
+            startBranch(each, each.template, each.template.page(), now, out);
+        }
+        return true;
+    }
+
+    /** Ends a step before all its branches have, and cancels those under way. */
+    void stop(String run, int step, Stop why, Instant now, Out out) {
+        var each = Objects.requireNonNull(open.get(key(run, step)));
+        cancel(run, step, Branches.stopper(run), now, out);
+        end(each, new Done(Branches.stopped(summary(each.state), why)), now, out);
     }
 }

@@ -7,6 +7,7 @@ import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.RowFailure;
 import kontor.kernel.message.Wire;
+import kontor.kernel.run.Branches;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +62,7 @@ final class OpenPages {
         page.open--;
         if (run.state() == RunState.COMPLETED) {
             page.completed++;
-        } else if (!run.endedWithItsPerson()) {
+        } else if (page.page.branch() || !run.endedWithItsPerson()) {
             page.failed++;
             page.failures = RowFailures.joined(page.failures, failures(run));
         }
@@ -70,10 +71,13 @@ final class OpenPages {
         }
         pages.remove(run.message());
         var each = page.page;
+        var done = new Envelope.PageDone(
+                each.parent(), each.step(), each.page(), page.completed, page.failed, page.failures);
         return new Report(
                 each.shard(),
-                new Envelope.PageDone(
-                        each.parent(), each.step(), each.page(), page.completed, page.failed, page.failures));
+                each.branch()
+                        ? done.of(new Envelope.BranchEnd(run.id(), run.startedAt(), Branches.outcome(run)))
+                        : done);
     }
 
     // A cancelled row has no error and is not listed: the cancellation was deliberate.

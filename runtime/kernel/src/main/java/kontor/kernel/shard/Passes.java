@@ -1,12 +1,12 @@
 package kontor.kernel.shard;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import kontor.kernel.flow.FlowFigures;
 import kontor.kernel.flow.FlowRow;
@@ -247,14 +247,32 @@ final class Passes {
         if (asker != null) {
             send(asker.shard(), new GateSignal.Yield(asker.run(), asker.step()), out);
         }
+        tellParent(loaded, out);
+    }
+
+    /**
+     * Tells the parent of a branch that the branch waits. Branches pass no gates: they work under the permits of their
+     * parent, and a branch may wait for the very run that these keep out.
+     */
+    void tellParent(LoadedRun loaded, Out out) {
+        var rule = EachPage.isBranch(loaded.message) ? model.get().ruleOf(loaded.run) : null;
+        if (rule != null && rule.flow().hasGates()) {
+            var page = Objects.requireNonNull(EachPage.in(loaded.message));
+            send(page.shard(), new GateSignal.Yield(page.parent(), page.step()), out);
+        }
     }
 
     private void giveWay(String run, int step, Out out) {
+        var pass = passes.get(run);
+        if (pass != null
+                && pass.status() == Status.EXECUTING
+                && runs.eachSteps().hasBranches(run, step)) {
+            rest(pass, Status.SUSPENDED, out);
+        }
         var loaded = runs.find(run);
         if (loaded == null || !loaded.waitsAt(step)) {
             return;
         }
-        var pass = passes.get(run);
         if (pass != null && Askers.isInTheWay(pass, model.get())) {
             askers.add(run, now);
             runs.suspendAsking(loaded, step, now, out);
@@ -281,7 +299,15 @@ final class Passes {
             }
             // It may have handed on its turn.
             drop(passes.getOrDefault(run.id(), pass), out);
-        } else if (run.state() != RunState.BLOCKED && keepsTurn(pass, resting)) {
+        } else if (run.state() == RunState.BLOCKED) {
+            releaseAll(pass, out);
+        } else {
+            rest(pass, resting, out);
+        }
+    }
+
+    private void rest(Pass pass, Status resting, Out out) {
+        if (keepsTurn(pass, resting)) {
             var turn = List.of(pass.route().getFirst());
             release(pass, turn, false, out);
             save(pass.holding(turn, resting), out);
@@ -526,12 +552,12 @@ final class Passes {
                 pass != null && waits ? pass.route().get(pass.held()).gate() : null);
     }
 
-    /** Returns the data of a page of a run's {@code each}, with the keys that its rows inherit. */
-    JsonNode withKeys(JsonNode page, ActiveRun parent) {
+    /** Returns the keys that the rows of a run's {@code each} inherit; null if they need none. */
+    @Nullable
+    RunKeys keysOf(ActiveRun parent) {
         var rule = model.get().rule(parent.run().rule());
         return rule == null || rule.flow().limits().isEmpty()
-                ? page
-                : RunKeys.orDefault(model.get(), rule, parent.message(), runs.guard())
-                        .addTo(page);
+                ? null
+                : RunKeys.orDefault(model.get(), rule, parent.message(), runs.guard());
     }
 }

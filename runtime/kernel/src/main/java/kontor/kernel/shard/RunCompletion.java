@@ -7,6 +7,7 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Model;
+import kontor.kernel.run.Branches;
 import kontor.kernel.run.Refusals;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.Undo;
@@ -92,14 +93,35 @@ final class RunCompletion {
         }
     }
 
+    /**
+     * Lets a branch that its parent has stopped begin or finish its compensation, and returns whether it has one. No
+     * operator has decided to leave its effects.
+     */
+    boolean compensatesIfStopped(LoadedRun loaded, Instant now, Out out) {
+        if (!loaded.hasUndos() || !Branches.isStopped(loaded.run)) {
+            return false;
+        }
+        loaded.run = loaded.run.uncancelled();
+        var marker = loaded.compensationMarker();
+        if (marker == null) {
+            beginCompensation(loaded, Branches.NOT_NEEDED, now, out);
+        } else {
+            runs.retry(loaded, loaded.run.starting(0, loaded.run.fingerprint()), Undo.error(marker), now, out);
+        }
+        return true;
+    }
+
     private Input failOrRefuse(LoadedRun loaded, Refused error) {
+        if (Code.BRANCH_STOPPED.is(error.code())) {
+            return Input.CANCEL;
+        }
         return Refusals.isAnswer(error.code(), answers(loaded)) ? Input.REFUSE : Input.FAIL;
     }
 
-    // The run of a row has no caller to answer.
+    // The run of a row has no caller to answer. The caller of a branch's parent waits for the branch.
     private boolean answers(LoadedRun loaded) {
         var rule = model.get().ruleOf(loaded.run);
-        return rule != null && rule.answers() && loaded.run.row() == null;
+        return rule != null && rule.answers() && (loaded.run.row() == null || EachPage.isBranch(loaded.message));
     }
 
     private static Refused compensationFailed(Refused first, Refused then) {

@@ -37,7 +37,7 @@ public final class RunLifecycle {
     public enum Input {
         /** The body sleeps. */
         SLEEP,
-        /** The run waits for a message, a command's answer, the rows of an {@code each}, or a permit. */
+        /** The run waits for a message, a command's answer, its rows or branches, or a permit. */
         WAIT,
         /** An attempt has failed, and another one follows: a retry, or the compensation. */
         BACK_OFF,

@@ -143,7 +143,7 @@ final class Runs {
         // A run that kept its turn before its rule had gates passes none: runs with permits may be waiting for it.
         var gated =
                 passes.has(loaded.run.id()) || (passes.controls(loaded.run, rule) && !turns.isKept(loaded.run.id()));
-        if (gated && !passes.admits(loaded, isNew, out)) {
+        if (gated && !EachPage.isBranch(loaded.message) && !passes.admits(loaded, isNew, out)) {
             suspendAs(loaded, Input.WAIT, null, out);
             passes.queued(loaded, out);
             return;
@@ -246,10 +246,23 @@ final class Runs {
             }
             case Suspension.Each(var step, var noun, var where) -> {
                 suspendAs(loaded, Input.WAIT, null, out);
-                eachSteps().open(run, step, noun, where, now, out);
+                eachSteps().open(run, step, EachState.initial(noun, where), now, out);
+            }
+            case Suspension.Branch(var step, var plan, var until) -> {
+                suspendAs(loaded, Input.WAIT, until, out);
+                eachSteps().open(run, step, EachState.of(plan, 0, List.of(), 0, 0), now, out);
             }
         }
-        leave(loaded, reason instanceof Suspension.Reply ? Status.ASKING : Status.SUSPENDED, out);
+        leave(loaded, resting(reason), out);
+    }
+
+    // A run keeps its permits for its branches.
+    private static Status resting(Suspension reason) {
+        return switch (reason) {
+            case Suspension.Reply _ -> Status.ASKING;
+            case Suspension.Branch _ -> Status.EXECUTING;
+            default -> Status.SUSPENDED;
+        };
     }
 
     /** Takes the thread and the permits from a run that waits for the answer to a command. */
@@ -310,7 +323,12 @@ final class Runs {
     private void leave(LoadedRun loaded, Status resting, Out out) {
         unload(loaded);
         batches.left(loaded, passes.now(), out);
-        passes.left(loaded.run, resting, out);
+        if (resting != Status.EXECUTING) {
+            passes.left(loaded.run, resting, out);
+        }
+        if (!loaded.run.state().ended()) {
+            passes.tellParent(loaded, out);
+        }
         var next = turns.leave(key(loaded.run), loaded.run.id());
         var following = next == null ? null : loadedRuns.get(next);
         if (following != null) {
@@ -428,7 +446,9 @@ final class Runs {
     }
 
     void endCancelled(LoadedRun loaded, Instant now, Out out) {
-        end(loaded, Input.CANCEL, null, null, now, out);
+        if (!completion.compensatesIfStopped(loaded, now, out)) {
+            end(loaded, Input.CANCEL, null, null, now, out);
+        }
     }
 
     private JsonNode withoutSecrets(Message message, @Nullable RuleModel rule, JsonNode value) {

@@ -35,6 +35,9 @@ public final class ShardQueries {
 
     /** Reads the next ids of an {@code each}; fails with KON-1111 if no vocabulary has its noun. */
     public CompletionStage<ShardCommand> page(Effect.ReadPage page) {
+        if (page.state().branches() != null) {
+            return withParent(page, CompletableFuture.completedStage(List.of()));
+        }
         var noun = model.noun(page.state().noun());
         if (noun == null) {
             throw new KontorException(
@@ -42,9 +45,12 @@ public final class ShardQueries {
                     "run " + page.run() + " visits " + page.state().noun()
                             + ", which no loaded vocabulary has; load it and start again");
         }
-        return ids(page, noun)
-                .thenCombine(
-                        store.parked(page.run()),
+        return withParent(page, ids(page, noun));
+    }
+
+    private CompletionStage<ShardCommand> withParent(Effect.ReadPage page, CompletionStage<List<String>> read) {
+        return read.thenCombine(
+                        store.parked(page.run(), page.step()),
                         (ids, parent) -> parent.isPresent()
                                 ? (ShardCommand) new ShardCommand.PageRead(parent.get(), page.step(), ids)
                                 : new ShardCommand.NotLoaded(page.run(), true))

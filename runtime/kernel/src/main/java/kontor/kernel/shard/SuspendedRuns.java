@@ -11,6 +11,7 @@ import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Store.Due;
+import kontor.kernel.run.Branches;
 import kontor.kernel.run.Resumption;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
@@ -212,9 +213,22 @@ final class SuspendedRuns {
     void endPause(ActiveRun active, Instant now, Out out) {
         if (active.run().state() == RunState.RETRYING) {
             retry(active, active.run().attempts() + 1, out);
-        } else {
+        } else if (!stopsBranches(active, now, out)) {
             endWait(active, now, out);
         }
+    }
+
+    // The run is then read again: this read may lack the latest outcomes.
+    private boolean stopsBranches(ActiveRun active, Instant now, Out out) {
+        var run = active.run();
+        for (var step : active.steps()) {
+            if (step.outcome() == null && runs.eachSteps().hasBranches(run.id(), step.index())) {
+                out.event(new ShardEvent.Moved(run));
+                runs.eachSteps().stop(run.id(), step.index(), Branches.Stop.TIMEOUT, now, out);
+                return true;
+            }
+        }
+        return false;
     }
 
     private void endWait(ActiveRun active, Instant now, Out out) {

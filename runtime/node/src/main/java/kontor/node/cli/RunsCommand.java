@@ -142,6 +142,9 @@ final class RunsCommand extends ListingCommand {
                 .row("wakes", TimeFormat.both(run.get("wakeAt"), now))
                 .row("attempts", Text.of(run, "attempts"))
                 .row("result", Text.of(run, "result"));
+        if (run.path("branches").isObject()) {
+            about.row("so far", RunFollower.branches(run.path("branches")));
+        }
         if (run.path("each").isObject()) {
             about.row("so far", RunFollower.done(run.path("each"), null));
         }

@@ -1,6 +1,7 @@
 package kontor.node.simulation;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -51,7 +52,7 @@ record Release(String id, boolean renamed, int sharedPermits, List<Script> rules
     private static Script script(int rule, RandomGenerator random) {
         var steps = new ArrayList<Step>();
         for (int i = random.nextInt(3); i >= 0; i--) {
-            steps.add(new Step(kind(rule, random), "s" + steps.size()));
+            steps.add(new Step(kind(rule, steps.size(), random), "s" + steps.size()));
         }
         // Without a call nothing would fail.
         steps.add(random.nextInt(steps.size() + 1), new Step(Kind.CALL, "s" + steps.size()));
@@ -62,11 +63,15 @@ record Release(String id, boolean renamed, int sharedPermits, List<Script> rules
         return rule == ANSWERER ? Options.ofAnswerer(random) : Options.ofListener(random);
     }
 
-    private static Kind kind(int rule, RandomGenerator random) {
+    private static Kind kind(int rule, int place, RandomGenerator random) {
         if (rule == ANSWERER) {
             return Draw.oneOf(random, Kind.BOOK, Kind.RESERVE, Kind.LOOK_UP);
         }
-        var kind = Draw.oneOf(random, Kind.values());
+        var kind = Draw.oneOf(random, Arrays.copyOf(Kind.values(), Kind.ALL.ordinal()));
+        // Without a draw of its own, so that the seeds of the planted faults keep their businesses.
+        if (kind == Kind.EACH && place % 2 == 1) {
+            return Kind.ALL;
+        }
         return kind == Kind.PASS_ON && rule == PASSED_TO ? Kind.ASK : kind;
     }
 
@@ -81,7 +86,7 @@ record Release(String id, boolean renamed, int sharedPermits, List<Script> rules
         var options = rules.get(rule).options();
         var steps = new ArrayList<>(rules.get(rule).steps());
         switch (random.nextInt(6)) {
-            case 0 -> steps.add(random.nextInt(steps.size() + 1), new Step(kind(rule, random), label));
+            case 0 -> steps.add(random.nextInt(steps.size() + 1), new Step(kind(rule, steps.size(), random), label));
             case 1 -> steps.remove(random.nextInt(steps.size()));
             case 2 -> options = options(rule, random);
             case 3 -> options = options.withAnotherLimit(random);

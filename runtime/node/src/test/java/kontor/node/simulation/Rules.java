@@ -1,5 +1,7 @@
 package kontor.node.simulation;
 
+import static kontor.sdk.Do.all;
+import static kontor.sdk.Do.atOnce;
 import static kontor.sdk.Do.minutes;
 import static kontor.sdk.Do.newId;
 import static kontor.sdk.Do.on;
@@ -90,6 +92,11 @@ public final class Rules {
                 case PASS_ON -> jobs.forEach(job -> words.passOn(following(job, step, "from " + job.name())));
                 case ASK -> jobs.forEach(job -> words.ask(following(job, step, "")));
                 case EACH -> words.eachMember((member, name) -> call(jobs, labelOfRow(step, member), _ -> name));
+                case ALL ->
+                    all(
+                            History.MEMBERS,
+                            atOnce(2),
+                            member -> call(jobs, labelOfRow(step, member), _ -> words.nameOf(member)));
                 case SLEEP -> sleep(minutes(3));
                 case WAIT -> words.awaitBell(jobs.getFirst().member(), minutes(40));
             }

@@ -18,13 +18,14 @@ import kontor.sdk.spi.Code;
 
 /** Compares what the run of each job says with the effects that the job has had. */
 final class RunVerdict {
-    /** Attempts that failed or timed out, rows that failed, a compensation that failed, and a command whose run was cancelled. */
+    /** Attempts that failed or timed out, rows or branches that failed, a compensation that failed, and a command whose run was cancelled. */
     private static final Set<Code> BAD_LUCK = Set.of(
             Code.CALL_FAILED,
             Code.STEP_FAILED,
             Code.STEP_GAVE_UP,
             Code.TIMED_OUT,
             Code.ROWS_FAILED,
+            Code.BRANCHES_FAILED,
             Code.UNDO_FAILED,
             Code.ANSWER_CANCELLED);
 
@@ -63,7 +64,7 @@ final class RunVerdict {
     private static Stream<String> labels(Step step) {
         return switch (step.kind()) {
             case BOOK, RESERVE, CALL, LOOK_UP, OWN, OWN_POLICY, MAIL, PASS_ON, ASK -> Stream.of(step.label());
-            case EACH -> History.MEMBERS.stream().map(member -> Rules.labelOfRow(step, member));
+            case EACH, ALL -> History.MEMBERS.stream().map(member -> Rules.labelOfRow(step, member));
             case SLEEP, WAIT -> Stream.empty();
         };
     }

@@ -25,12 +25,14 @@ record Step(Kind kind, String label) {
         EACH,
         SLEEP,
         /** Waits for the member's bell, with a timeout. */
-        WAIT;
+        WAIT,
+        /** Like {@link #EACH}, with a branch for each member. */
+        ALL;
 
         /** Whether other runs of the subject may overtake a run here. */
         boolean suspends() {
             return switch (this) {
-                case ASK, EACH, SLEEP, WAIT -> true;
+                case ASK, EACH, ALL, SLEEP, WAIT -> true;
                 case BOOK, RESERVE, CALL, LOOK_UP, OWN, OWN_POLICY, MAIL, PASS_ON -> false;
             };
         }

@@ -33,6 +33,7 @@ public record Jar(String id, long count, @Nullable Object label, List<String> la
         "counted",
         "inspected",
         "rationed",
+        "divided",
         "rushed"
     })
     public record Use(@Subject String jar, int amount) {}

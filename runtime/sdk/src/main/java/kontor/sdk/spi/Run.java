@@ -12,6 +12,7 @@ import java.util.random.RandomGenerator;
 import kontor.sdk.Allowance;
 import kontor.sdk.Embedding;
 import kontor.sdk.Found;
+import kontor.sdk.Lambdas.Answer;
 import kontor.sdk.Lambdas.Body;
 import kontor.sdk.Lambdas.StepBody;
 import kontor.sdk.Lambdas.Task;
@@ -21,6 +22,7 @@ import kontor.sdk.Receipt;
 import kontor.sdk.Unless;
 import kontor.sdk.words.Action;
 import kontor.sdk.words.Awaitable;
+import kontor.sdk.words.Branching;
 import kontor.sdk.words.Change;
 import kontor.sdk.words.Command;
 import kontor.sdk.words.Condition;
@@ -136,6 +138,18 @@ public interface Run {
     long count(Noun<?> noun, Where<?> where);
 
     <E> void each(Noun<E> noun, Where<E> where, Body<E> body);
+
+    /** Starts a child run for every item, and returns their results in the order of the items. */
+    default <T, R extends @Nullable Object> List<R> all(
+            List<T> items, Class<R> type, Branching options, Answer<T, R> branch) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot start branches");
+    }
+
+    /** Starts a child run for every item, returns the first result, and stops the other runs. */
+    default <T, R extends @Nullable Object> R first(
+            List<T> items, Class<R> type, Branching options, Answer<T, R> branch) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot start branches");
+    }
 
     /** Calls an external service through a connector, at least once and with the same idempotency key each time. */
     <T> T call(String connector, String operation, Object request, Class<T> reply);

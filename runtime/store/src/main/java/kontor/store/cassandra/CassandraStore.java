@@ -284,6 +284,11 @@ public final class CassandraStore implements JournalStore {
     }
 
     @Override
+    public CompletionStage<Optional<ActiveRun>> parked(String run, int lastStep) {
+        return read(() -> runReads.parked(run, lastStep));
+    }
+
+    @Override
     public CompletionStage<List<Due>> due(int shard, Instant after, Instant until) {
         return read(() -> shardReads.due(shard, after, until));
     }

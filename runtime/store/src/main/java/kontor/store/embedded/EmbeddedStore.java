@@ -281,6 +281,11 @@ public final class EmbeddedStore implements JournalStore {
     }
 
     @Override
+    public CompletionStage<Optional<ActiveRun>> parked(String run, int lastStep) {
+        return readers.readById(run, db -> RecoveryQueries.run(db, run, lastStep));
+    }
+
+    @Override
     public CompletionStage<List<Due>> due(int shard, Instant after, Instant until) {
         return readers.read(db -> RecoveryQueries.due(db, shard, after, until));
     }

@@ -1,13 +1,11 @@
 package kontor.store.personal;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import kontor.kernel.flow.RunKeys;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.EachPage;
-import kontor.kernel.shard.EachState;
 import org.jspecify.annotations.Nullable;
 
 /** Replaces the parts of an {@code each} that can hold personal values. The rest stays readable, because shards need it to count. */
@@ -28,21 +26,9 @@ final class EachPages {
                 page.within(),
                 page.row(),
                 page.ids(),
-                page.code());
+                page.code(),
+                page.branch());
         // The carrier has members that are not the page's: the keys of flow control.
         return carrier.as(carrier.type(), RunKeys.inherit(carrier.data(), Wire.tree(other)));
-    }
-
-    static EachState with(EachState state, JsonNode where) {
-        return new EachState(
-                state.noun(),
-                where,
-                state.after(),
-                state.exhausted(),
-                state.nextPage(),
-                state.inFlight(),
-                state.completed(),
-                state.failed(),
-                state.failures());
     }
 }

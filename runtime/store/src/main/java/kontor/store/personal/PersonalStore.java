@@ -231,6 +231,11 @@ public final class PersonalStore extends ForwardingStore {
     }
 
     @Override
+    public CompletionStage<Optional<ActiveRun>> parked(String run, int lastStep) {
+        return one(inner.parked(run, lastStep), Unsealer::active);
+    }
+
+    @Override
     public CompletionStage<List<Due>> due(int shard, Instant after, Instant until) {
         return list(inner.due(shard, after, until), Unsealer::due);
     }

@@ -140,7 +140,7 @@ final class RunSealer {
                 value.isArray()
                         ? each(value, row -> entity(step, row, RunPersons.entity(step, row), entities))
                         : new Outcome.Done(entity(step, value, value, entities));
-            case REPLY, MESSAGE, VALUE -> outcome(outcome, entities);
+            case REPLY, BRANCH, MESSAGE, VALUE -> outcome(outcome, entities);
         };
     }
 

@@ -160,7 +160,11 @@ final class Unsealer {
         return switch (stored) {
             case Envelope.Sent(var message, var stamp) -> new Envelope.Sent(message(message), stamp);
             case Envelope.Reply(var run, var step, var outcome) -> new Envelope.Reply(run, step, outcome(outcome));
-            case Envelope.PageDone _, Envelope.PageCancelled _, Envelope.Flow _ -> stored;
+            case Envelope.PageDone done ->
+                done.branch() == null
+                        ? done
+                        : done.of(done.branch().with(outcome(done.branch().outcome())));
+            case Envelope.PageCancelled _, Envelope.Flow _ -> stored;
         };
     }
 
@@ -226,7 +230,7 @@ final class Unsealer {
     /** An {@code each} whose condition is erased visits no more rows. */
     EachState each(EachState stored) {
         var where = json(stored.where());
-        return EachPages.with(stored, where.isNull() ? NO_ROW : where);
+        return stored.with(where.isNull() ? NO_ROW : where);
     }
 
     ShardSnapshot shard(ShardSnapshot stored) {

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.flow.Pass;
 import kontor.kernel.message.Envelope;
@@ -24,6 +25,7 @@ import kontor.kernel.personal.PersonalData;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
 import kontor.kernel.run.BatchSteps;
+import kontor.kernel.run.Branches;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
@@ -48,8 +50,11 @@ final class WriteSealer {
     /** The messages that entities have caused in this write, by identity. */
     private final Map<String, Message> caused = new HashMap<>();
 
-    /** The keys of the answers in this write, by the id of their command. */
+    /** The keys of the answers in this write, by the id of their command or the run of their branch. */
     private final Map<String, Set<String>> answers = new HashMap<>();
+
+    /** The outcomes of branches in this write, by parent, for a sealer that is made from the store. */
+    private final Map<String, List<Consumer<RunSealer>>> unseen = new HashMap<>();
 
     private final Map<String, Optional<ActiveRun>> read = new HashMap<>();
 
@@ -97,7 +102,7 @@ final class WriteSealer {
                 state == null || state.where().isEmpty()
                         ? event
                         : new ShardEvent.EachMoved(
-                                run, step, EachPages.with(state, sealerOf(run).condition(state.where(), entities)));
+                                run, step, state.with(sealerOf(run).condition(state.where(), entities)));
             case ShardEvent.FlowMoved(var name, var row) ->
                 row instanceof Pass pass && pass.end() instanceof Outcome.Refused error
                         ? new ShardEvent.FlowMoved(
@@ -178,18 +183,22 @@ final class WriteSealer {
     private Envelope envelope(Envelope envelope) {
         return switch (envelope) {
             case Envelope.Sent(var message, var stamp) -> new Envelope.Sent(message(message), stamp);
-            case Envelope.Reply(var run, var step, var outcome) -> {
-                var names = keysOfAnswer(run, step);
-                yield new Envelope.Reply(
-                        run,
-                        step,
-                        switch (outcome) {
-                            case Outcome.Done(var value) -> new Outcome.Done(seals.seal(names, value));
-                            case Outcome.Refused(var code, var detail) ->
-                                new Outcome.Refused(code, seals.seal(names, detail));
-                        });
+            case Envelope.Reply(var run, var step, var outcome) ->
+                new Envelope.Reply(run, step, outcome(keysOfAnswer(run, step), outcome));
+            case Envelope.PageDone done -> {
+                var end = done.branch();
+                yield end == null
+                        ? done
+                        : done.of(end.with(outcome(keysOfBranch(end.run(), end.outcome()), end.outcome())));
             }
-            case Envelope.PageDone _, Envelope.PageCancelled _, Envelope.Flow _ -> envelope;
+            case Envelope.PageCancelled _, Envelope.Flow _ -> envelope;
+        };
+    }
+
+    private Outcome outcome(Set<String> names, Outcome outcome) {
+        return switch (outcome) {
+            case Outcome.Done(var value) -> new Outcome.Done(seals.seal(names, value));
+            case Outcome.Refused(var code, var detail) -> new Outcome.Refused(code, seals.seal(names, detail));
         };
     }
 
@@ -225,15 +234,16 @@ final class WriteSealer {
         if (page == null) {
             sealer.see(message);
         } else if (page.prefix() == null) {
-            showRecord(sealer, page.parent());
+            showRecord(sealer, page.parent(), page.step());
         } else {
             sealer.see(page.message());
             page.prefix().forEach(sealer::see);
         }
     }
 
-    private void showRecord(RunSealer sealer, String run) {
-        var stored = read.computeIfAbsent(run, id -> await(store.parked(id))).orElse(null);
+    private void showRecord(RunSealer sealer, String run, int lastStep) {
+        var stored = read.computeIfAbsent(run + "." + lastStep, _ -> await(store.parked(run, lastStep)))
+                .orElse(null);
         if (stored == null || !ForwardRule.readsData(stored.run())) {
             return;
         }
@@ -265,7 +275,10 @@ final class WriteSealer {
         var sealer = runs.get(run);
         if (sealer == null) {
             sealer = new RunSealer(seals, data);
-            showRecord(sealer, run);
+            showRecord(sealer, run, Integer.MAX_VALUE);
+            for (var show : unseen.getOrDefault(run, List.of())) {
+                show.accept(sealer);
+            }
             runs.put(run, sealer);
         }
         return sealer;
@@ -273,12 +286,42 @@ final class WriteSealer {
 
     private static boolean hasForeignOutcome(StepRecord step) {
         return switch (StepKind.of(step).answer()) {
-            case REPLY, MESSAGE -> true;
+            case REPLY, BRANCH, MESSAGE -> true;
             case OWN, ENTITIES, SCORED_ENTITIES, PAYLOADS, VALUE -> false;
         };
     }
 
+    // A parent is not read for each of its branches: an outcome has the keys of the branch's own result.
+    private StepRecord branch(String run, StepRecord step, Outcome outcome) {
+        var names = keysOfBranch(Branches.runOf(step), outcome);
+        Consumer<RunSealer> show = sealer -> {
+            sealer.see(step);
+            sealer.see(names, outcome);
+        };
+        var known = runs.get(run);
+        if (known == null) {
+            unseen.computeIfAbsent(run, _ -> new ArrayList<>()).add(show);
+        } else {
+            show.accept(known);
+        }
+        return step.ended(outcome(names, outcome), Objects.requireNonNull(step.endedAt()));
+    }
+
+    private Set<String> keysOfBranch(String run, Outcome outcome) {
+        if (Branches.isEmpty(outcome)) {
+            return Set.of();
+        }
+        return answers.computeIfAbsent(
+                run,
+                _ -> await(store.parked(run, -1))
+                        .map(found -> keysIn(found.run().result(), found.run().error()))
+                        .orElse(Set.of()));
+    }
+
     private StepRecord step(String run, StepRecord step) {
+        if (StepKind.BRANCH.is(step) && step.outcome() != null) {
+            return branch(run, step, step.outcome());
+        }
         var sealer = sealerOf(run);
         sealer.see(step);
         if (step.outcome() != null && hasForeignOutcome(step)) {
@@ -309,7 +352,7 @@ final class WriteSealer {
         }
         var sealed = sealerOf(run.id()).run(run, entities);
         if (run.source().equals(Message.RUNS)) {
-            answers.computeIfAbsent(run.message(), _ -> new TreeSet<>())
+            answers.computeIfAbsent(run.row() == null ? run.message() : run.id(), _ -> new TreeSet<>())
                     .addAll(keysIn(sealed.result(), sealed.error()));
         }
         return sealed;

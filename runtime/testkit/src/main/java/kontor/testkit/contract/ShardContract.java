@@ -19,6 +19,7 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
+import kontor.kernel.run.Branches;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachState;
@@ -224,6 +225,31 @@ public interface ShardContract extends StoreUnderTest {
         record(3, 2, new ShardEvent.Stepped("r-1", List.of(openStep(0, 1))));
         record(3, 3, new ShardEvent.Stepped("r-1", List.of(step(0, 2), step(1, 3))));
         assertThat(got(store().run("r-1")).orElseThrow().steps()).containsExactly(step(0, 2), step(1, 3));
+    }
+
+    @Test
+    default void aRunIsReadUpToAStep() {
+        var message = message("m-1", "x", 1);
+        var run = run("r-1", 3, message, RunState.WAITING, null);
+        accepted(1, run, message);
+        record(3, 2, new ShardEvent.Stepped("r-1", List.of(step(0, 2), step(1, 3), step(2, 4))));
+        assertThat(got(store().parked("r-1", 1)))
+                .contains(new ActiveRun(run, message, List.of(step(0, 2), step(1, 3))));
+        assertThat(got(store().parked("r-1", -1))).contains(new ActiveRun(run, message, List.of()));
+        assertThat(got(store().parked("none", 1))).isEmpty();
+    }
+
+    @Test
+    default void branchesKeepTheirPlanAndTheirReports() {
+        var message = message("m-1", "x", 1);
+        accepted(1, run("r-1", 3, message, RunState.WAITING, null), message);
+        var state = EachState.of(new Branches.Plan(9, 2, true, 77), 4, List.of(1, 3), 1, 1);
+        var report = new Envelope.PageDone("r", 6, 7, 1, 0)
+                .of(new Envelope.BranchEnd(
+                        "r-2", at(5), new Outcome.Done(Json.object().put("value", "v"))));
+        record(3, 2, new ShardEvent.EachMoved("r-1", 4, state), new ShardEvent.Posted(1, 1, report));
+        assertThat(shard().each()).containsExactly(new OpenEach("r-1", 4, state));
+        assertThat(shard().outbox()).containsExactly(new Outgoing(1, 1, report));
     }
 
     @Test

@@ -62,7 +62,9 @@ public record Tally(
         "sweep",
         "toggled",
         "claimed",
-        "regretted"
+        "regretted",
+        "gathered",
+        "raced"
     })
     public record Hit(@Subject String tally, String other, long number) {}
 

@@ -30,6 +30,7 @@ public final class RunsRoutes {
 
     private final ApiContext context;
     private final IdempotentReplies replies;
+    private final RunBranches branches;
 
     private enum Flag {
         TRUE,
@@ -39,6 +40,7 @@ public final class RunsRoutes {
     public RunsRoutes(ApiContext context, IdempotentReplies replies) {
         this.context = context;
         this.replies = replies;
+        this.branches = new RunBranches(context);
     }
 
     public List<Route> routes() {
@@ -85,7 +87,11 @@ public final class RunsRoutes {
             new RoleFilter(context, call).requireOperating(requireRun(id).run().rule());
         }
         var newest = call.query().choice("newest", Flag.class) == Flag.TRUE;
-        var state = Futures.await(context.gateway().operate(id, newest ? Operation.NEWEST : operation, call.by()));
+        var asked = newest ? Operation.NEWEST : operation;
+        if (operation == Operation.RETRY) {
+            branches.retry(id, asked, call.by());
+        }
+        var state = Futures.await(context.gateway().operate(id, asked, call.by()));
         return Reply.json(200, Json.object().put("id", id).put("state", state.word()));
     }
 
@@ -150,7 +156,13 @@ public final class RunsRoutes {
                 context.store().message(found.run().source(), found.run().message()));
         var view = Views.run(found, message.map(LoggedMessage::message).orElse(null));
         if (!found.run().state().ended()) {
-            Futures.await(context.store().openEach(id)).ifPresent(each -> view.set("each", Views.each(each)));
+            Futures.await(context.store().openEach(id)).ifPresent(each -> {
+                if (each.branches() == null) {
+                    view.set("each", Views.each(each));
+                } else {
+                    view.set("branches", branches.progress(found, each));
+                }
+            });
         }
         if (found.run().state() == RunState.WAITING && found.run().wakeAt() == null) {
             var gate = Futures.await(context.gateway().placeOf(found.run().shard(), id))

@@ -33,6 +33,9 @@ public final class RunFollower {
     }
 
     private String status(JsonNode run) {
+        if (run.path("branches").isObject()) {
+            return branches(run.path("branches"));
+        }
         var each = run.path("each");
         if (!each.isObject()) {
             rows = null;
@@ -48,6 +51,14 @@ public final class RunFollower {
         var of = rows == null ? "" : Text.number(done) + " of about ";
         var all = rows == null ? done : Math.max(rows, done);
         return of + Text.count(all, "row") + " of " + Text.of(each, "noun") + " done"
+                + (failed == 0 ? "" : ", " + Text.number(failed) + " of them failed");
+    }
+
+    /** {@code 2 of 3 branches done, 1 of them failed}. */
+    public static String branches(JsonNode progress) {
+        long failed = progress.path("failed").asLong();
+        return Text.number(progress.path("completed").asLong() + failed) + " of "
+                + Text.number(progress.path("count").asLong()) + " branches done"
                 + (failed == 0 ? "" : ", " + Text.number(failed) + " of them failed");
     }
 

@@ -121,6 +121,21 @@ public final class RecoveryQueries {
         return found.isEmpty() ? Optional.empty() : Optional.of(withSteps(db, found.get()));
     }
 
+    /** Reads a run with its steps up to an index. */
+    public static Optional<ActiveRun> run(SqlConnection db, String id, int lastStep) throws SQLException {
+        var found =
+                db.first(ACTIVE + "WHERE r.id = ?", RecoveryQueries::runRow, id).orElse(null);
+        if (found == null) {
+            return Optional.empty();
+        }
+        var steps = db.list(
+                "SELECT " + RowMappers.STEP + " FROM k_step WHERE run = ? AND step <= ? ORDER BY step",
+                RowMappers::step,
+                found.row(),
+                lastStep);
+        return Optional.of(new ActiveRun(found.run().run(), found.run().message(), steps));
+    }
+
     private static List<Outgoing> outbox(SqlConnection db, int shard) throws SQLException {
         return db.list(
                 "SELECT peer, sequence, envelope FROM k_outbox WHERE shard = ? ORDER BY peer, sequence",

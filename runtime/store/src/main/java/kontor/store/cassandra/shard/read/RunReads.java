@@ -97,14 +97,26 @@ public final class RunReads {
     }
 
     public CompletionStage<Optional<ActiveRun>> parked(String id) {
-        return details(id)
-                .thenApply(found ->
-                        found.filter(details -> details.message() != null).map(RunDetails::active));
+        return active(details(id));
+    }
+
+    /** Reads a run with its steps up to an index. The run's own row precedes them. */
+    public CompletionStage<Optional<ActiveRun>> parked(String id, int lastStep) {
+        return active(details(cql.all(WHOLE + " AND step <= ?", id, lastStep)));
+    }
+
+    private static CompletionStage<Optional<ActiveRun>> active(CompletionStage<Optional<RunDetails>> read) {
+        return read.thenApply(
+                found -> found.filter(details -> details.message() != null).map(RunDetails::active));
     }
 
     /** Reads a run with its steps and its message. */
     CompletionStage<Optional<RunDetails>> details(String id) {
-        return cql.all(WHOLE, id).thenCompose(rows -> {
+        return details(cql.all(WHOLE, id));
+    }
+
+    private CompletionStage<Optional<RunDetails>> details(CompletionStage<List<Row>> read) {
+        return read.thenCompose(rows -> {
             var itself = rows.stream()
                     .filter(row -> row.getInt("step") == ShardTables.RUN_ROW)
                     .findFirst();

@@ -1,0 +1,76 @@
+package kontor.ingress.routes.operations;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Objects;
+import kontor.ingress.routes.ApiContext;
+import kontor.kernel.message.Message;
+import kontor.kernel.model.Json;
+import kontor.kernel.port.Futures;
+import kontor.kernel.port.Gateway.Operation;
+import kontor.kernel.port.Store.RunWithSteps;
+import kontor.kernel.run.Branches;
+import kontor.kernel.shard.EachPage;
+import kontor.kernel.shard.EachState;
+import kontor.kernel.shard.RunLifecycle;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
+
+/** Shows and retries the branches of a run. */
+final class RunBranches {
+    /** The number of branches under way that a run's view names: the oldest, which are the ones that hold it up. */
+    private static final int NAMED = 20;
+
+    private final ApiContext context;
+
+    RunBranches(ApiContext context) {
+        this.context = context;
+    }
+
+    /** Returns the progress of the branches that a run waits for. */
+    ObjectNode progress(RunWithSteps parent, EachState state) {
+        var view = Json.object()
+                .put("count", Objects.requireNonNull(state.branches()).count())
+                .put("completed", state.completed())
+                .put("failed", state.failed());
+        var open = view.putArray("open");
+        int step = parent.steps().reversed().stream()
+                .filter(Branches::begin)
+                .mapToInt(one -> one.index())
+                .findFirst()
+                .orElse(-1);
+        for (int item : state.inFlight().stream().limit(NAMED).toList()) {
+            var page = EachPage.id(parent.run().id(), step, item);
+            Futures.await(context.store().message(Message.RUNS, page)).stream()
+                    .flatMap(logged -> logged.runs().stream())
+                    .forEach(run -> open.addObject()
+                            .put("item", item)
+                            .put("run", run.id())
+                            .put("state", run.state().word()));
+        }
+        return view;
+    }
+
+    /** Retries the branches that have ended a run, and theirs. They continue from their own records. */
+    void retry(String parent, Operation operation, @Nullable String by) {
+        var runs = Futures.await(context.store().run(parent))
+                .filter(found -> RunLifecycle.allows(found.run().state(), RunLifecycle.Input.RETRY))
+                .map(found -> Branches.toRetry(found.steps()))
+                .orElse(List.of());
+        runs.forEach(run -> retry(run, operation, by));
+        var answers = runs.stream()
+                .map(run -> context.gateway().operate(run, operation, by))
+                .toList();
+        for (var answer : answers) {
+            try {
+                Futures.await(answer);
+            } catch (KontorException e) {
+                // The parent finds out itself about a branch that was retried, dismissed or deleted before.
+                if (!Code.WRONG_RUN_STATE.is(e.code()) && !Code.NOT_FOUND.is(e.code())) {
+                    throw e;
+                }
+            }
+        }
+    }
+}
