@@ -79,8 +79,10 @@
     <fastexcel.version>0.20.2</fastexcel.version>
     <greenmail.version>2.1.9</greenmail.version>
     <gson.version>2.14.0</gson.version>
+    <h2.version>2.3.232</h2.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <helidon.version>4.5.0</helidon.version>
+    <hikari.version>7.1.0</hikari.version>
     <icu4j.version>79.1</icu4j.version>
     <jackson.version>2.23.0</jackson.version>
     <japicmp.version>0.26.5</japicmp.version>
@@ -110,6 +112,7 @@
     <slack.version>1.51.0</slack.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
     <tink.version>1.24.0</tink.version>
@@ -427,6 +430,11 @@
         <version>${slack.version}</version>
       </dependency>
       <dependency>
+        <groupId>com.zaxxer</groupId>
+        <artifactId>HikariCP</artifactId>
+        <version>${hikari.version}</version>
+      </dependency>
+      <dependency>
         <groupId>io.pebbletemplates</groupId>
         <artifactId>pebble</artifactId>
         <version>${pebble.version}</version>
@@ -525,6 +533,16 @@
             <artifactId>junit</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${postgresql.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.h2database</groupId>
+        <artifactId>h2</artifactId>
+        <version>${h2.version}</version>
       </dependency>
       <dependency>
         <groupId>org.wiremock</groupId>

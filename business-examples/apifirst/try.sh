@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Plays the story of a customer of the API against a running node: a key, calls, the report, the rate limit, a wrong key,
-# the month's invoice. Needs curl. Exits with 1 at the first unexpected result.
+# the month's invoice and its booking. Needs curl. Exits with 1 at the first unexpected result.
 #
 #   KONTOR_URL  the node's address (http://127.0.0.1:8080)
 #   KONTOR_KEY  a key, if the node requires one
@@ -89,5 +89,9 @@ done
 expect '2??' POST /schedules/APIBusiness.billing/run >/dev/null
 until_has "an invoice $account:$month-api: two calls, which the plan includes" "/db/Invoice/$account:$month-api" \
     '"units" *: *2' '"amount" *: *0(\.0+)?[,}]'
+
+step "8. The invoice is booked into the SQL ledger"
+until_has "a transaction on the data source ledger" /runs "\"subject\" *: *\"$account:$month-api\"" -- \
+    -G -d rule=APIBusiness.bookkeeping -d state=completed -d limit=1000
 
 all_as_expected

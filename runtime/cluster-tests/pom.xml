@@ -53,6 +53,11 @@
           <artifactId>kontor-testkit</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>org.postgresql</groupId>
+          <artifactId>postgresql</artifactId>
+          <scope>test</scope>
+        </dependency>
         <!-- JUnit loads TracesIT to read its tags. -->
         <dependency>
           <groupId>io.opentelemetry.proto</groupId>

@@ -11,6 +11,8 @@
     <appender-ref ref="err"/>
   </root>
   <logger name="org.apache.pekko" level="WARN"/>
+  <!-- Steps report what goes wrong with a connection. -->
+  <logger name="com.zaxxer.hikari" level="ERROR"/>
   <logger name="io.helidon" level="WARN"/>
   <!-- It looks for a graphics card that nothing here needs. -->
   <logger name="ai.djl" level="ERROR"/>

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Meters;
 import kontor.kernel.port.Spans;
@@ -214,6 +215,19 @@ public final class NodeMeters implements Meters {
                             outcome.word()));
         }
         return timers;
+    }
+
+    @Override
+    public void pooled(String source, Connections connections) {
+        Map.<String, Supplier<Number>>of("active", connections::active, "idle", connections::idle)
+                .forEach((state, count) -> Gauge.builder("kontor.sql.connections", count)
+                        .description("Connections to a data source")
+                        .tags("source", source, "state", state)
+                        .register(registry));
+        Gauge.builder("kontor.sql.waiting", connections::waiting)
+                .description("Steps that wait for a connection")
+                .tag("source", source)
+                .register(registry);
     }
 
     @Override

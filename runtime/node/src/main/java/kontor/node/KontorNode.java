@@ -109,7 +109,7 @@ public final class KontorNode implements AutoCloseable {
             var embedder = new MiniLm();
             var vendors = Vendors.open(config);
             opened.push(vendors::close);
-            var deployments = new Deployments(config, store, candidate);
+            var deployments = new Deployments(config, store, candidate, new NodeDatabases(config, store, meters)::open);
             opened.push(deployments::close);
             Logs.strike(deployments.provisions().secrets());
             var webhooks = new NodeWebhooks(config.connectors().webhooks(), store, deployments.live(), cluster != null);

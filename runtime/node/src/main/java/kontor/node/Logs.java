@@ -29,7 +29,7 @@ final class Logs {
 
     /** Keeps secrets out of the log from now on. */
     static void strike(Secrets secrets) {
-        if (!secrets.names().isEmpty()
+        if (!secrets.isEmpty()
                 && LoggerFactory.getILoggerFactory() instanceof LoggerContext context
                 && context.getLogger(Logger.ROOT_LOGGER_NAME).getAppender(APPENDER)
                         instanceof ConsoleAppender<ILoggingEvent> lines) {

@@ -52,7 +52,7 @@ class ArchitectureTest {
             Map.entry("kontor.examples", List.of("kontor.sdk")),
             Map.entry("kontor.node", List.of("kontor")));
 
-    /** The harmless parts of java.io and java.net: values, exceptions and in-memory classes. */
+    /** The harmless parts of java.io and java.net: values, exceptions and in-memory classes; and the type of a connection. */
     private static final Set<String> HARMLESS = Set.of(
             "java.io.Serializable",
             "java.io.Closeable",
@@ -67,6 +67,7 @@ class ArchitectureTest {
             "java.io.PrintWriter",
             "java.io.ByteArrayInputStream",
             "java.io.ByteArrayOutputStream",
+            "java.sql.Connection",
             "java.net.URI",
             "java.net.URISyntaxException",
             "java.net.URLEncoder",
@@ -198,9 +199,24 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideInAnyPackage("kontor.sdk..", "kontor.kernel..")
+                .and()
+                .resideOutsideOfPackage("kontor.kernel.sql")
                 .should()
                 .dependOnClassesThat(outside())
+                .orShould()
+                .callMethodWhere(describe(
+                        "uses a connection", call -> call.getTargetOwner().isEquivalentTo(java.sql.Connection.class)))
                 .because("I/O comes through ports")
+                .check(kontor);
+        noClasses()
+                .that()
+                .resideInAPackage("kontor.kernel.sql")
+                .should()
+                .dependOnClassesThat(outside().and(not(resideInAPackage("java.sql"))))
+                .orShould()
+                .dependOnClassesThat()
+                .belongToAnyOf(java.sql.DriverManager.class, java.sql.Driver.class)
+                .because("its port is a connection that is handed in")
                 .check(kontor);
     }
 

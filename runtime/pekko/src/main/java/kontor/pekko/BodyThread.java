@@ -84,7 +84,7 @@ final class BodyThread {
         }
         interruption = reason;
         // Not on the caller's thread, which may be an actor's: an interrupt closes channels, and that can block.
-        Thread.startVirtualThread(thread::interrupt);
+        Thread.startVirtualThread(() -> code.interrupt(thread::interrupt));
         CompletableFuture.delayedExecutor(GRACE.toMillis(), TimeUnit.MILLISECONDS)
                 .execute(() -> stop(reason));
         var _ = gone.completeOnTimeout(null, GIVEN_UP.toMillis(), TimeUnit.MILLISECONDS);

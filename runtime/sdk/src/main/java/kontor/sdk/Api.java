@@ -4,6 +4,7 @@ import kontor.sdk.api.FetchRequest;
 import kontor.sdk.api.Fetched;
 import kontor.sdk.api.ShippoApi;
 import kontor.sdk.api.SlackApi;
+import kontor.sdk.api.SqlApi;
 import kontor.sdk.api.StripeApi;
 import kontor.sdk.spi.Run;
 
@@ -17,6 +18,19 @@ public final class Api {
     public final ShippoApi shippo = new ShippoApi();
 
     Api() {}
+
+    /** Returns the database that is configured as {@code kontor.sql.NAME}. */
+    public SqlApi sql(String name) {
+        return new SqlApi(name, false);
+    }
+
+    /**
+     * Like {@link #sql}. While the name is not configured, the database is the SQLite file {@code sql/NAME.db} in the
+     * node's data folder.
+     */
+    public SqlApi sqlOrEmbedded(String name) {
+        return new SqlApi(name, true);
+    }
 
     /**
      * Sends an HTTP {@code GET} and follows up to five redirects.

@@ -1,6 +1,7 @@
 package kontor.sdk;
 
 import java.io.Serializable;
+import java.sql.Connection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,18 @@ public final class Lambdas {
     @FunctionalInterface
     public interface StepTask {
         void run(String key) throws Throwable;
+    }
+
+    /** The body of a transaction or a query with a result. */
+    @FunctionalInterface
+    public interface SqlBody<T extends @Nullable Object> {
+        T run(Connection connection) throws Exception;
+    }
+
+    /** The body of a transaction without a result. */
+    @FunctionalInterface
+    public interface SqlTask {
+        void run(Connection connection) throws Exception;
     }
 
     /** Opens a client or a pool. It may do whatever the body of a step may. */

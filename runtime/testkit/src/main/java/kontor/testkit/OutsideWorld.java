@@ -12,6 +12,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.port.Connector;
 import kontor.kernel.provision.Provisions;
 import kontor.kernel.run.OwnCode;
+import kontor.kernel.run.StepKind;
 import kontor.testkit.virtual.Outside;
 import kontor.testkit.virtual.Witness.Call;
 import org.jspecify.annotations.Nullable;
@@ -83,13 +84,20 @@ public final class OutsideWorld implements Outside {
     @Override
     public OwnCode.Ending execute(Call call, OwnCode code) {
         calls.add(call);
-        var name = call.connector() + "." + call.operation();
+        var name = code.kind() == StepKind.STEP ? call.connector() + "." + call.operation() : nameOfSql(code.name());
         var answer = answers.get(name);
         if (answer != null) {
             return code.executeInstead(() -> answer.to(call.request(), counts.merge(name, 1, Integer::sum)));
         }
-        executed.add(new Execution(code.title(), code.key()));
+        if (code.kind() == StepKind.STEP) {
+            executed.add(new Execution(code.title(), code.key()));
+        }
         return code.execute();
+    }
+
+    // The answer of a transaction or a query may name its data source.
+    private String nameOfSql(String step) {
+        return answers.containsKey("sql." + step) ? "sql." + step : "sql" + step.substring(step.indexOf('.'));
     }
 
     /** Returns the embedding for a given entity. The call is not recorded. */

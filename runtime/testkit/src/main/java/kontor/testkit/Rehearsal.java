@@ -2,6 +2,8 @@ package kontor.testkit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.port.Connector;
 import kontor.kernel.run.RunState;
 import kontor.sdk.Business;
+import kontor.sdk.Lambdas.Opener;
 import kontor.sdk.words.Command;
 import kontor.sdk.words.Noun;
 import kontor.sdk.words.Verb;
@@ -169,6 +172,21 @@ public final class Rehearsal {
     /** Sets what {@code secret(name)} returns. */
     public Rehearsal withSecret(String name, String value) {
         provisions.secret(name, value);
+        played = null;
+        return this;
+    }
+
+    /**
+     * Gives {@code api.sql(name)} a real database, whose driver is on the test's class path. Without one, a transaction
+     * that has neither a result nor an answer is only noted among the calls.
+     */
+    public Rehearsal withDatabase(String name, String url) {
+        return withDatabase(name, () -> DriverManager.getConnection(url));
+    }
+
+    /** Gives {@code api.sql(name)} a connection. Each play of the story opens one, and closes it at its end. */
+    public Rehearsal withDatabase(String name, Opener<Connection> connection) {
+        provisions.databases.add(name, connection);
         played = null;
         return this;
     }

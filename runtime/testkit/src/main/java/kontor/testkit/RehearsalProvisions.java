@@ -11,10 +11,12 @@ import kontor.kernel.provision.Resources;
 import kontor.kernel.provision.Secrets;
 import kontor.kernel.provision.Settings;
 
-/** The settings and secrets of a rehearsal. Its resources live for one playthrough. */
+/** The settings, secrets and databases of a rehearsal. Its resources live for one playthrough. */
 final class RehearsalProvisions {
     private final ObjectNode settings = Json.object();
     private final Map<String, Supplier<String>> secrets = new HashMap<>();
+
+    final RehearsalDatabases databases = new RehearsalDatabases();
 
     void setting(String name, Object value) {
         var group = settings;
@@ -33,7 +35,7 @@ final class RehearsalProvisions {
     <T> T during(Function<Provisions, T> story) {
         var resources = new Resources();
         try {
-            return story.apply(new Provisions(new Settings(settings), new Secrets(secrets), resources));
+            return story.apply(new Provisions(new Settings(settings), new Secrets(secrets), resources, databases));
         } finally {
             resources.retireAll().forEach(retired -> close(retired.resource()));
         }

@@ -85,6 +85,12 @@ public final class APIBusiness implements Business {
             })
             .missed(Missed.ALL);
 
+    // Each invoice goes into the company's SQL ledger, exactly once. Other businesses book their own.
+    final Rule bookkeeping = on($.Invoice.created, invoice -> {
+                api.sqlOrEmbedded("ledger").transaction("post", connection -> Ledger.post(connection, invoice));
+            })
+            .when(invoice -> invoice.id().endsWith("-api"));
+
     // The rate limit depends on the account's plan.
     private static Allowance checkRateLimit(String account) {
         var plan = db.find($.Account, account).map(Account::plan).orElse(null);

@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Reads a rule's effects from its code, as far as static analysis can: sends, waits, writes and external calls. They
@@ -23,6 +24,7 @@ public final class Flow {
     private static final String DO = "kontor/sdk/Do";
     private static final String DB = "kontor/sdk/Db";
     private static final String API = "kontor/sdk/api/";
+    private static final Set<String> OPTIONS = Set.of("timeout", "retry");
     private static final Map<String, String> WRITES = Map.of(
             "create", ".created",
             "tryCreate", ".created",
@@ -157,7 +159,7 @@ public final class Flow {
     }
 
     private void outside(String owner, String name) {
-        if (owner.startsWith(API) && owner.endsWith("Api")) {
+        if (owner.startsWith(API) && owner.endsWith("Api") && !OPTIONS.contains(name)) {
             var connector = owner.substring(API.length(), owner.length() - "Api".length())
                     .toLowerCase(Locale.ROOT);
             found.add(new Does("calls", connector + "." + name));

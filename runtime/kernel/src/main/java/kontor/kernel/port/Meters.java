@@ -40,6 +40,19 @@ public interface Meters {
      */
     default void called(String connector, String operation, Called outcome, long nanos) {}
 
+    /** A data source of {@code api.sql} is set up. */
+    default void pooled(String source, Connections connections) {}
+
+    /** The connections of a data source. */
+    interface Connections {
+        int active();
+
+        int idle();
+
+        /** The number of steps that wait for a connection. */
+        int waiting();
+    }
+
     /** An entity's event is durable. */
     default void written(String noun) {}
 

@@ -72,7 +72,13 @@ public final class Secrets {
         return value;
     }
 
-    private synchronized void hide(String name, String value) {
+    /** Whether there is nothing to strike. */
+    public boolean isEmpty() {
+        return spellings.isEmpty();
+    }
+
+    /** Strikes a value from now on, such as the password of a data source. No rule can read it. */
+    public synchronized void hide(String name, String value) {
         if (spellings.stream()
                 .noneMatch(one -> one.name().equals(name) && one.text().equals(value))) {
             var all = new ArrayList<>(spellings);

@@ -111,9 +111,22 @@ final class EarlierWork {
                     NEXT,
                     CALL,
                     STEP,
+                    SQL,
                     UNKNOWN -> Role.EFFECT;
-            case GET, FIND, CREATED_AT, LIST, SEARCH, COUNT, SUM, MIN, MAX, COUNT_BY, SUM_BY, ARRIVED, SETTING ->
-                Role.READ;
+            case GET,
+                    FIND,
+                    CREATED_AT,
+                    LIST,
+                    SEARCH,
+                    COUNT,
+                    SUM,
+                    MIN,
+                    MAX,
+                    COUNT_BY,
+                    SUM_BY,
+                    ARRIVED,
+                    SETTING,
+                    SQL_QUERY -> Role.READ;
             case SLEEP -> Role.PAUSE;
             case ROW, BRANCH, FAILURES, BATCH, PAYLOADS, CLOCK, CALENDAR, UNDO, UNDOING, UNDONE, DISCARDED -> Role.NONE;
         };

@@ -32,6 +32,7 @@ import kontor.sdk.Found;
 import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.Answer;
 import kontor.sdk.Lambdas.Body;
+import kontor.sdk.Lambdas.SqlBody;
 import kontor.sdk.Lambdas.StepBody;
 import kontor.sdk.Lambdas.Task;
 import kontor.sdk.Lambdas.Test;
@@ -41,6 +42,7 @@ import kontor.sdk.Unless;
 import kontor.sdk.spi.Aggregate;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Run;
+import kontor.sdk.spi.SqlStep;
 import kontor.sdk.spi.StepPolicy;
 import kontor.sdk.words.Action;
 import kontor.sdk.words.Awaitable;
@@ -358,6 +360,11 @@ public final class KernelRun implements Run {
     public <T extends @Nullable Object> T step(String name, StepPolicy policy, Class<T> type, StepBody<T> body) {
         OwnCode.Work work = attempt -> attempt.stored(body.run(attempt.key()));
         return own.take(new OwnStep(StepKind.STEP, name, policy, type, work), type);
+    }
+
+    @Override
+    public <T extends @Nullable Object> T sql(SqlStep step, Class<T> type, SqlBody<T> body) {
+        return own.take(SqlSteps.of(step, type, body, host.provisions().databases(), steps.personal()), type);
     }
 
     @Override

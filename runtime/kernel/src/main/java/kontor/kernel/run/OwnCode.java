@@ -2,9 +2,12 @@ package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import kontor.kernel.guard.Thrown;
 import kontor.kernel.model.Model;
 import kontor.kernel.provision.Provisions;
@@ -29,8 +32,20 @@ public final class OwnCode extends InsideStep {
     private final Provisions provisions;
     private final Set<String> secretsRead = ConcurrentHashMap.newKeySet();
     private final Resources.Lease resources;
+    private final Instant began;
+    private final AtomicBoolean doubt = new AtomicBoolean();
+    private Consumer<Runnable> stopper = Runnable::run;
+    private volatile boolean interrupted;
 
-    OwnCode(OwnStep step, String run, Model code, String key, @Nullable Duration timeout, Provisions provisions) {
+    OwnCode(
+            OwnStep step,
+            String run,
+            Model code,
+            String key,
+            @Nullable Duration timeout,
+            Provisions provisions,
+            Instant began) {
+        this.began = began;
         this.provisions = provisions;
         this.resources = provisions.resources().lease(code);
         this.step = step;
@@ -85,6 +100,38 @@ public final class OwnCode extends InsideStep {
         return timeout;
     }
 
+    /** The start of the step's first attempt. */
+    public Instant began() {
+        return began;
+    }
+
+    /** True while a transaction may have committed without its step knowing. Such a step does not give up. */
+    public AtomicBoolean doubt() {
+        return doubt;
+    }
+
+    /** Is called by the host, on a thread that may block, to stop the body. {@code interrupt} interrupts its thread. */
+    public void interrupt(Runnable interrupt) {
+        Consumer<Runnable> how;
+        synchronized (this) {
+            interrupted = true;
+            how = stopper;
+        }
+        how.accept(interrupt);
+    }
+
+    /** Lets work that an interrupt would not stop cleanly decide when its thread is interrupted. */
+    public synchronized void stopBy(Consumer<Runnable> how) throws InterruptedException {
+        if (interrupted) {
+            throw new InterruptedException();
+        }
+        stopper = how;
+    }
+
+    public boolean isInterrupted() {
+        return interrupted;
+    }
+
     @Override
     public String run() {
         return run;
@@ -130,6 +177,7 @@ public final class OwnCode extends InsideStep {
 
     /** Executes a rehearsal's answer in place of the body. It may be anything whose JSON fits the step's class. */
     public Ending executeInstead(Callable<@Nullable Object> answer) {
+        doubt.set(false);
         return execute(_ -> stored(StepResults.converted(answer.call(), step)));
     }
 
@@ -142,6 +190,11 @@ public final class OwnCode extends InsideStep {
     /** Returns the JSON that is recorded for a body's result. Refused for good if it is too large, holds a secret, or cannot be read back. */
     public JsonNode stored(@Nullable Object result) {
         return StepResults.stored(result, step, json -> provisions.secrets().foundIn(json, secretsRead));
+    }
+
+    /** Returns a result without its secret components, as it is recorded. */
+    public JsonNode withoutSecrets(JsonNode result) {
+        return new ResultShape(step.type()).withoutSecrets(result);
     }
 
     /** Turns what a body has thrown into the text that is recorded. */

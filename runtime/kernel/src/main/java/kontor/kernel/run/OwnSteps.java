@@ -27,6 +27,8 @@ final class OwnSteps {
     private static final int MAX_NAME = 200;
     private static final String KEY = "key";
     private static final String FAILURES = "failures";
+    private static final String IN_DOUBT =
+            ". It may have committed: the next attempt finds out, and writes nothing twice";
 
     private final RuleModel rule;
     private final RunHost host;
@@ -132,13 +134,18 @@ final class OwnSteps {
                 CallAttempts.attempts(before));
         journal.addOpen(tried.notes(), tried.began(), tried.attempts());
         journal.flush();
-        var code = new OwnCode(step, steps.runId(), steps.code(), tried.key(), timeout(step), host.provisions());
+        var code = new OwnCode(
+                step, steps.runId(), steps.code(), tried.key(), timeout(step), host.provisions(), tried.began());
+        // An attempt that is not counted as a failure was cut off, or has ended in doubt.
+        code.doubt().set(step.kind() == StepKind.SQL && (replaced != null || tried.attempts() > tried.failures() + 1));
         return switch (host.execute(code)) {
             case Ending.Returned(var value) -> {
-                recorded(new Done(new ResultShape(step.type()).withoutSecrets(value)), tried);
+                recorded(new Done(code.withoutSecrets(value)), tried);
                 yield new Done(value);
             }
             case Ending.Refused(var reason) -> recorded(new Refused(Code.REFUSED_BY_RULE, reason), tried);
+            case Ending.Failed(var error, var detail)
+            when code.doubt().get() -> throw end(new End.Threw(error, detail + IN_DOUBT));
             case Ending.Failed failed -> failed(step, failed, tried.failed());
             case Ending.Faulty faulty -> throw end(new End.Stopped(faulty.code(), faulty.detail()));
         };
@@ -158,6 +165,9 @@ final class OwnSteps {
     private Outcome failed(OwnStep step, Ending.Failed failed, Tried tried) {
         var retry = step.policy().retry();
         if (retry == null) {
+            if (step.kind() == StepKind.SQL) {
+                journal.addOpen(tried.notes(), tried.began(), tried.attempts());
+            }
             throw end(new End.Threw(failed.code(), failed.detail()));
         }
         if (tried.failures() >= retry.attempts()) {

@@ -3,6 +3,7 @@ package kontor.kernel.run;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.message.Cause;
@@ -86,6 +87,11 @@ final class PersonalSteps {
     /** Adds to the result of a branch whose values it quotes: its parent may not have seen these persons. */
     JsonNode withQuotations(ObjectNode result) {
         return persons == null ? result : persons.withQuotations(result);
+    }
+
+    /** Returns the persons from whom a value may be derived. */
+    Set<String> behind(JsonNode value) {
+        return persons == null ? Set.of() : persons.behind(value);
     }
 
     /** Returns the cause of a message, with the persons whose values were copied into it. */

@@ -56,6 +56,9 @@ public enum StepKind {
     CALL("call", Request.VALUE, Answer.VALUE, Repeated.IF_REFUSED, Shown.AS_RULE),
     /** A business's own code. Its request holds the idempotency key. */
     STEP("step", Request.OWN, Answer.VALUE, Repeated.IF_REFUSED, Shown.AS_RULE),
+    /** A transaction of {@code api.sql}. Its target is the data source and the author's name for it. */
+    SQL("sql", Request.OWN, Answer.VALUE, Repeated.IF_REFUSED, Shown.AS_RULE),
+    SQL_QUERY("query", Request.OWN, Answer.VALUE, Repeated.ALWAYS, Shown.AS_RULE),
     SETTING("setting", Request.OWN, Answer.OWN, Repeated.ALWAYS, Shown.AS_RULE),
     SLEEP("sleep", Request.OWN, Answer.VALUE, Repeated.NEVER, Shown.AS_RULE),
     CLOCK("clock", Request.VALUE, Answer.VALUE, Repeated.NEVER, Shown.AS_RULE),
@@ -159,7 +162,7 @@ public enum StepKind {
 
     /** Whether the step executes a business's own code: its target is the author's name for it, and its input is unknown. */
     public boolean isOwnCode() {
-        return this == STEP;
+        return this == STEP || this == SQL || this == SQL_QUERY;
     }
 
     /** Whether the step works outside the node, at least once and under an idempotency key. */

@@ -20,7 +20,7 @@ class StepKindTest {
         var stored = """
                 create upsert update delete write forget embed get find createdAt row list search count sum min max
                 countBy sumBy each send ask next arrived batch payloads call sleep clock calendar undo undoing undone
-                forgotten step setting""";
+                forgotten step sql query setting""";
         assertThat(stored.split("\\s+"))
                 .allSatisfy(word -> assertThat(StepKind.of(step(word)).word()).isEqualTo(word));
     }

@@ -78,8 +78,8 @@ final class CheckCommand extends NodeCommand {
         var candidate = outside.load();
         var node = direct ? null : new NodeInventory(client);
         var report = node == null ? checkStore(candidate, outside, config) : check(candidate, outside, node);
-        var names =
-                ConfigurationCheck.of(candidate.code().needs(), config, node == null ? Map.of() : node.configured());
+        var names = ConfigurationCheck.of(candidate.code().needs(), config, node == null ? Map.of() : node.configured())
+                .withDrivers(candidate, config);
         var safe = report.isSafe(dropping) && names.isSafe() && missing.isEmpty();
         if (json()) {
             var json = ((ObjectNode) Json.of(report)).put("safe", safe);

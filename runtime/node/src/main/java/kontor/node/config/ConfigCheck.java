@@ -101,6 +101,8 @@ final class ConfigCheck {
             object.forEach((name, entry) -> named(at, name, entry, OF_CREDENTIALS));
         } else if (at.equals("webhooks")) {
             object.forEach((name, entry) -> named(at, name, entry, WebhookSection.KEYS));
+        } else if (at.equals(SqlSection.SQL)) {
+            object.forEach((name, entry) -> named(at, name, entry, SqlSection.KEYS));
         } else if (at.equals(ProvisionSection.SECRETS)) {
             object.forEach((name, entry) -> named(at, name, entry, ProvisionSection.KEYS));
         } else if (at.equals(ProvisionSection.SETTINGS)) {
@@ -213,7 +215,7 @@ final class ConfigCheck {
         }
         var wrong = Quotes.problem(plain(value));
         if (wrong != null) {
-            problem("kontor." + at, value, wrong);
+            problem("kontor." + at, value, wrong.replace(plain(value), Setting.shown(at, plain(value))));
         }
     }
 

@@ -37,7 +37,8 @@ final class ProvisionSection {
     static ProvisionSettings read(ConfigSource source) {
         var secrets = new TreeMap<String, Supplier<String>>();
         entries(source.config()).forEach((name, entry) -> secrets.put(name, reader(source, name, entry)));
-        return new ProvisionSettings(new Settings(group(source.config().getObject(SETTINGS))), secrets);
+        return new ProvisionSettings(
+                new Settings(group(source.config().getObject(SETTINGS))), secrets, SqlSection.read(source));
     }
 
     /** Returns the variables that secrets name. */

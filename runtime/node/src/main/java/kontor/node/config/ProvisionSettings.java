@@ -5,25 +5,34 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import kontor.connectors.sql.SqlSettings;
 import kontor.kernel.provision.Configured;
 import kontor.kernel.provision.Need;
 import kontor.kernel.provision.Provisions;
 import kontor.kernel.provision.Resources;
 import kontor.kernel.provision.Secrets;
 import kontor.kernel.provision.Settings;
+import kontor.kernel.sql.Databases;
 
 /**
- * The configured settings and secrets of the businesses.
+ * The configured settings, secrets and data sources of the businesses.
  *
  * @param secrets each reads its file or variable when it is asked: only a node needs the values, a command does not
  */
-public record ProvisionSettings(Settings settings, Map<String, Supplier<String>> secrets) {
+public record ProvisionSettings(
+        Settings settings, Map<String, Supplier<String>> secrets, Map<String, SqlSettings> sql) {
     /** No settings and no secrets. */
-    public static final ProvisionSettings NONE = new ProvisionSettings(Settings.NONE, Map.of());
+    public static final ProvisionSettings NONE = new ProvisionSettings(Settings.NONE, Map.of(), Map.of());
 
     /** Returns the configured names of each kind. */
     public Map<Configured, Set<String>> names() {
-        return Map.of(Configured.SETTING, settings.names(), Configured.SECRET, secrets.keySet());
+        return Map.of(
+                Configured.SETTING,
+                settings.names(),
+                Configured.SECRET,
+                secrets.keySet(),
+                Configured.DATA_SOURCE,
+                sql.keySet());
     }
 
     /** Returns a line for each need that this configuration does not meet. */
@@ -35,6 +44,6 @@ public record ProvisionSettings(Settings settings, Map<String, Supplier<String>>
     public Provisions open() {
         var sources = new TreeMap<String, Supplier<String>>();
         secrets.forEach((name, reader) -> sources.put(name, new ReloadingSecrets<>(reader, System::nanoTime)));
-        return new Provisions(settings, new Secrets(sources), new Resources());
+        return new Provisions(settings, new Secrets(sources), new Resources(), Databases.NONE);
     }
 }

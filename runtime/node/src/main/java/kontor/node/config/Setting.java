@@ -1,6 +1,7 @@
 package kontor.node.config;
 
 import java.util.regex.Pattern;
+import kontor.connectors.sql.JdbcUrl;
 
 /**
  * A value that overrides a default.
@@ -12,6 +13,16 @@ import java.util.regex.Pattern;
 public record Setting(String key, String value, String origin) {
     private static final String HIDDEN = "a secret";
     private static final Pattern SECRET = Pattern.compile(".*_(KEYS?|PASSWORD|SECRET|TOKEN)");
+
+    public Setting {
+        value = shown(key, value);
+    }
+
+    /** Returns a value without the password that the URL of a data source may have. */
+    static String shown(String key, String value) {
+        var isUrl = key.startsWith(SqlSection.SQL + ".") && key.endsWith(".url");
+        return isUrl ? new JdbcUrl(value).toString() : value;
+    }
 
     /** Returns the setting for a variable that overrides a key. */
     static Setting ofVariable(String key, String variable, String value) {

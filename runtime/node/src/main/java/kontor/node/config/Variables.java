@@ -59,6 +59,7 @@ final class Variables {
                 known.add(one.atKey("one").getString("one.secret-variable"));
             }
         });
+        known.addAll(SqlSection.variables(config, environment));
         known.addAll(ProvisionSection.variables(config));
         var remarks = new ArrayList<String>();
         for (var name : new TreeSet<>(environment.keySet())) {

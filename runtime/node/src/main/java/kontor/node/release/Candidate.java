@@ -37,6 +37,10 @@ public final class Candidate {
         this.id = JarCopy.hash(content).substring(0, ID_LENGTH);
     }
 
+    public ClassLoader loader() {
+        return businesses.loader();
+    }
+
     public BusinessCode code() {
         return code;
     }

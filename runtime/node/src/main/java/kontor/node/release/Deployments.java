@@ -10,14 +10,17 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import kontor.connectors.Renderer;
 import kontor.connectors.Templates;
 import kontor.ingress.Deployed;
 import kontor.kernel.model.Model;
 import kontor.kernel.provision.Provisions;
+import kontor.kernel.provision.Secrets;
 import kontor.kernel.release.Catalog;
 import kontor.kernel.release.ChangeReport;
+import kontor.kernel.sql.Databases;
 import kontor.node.config.NodeConfig;
 import kontor.pekko.LiveModel;
 import kontor.pekko.PekkoNode;
@@ -54,9 +57,15 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
 
     /** Deploys a node's first release. Refused like {@link #deploy}. */
     public Deployments(NodeConfig config, JournalStore store, Candidate first) {
+        this(config, store, first, _ -> Databases.NONE);
+    }
+
+    /** Deploys a node's first release, with data sources that keep their passwords among the node's secrets. */
+    public Deployments(NodeConfig config, JournalStore store, Candidate first, Function<Secrets, Databases> databases) {
         this.config = config;
         this.store = store;
-        this.provisions = config.provisions().open();
+        var opened = config.provisions().open();
+        this.provisions = opened.with(databases.apply(opened.secrets()));
         this.releases = new ReleaseStore(store.plain());
         this.inventory =
                 new StoreInventory(store, releases, true, config.provisions().names());
@@ -173,6 +182,8 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
 
     private void announce(String release) {
         config.provisions().unmet(running.release().code.needs()).forEach(LOG::warn);
+        SqlWarnings.log(
+                config.provisions().sql().values(), running.release().businesses.loader(), provisions.secrets());
         LOG.info("release {} runs", release);
     }
 

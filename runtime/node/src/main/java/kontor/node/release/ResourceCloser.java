@@ -2,6 +2,7 @@ package kontor.node.release;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.guard.Thrown;
 import kontor.kernel.model.ReleaseContext;
@@ -22,7 +23,9 @@ final class ResourceCloser {
         for (var retired : resources) {
             String problem;
             try {
-                problem = Guard.within(LIMIT, PlatformWorkers.SHARED, () -> problemOfClosing(retired));
+                problem = Guard.within(
+                                LIMIT, PlatformWorkers.SHARED, () -> Optional.ofNullable(problemOfClosing(retired)))
+                        .orElse(null);
             } catch (Guard.Failure e) {
                 problem = e.getMessage();
             }

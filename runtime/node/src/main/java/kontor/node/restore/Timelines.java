@@ -5,6 +5,7 @@ import static kontor.kernel.port.Futures.await;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -50,6 +51,11 @@ public final class Timelines {
     public static Timeline of(PlainJournal journal) {
         var last = last(journal);
         return last == null ? Timeline.NONE : last.timeline();
+    }
+
+    /** Returns the random id that all copies of a store share. A node has been started on it. */
+    public static String storeOf(PlainJournal journal) {
+        return Objects.requireNonNull(last(journal), "no start is recorded").store();
     }
 
     // On Cassandra a very late write can lower the highest number, so the entries after it are read, too.

@@ -13,6 +13,7 @@ final class MisplacedWord {
             "Ai", "ai.",
             "Users", "user.",
             "SlackApi", "api.slack.",
+            "SqlApi", "api.sql(...).",
             "StripeApi", "api.stripe.",
             "ShippoApi", "api.shippo.");
 

@@ -14,6 +14,7 @@ import kontor.sdk.Embedding;
 import kontor.sdk.Found;
 import kontor.sdk.Lambdas.Answer;
 import kontor.sdk.Lambdas.Body;
+import kontor.sdk.Lambdas.SqlBody;
 import kontor.sdk.Lambdas.StepBody;
 import kontor.sdk.Lambdas.Task;
 import kontor.sdk.Lambdas.Test;
@@ -157,6 +158,11 @@ public interface Run {
     /** Executes a business's own code, at least once and with the same idempotency key each time. */
     default <T extends @Nullable Object> T step(String name, StepPolicy policy, Class<T> type, StepBody<T> body) {
         throw new UnsupportedOperationException(getClass().getName() + " executes no steps of own code");
+    }
+
+    /** Executes a transaction exactly once, or a query. */
+    default <T extends @Nullable Object> T sql(SqlStep step, Class<T> type, SqlBody<T> body) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no data sources");
     }
 
     /** Reads a setting, as a recorded step. */

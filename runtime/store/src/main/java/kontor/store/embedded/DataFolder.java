@@ -9,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import kontor.store.embedded.sqlite.SqliteLibrary;
 
 /** A node's data folder, which other accounts on the machine should not be able to access. */
 public final class DataFolder {
@@ -80,5 +81,10 @@ public final class DataFolder {
 
     private static boolean isPosix(Path path) {
         return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
+    /** Loads SQLite's native library from this folder, as a store does when it is opened. Refused with KON-3021. */
+    public static void loadSqlite(Path folder) {
+        SqliteLibrary.load(folder);
     }
 }

@@ -467,6 +467,20 @@ public final class PersonalStore extends ForwardingStore {
                         .orElse(Erasure.TEXT));
     }
 
+    /** Encrypts a value that is kept outside the store with the keys of these persons. */
+    public CompletionStage<JsonNode> sealCopy(Set<String> persons, JsonNode value) {
+        return encryption.seals() == null || persons.isEmpty()
+                ? CompletableFuture.completedStage(value)
+                : blocking(() -> seals().seal(new EntitySealer(seals(), model(), inner).keysOf(persons), value));
+    }
+
+    /** Decrypts a value of {@link #sealCopy}; empty if one of its persons is forgotten. */
+    public CompletionStage<Optional<JsonNode>> openCopy(JsonNode stored) {
+        return encryption.seals() == null || !seals().isSealed(stored.textValue())
+                ? CompletableFuture.completedStage(Optional.of(stored))
+                : blocking(() -> Optional.ofNullable(seals().open(stored.asText())));
+    }
+
     @Override
     public CompletionStage<Outcome> forget(String name, String id) {
         var noun = model().noun(name);

@@ -51,6 +51,7 @@ public final class Doctor {
         if (candidate != null) {
             checks.addAll(
                     ProvisionChecks.of(config.provisions(), candidate.code().needs()));
+            checks.addAll(SqlChecks.of(config, candidate.loader()));
         }
         // A cluster node stores nothing in its data folder.
         var folder = config.cassandra() == null ? folder(config.data()) : null;

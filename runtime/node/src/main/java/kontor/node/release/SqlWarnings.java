@@ -1,0 +1,31 @@
+package kontor.node.release;
+
+import java.util.Collection;
+import kontor.connectors.sql.SqlProbe;
+import kontor.connectors.sql.SqlSettings;
+import kontor.kernel.provision.Secrets;
+import kontor.sdk.KontorException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tries the data sources when a release begins to run. Nothing waits for that: a database may come later. */
+final class SqlWarnings {
+    private static final Logger LOG = LoggerFactory.getLogger(SqlWarnings.class);
+
+    private SqlWarnings() {}
+
+    static void log(Collection<SqlSettings> sources, ClassLoader release, Secrets secrets) {
+        for (var source : sources) {
+            Thread.startVirtualThread(() -> {
+                try {
+                    var probe = new SqlProbe(source, release, secrets);
+                    if (!probe.isInProcess()) {
+                        var _ = probe.connect();
+                    }
+                } catch (KontorException e) {
+                    LOG.warn("{}; steps that need it are retried", e.toString());
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** {@code api.sql} on whole nodes, with real databases. */
+@NullMarked
+package kontor.node.sql;
+
+import org.jspecify.annotations.NullMarked;
