@@ -150,6 +150,9 @@ final class ImportCommand extends NodeCommand {
         } catch (Unclear e) {
             throw usage(String.valueOf(e.getMessage()));
         } catch (KontorException e) {
+            if (Code.UNREADABLE_WORKBOOK.is(e.code()) || Code.WORKBOOK_TOO_LARGE.is(e.code())) {
+                throw usage(e.toString());
+            }
             // The file's encoding could not be detected.
             throw Code.UNKNOWN_ENCODING.is(e.code())
                     ? usage(e.getMessage() + (String.valueOf(e.getMessage()).endsWith("?") ? "" : ": --encoding NAME"))

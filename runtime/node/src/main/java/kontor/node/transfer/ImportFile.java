@@ -167,9 +167,18 @@ public final class ImportFile {
                 }
             }
         });
-        columns.taken().forEach(column -> column.parser().settle(questions));
+        settle(questions);
         if (uniqueCells.any()) {
             table.each(uniqueCells::inspect);
+        }
+    }
+
+    private void settle(Questions questions) {
+        Questions placed = (question, answers, option) -> questions.choose(table.withPlaces(question), answers, option);
+        try {
+            columns.taken().forEach(column -> column.parser().settle(placed));
+        } catch (Unclear e) {
+            throw new Unclear(table.withPlaces(String.valueOf(e.getMessage())));
         }
     }
 
@@ -304,7 +313,9 @@ public final class ImportFile {
                             + (left.size() == 1 ? " (a column)" : " (columns)")));
         }
         all.addAll(columns.id().notes());
-        columns.taken().forEach(column -> all.addAll(column.notes()));
+        columns.taken().stream()
+                .flatMap(column -> column.notes().stream())
+                .forEach(note -> all.add(new Note(note.kind(), note.column(), table.withPlaces(note.text()))));
         all.addAll(rowNotes);
         if (noted > MAX_ROW_NOTES) {
             all.add(new Note(

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes the refused rows of a sheet: as a workbook with the same types, or as CSV if the file's name says so. */
 final class RefusedCells {
+    /** An import refuses this in any column, so the row must be corrected first. */
+    private static final String NO_VALUE = "########";
+
     private final List<String> header;
 
     private RefusedCells(List<String> header) {
@@ -80,10 +83,17 @@ final class RefusedCells {
     }
 
     private static String text(JsonNode cell, char decimal) {
-        if (SheetCell.valueOf(cell) instanceof Value.Amount amount) {
+        var value = SheetCell.valueOf(cell);
+        if (value instanceof Value.Unusable) {
+            return NO_VALUE;
+        }
+        if (value instanceof Value.Amount amount) {
             var number = amount.exact();
+            if (number == null) {
+                return NO_VALUE;
+            }
             var unit = amount.format().unit();
-            if (number != null && number.toPlainString().equals(cell.asText())) {
+            if (amount.format().isPercentage() || number.toPlainString().equals(cell.asText())) {
                 return NumberParser.written(number, decimal) + (unit == null ? "" : " " + unit);
             }
         }

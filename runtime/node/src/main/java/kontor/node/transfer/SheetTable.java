@@ -4,11 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import kontor.node.workbook.SheetReader;
 import kontor.node.workbook.SheetReader.Merged;
 import kontor.node.workbook.Value;
@@ -21,13 +24,16 @@ final class SheetTable implements Table {
     /** The number of rows among which the header is looked for. */
     private static final int SAMPLE_ROWS = 100;
 
+    /** The line of a {@link Sighting}. */
+    private static final Pattern LINE = Pattern.compile("(?:^|(?<=' in ))line (\\d{1,10})");
+
     private final Workbook workbook;
     private final Sheet sheet;
     private final ImportOptions options;
     private final int headerRow;
     private final List<String> header = new ArrayList<>();
     private final List<Integer> columns = new ArrayList<>();
-    private final List<String> notes = new ArrayList<>();
+    private final List<Note> notes = new ArrayList<>();
     private final List<Merged> merged = new ArrayList<>();
     private int above;
     private int hiddenRows;
@@ -50,7 +56,7 @@ final class SheetTable implements Table {
             throws IOException {
         var table = new SheetTable(workbook, sheet, options, headerRow(workbook, sheet, known));
         if (!others.isEmpty()) {
-            table.notes.add("other sheets are not imported: " + Workbooks.listed(others));
+            table.note(Note.Kind.ROWS, "sheet '" + sheet.name() + "' is read; left out: " + Workbooks.listed(others));
         }
         table.survey();
         return table;
@@ -88,6 +94,7 @@ final class SheetTable implements Table {
 
     private void survey() throws IOException {
         var names = new TreeMap<Integer, String>();
+        var percentages = new BitSet();
         var layout = workbook.read(sheet, row -> {
             if (row.number() < headerRow) {
                 above += isBlank(row) ? 0 : 1;
@@ -95,6 +102,9 @@ final class SheetTable implements Table {
             }
             hiddenRows += row.hidden() && row.number() > headerRow && !isBlank(row) ? 1 : 0;
             row.cells().forEach((column, cell) -> {
+                if (cell instanceof Value.Amount amount && amount.format().isPercentage()) {
+                    percentages.set(column);
+                }
                 if (!names.containsKey(column) && !isBlank(cell)) {
                     names.put(column, row.number() == headerRow ? name(cell) : "column " + SheetReader.letters(column));
                 }
@@ -104,18 +114,31 @@ final class SheetTable implements Table {
         columns.addAll(names.keySet());
         header.addAll(names.values());
         layout.merged().stream().sorted(Comparator.comparingInt(Merged::top)).forEach(merged::add);
-        noteHidden(columns.stream()
+        percentages.stream()
+                .mapToObj(column -> new Note(
+                        Note.Kind.NUMBERS, names.get(column), "a percentage counts as a fraction, 19% as 0.19"))
+                .forEach(notes::add);
+        noteLayout(columns.stream()
                 .filter(layout.hiddenColumns()::get)
                 .map(names::get)
                 .toList());
     }
 
-    private void noteHidden(List<String> hiddenColumns) {
+    private void note(Note.Kind kind, String text) {
+        notes.add(new Note(kind, null, text));
+    }
+
+    private void noteLayout(List<String> hiddenColumns) {
+        if (above > 0) {
+            note(
+                    Note.Kind.ROWS,
+                    "the header is in row " + headerRow + ", and the rows above it are left out: " + above);
+        }
         if (hiddenRows > 0) {
-            notes.add("rows that are hidden or filtered out are read too: " + hiddenRows);
+            note(Note.Kind.ROWS, "rows that are hidden or filtered out are read too: " + hiddenRows);
         }
         if (!hiddenColumns.isEmpty()) {
-            notes.add("hidden columns are read too: " + SimpleParser.listed(hiddenColumns));
+            note(Note.Kind.COLUMNS, "hidden columns are read too: " + SimpleParser.listed(hiddenColumns));
         }
     }
 
@@ -135,7 +158,11 @@ final class SheetTable implements Table {
                     var covered = ranges.covered(row.number(), column);
                     cells.add(SheetCell.of(covered == null ? row.cells().get(column) : covered));
                 }
-                consumer.accept(new Row(row.number(), cells, null));
+                // A filter or an error in the column makes a total differ from the sum of the rows.
+                var flaw = row.sums() && !options.allRows()
+                        ? "its formula adds up other rows; if it is data, say --all-rows"
+                        : null;
+                consumer.accept(new Row(row.number(), cells, null, flaw));
             }
             return true;
         });
@@ -168,17 +195,12 @@ final class SheetTable implements Table {
 
     @Override
     public String description() {
-        var where = "workbook, sheet '" + sheet.name() + "'" + (above == 0 ? "" : ", header in row " + headerRow);
-        return notes.isEmpty() ? where : where + "; " + String.join("; ", notes);
+        return "workbook, sheet '" + sheet.name() + "'";
     }
 
     @Override
     public List<Note> notes() {
-        var all = new ArrayList<>(notes);
-        if (above > 0) {
-            all.add("the header is in row " + headerRow + ", and the rows above it are left out");
-        }
-        return all.stream().map(text -> new Note(Note.Kind.ROWS, null, text)).toList();
+        return notes;
     }
 
     @Override
@@ -194,6 +216,12 @@ final class SheetTable implements Table {
     @Override
     public String place(long line) {
         return "sheet '" + sheet.name() + "', row " + line;
+    }
+
+    @Override
+    public String withPlaces(String sentence) {
+        return LINE.matcher(sentence)
+                .replaceAll(line -> Matcher.quoteReplacement(place(Long.parseLong(line.group(1)))));
     }
 
     @Override

@@ -40,6 +40,11 @@ interface Table {
         return "line " + line;
     }
 
+    /** Returns a sentence about {@link Sighting}s with their lines named as in {@link #place}. */
+    default String withPlaces(String sentence) {
+        return sentence;
+    }
+
     /** Names a cell for a message about its row. */
     default String cellName(long line, int column) {
         return header().get(column);

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import kontor.node.workbook.Workbook;
 import kontor.node.workbook.Workbook.Sheet;
@@ -36,7 +35,7 @@ final class Workbooks {
         if (named != null) {
             return SheetTable.of(workbook, named(file, workbook.sheets(), named), List.of(), options, known);
         }
-        var others = withValues(workbook);
+        var others = new ArrayList<>(workbook.sheetsWithValues());
         var chosen = chosen(file, others, questions);
         others.remove(chosen);
         return SheetTable.of(workbook, chosen, others, options, known);
@@ -52,21 +51,6 @@ final class Workbooks {
                         .findFirst())
                 .orElseThrow(() -> new Unclear(
                         "--sheet '" + name + "': " + file + " has no such sheet; its sheets are " + listed(sheets)));
-    }
-
-    private static List<Sheet> withValues(Workbook workbook) throws IOException {
-        var sheets = new ArrayList<Sheet>();
-        for (var sheet : workbook.sheets()) {
-            var found = new AtomicBoolean();
-            var _ = workbook.read(sheet, _ -> {
-                found.set(true);
-                return false;
-            });
-            if (found.get()) {
-                sheets.add(sheet);
-            }
-        }
-        return sheets;
     }
 
     private static Sheet chosen(Path file, List<Sheet> sheets, Questions questions) {

@@ -23,7 +23,8 @@ record CellValues(Epoch epoch, boolean stale) {
     private static final int LONGEST_NUMBER = 400;
     private static final int MOST_DAYS = 3_000_000;
     private static final Value UNCOMPUTED = new Value.Unusable(
-            "=", "its formula has not been computed; open the workbook in a spreadsheet, recalculate, and save it");
+            "(formula)",
+            "its formula has not been computed; open the workbook in a spreadsheet, recalculate, and save it");
 
     /** Returns the value of a cell, or null if it is empty. */
     @Nullable
@@ -36,7 +37,7 @@ record CellValues(Epoch epoch, boolean stale) {
             return exported && format.code().equals(Formats.TEXT) ? new Value.Text("") : null;
         }
         if (stored.length() > XmlPart.LONGEST_TEXT) {
-            return new Value.Unusable("…", "it has more than " + XmlPart.LONGEST_TEXT + " characters");
+            return new Value.Unusable("(text)", "it has more than " + XmlPart.LONGEST_TEXT + " characters");
         }
         try {
             return switch (type) {

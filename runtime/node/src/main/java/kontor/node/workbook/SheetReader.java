@@ -20,6 +20,8 @@ public final class SheetReader {
     private static final int LONGEST_ROW = 4 * XmlPart.LONGEST_TEXT;
     private static final int MOST_MERGED = 300_000;
     private static final Pattern RANGE = Pattern.compile("[A-Z]{1,3}[1-9]\\d{0,6}(:[A-Z]{1,3}[1-9]\\d{0,6})?");
+    private static final Pattern SUM =
+            Pattern.compile("(?:SUM\\(|SUBTOTAL\\(\\d+, ?)\\$?([A-Z]+)\\$?\\d+:\\$?\\1\\$?\\d+\\)");
 
     private final XmlPart xml;
     private final @Nullable SharedStrings strings;
@@ -28,15 +30,17 @@ public final class SheetReader {
     private final BitSet hiddenColumns = new BitSet();
     private final List<Merged> merged = new ArrayList<>();
     private int number;
+    private boolean sums;
 
     /**
      * A row with at least one value.
      *
      * @param number its number as a spreadsheet shows it, from 1
      * @param hidden whether it is hidden or filtered out
+     * @param sums whether a formula in it adds up other rows of its own column
      * @param cells the values by column, from 0
      */
-    public record Row(int number, boolean hidden, SortedMap<Integer, Value> cells) {}
+    public record Row(int number, boolean hidden, boolean sums, SortedMap<Integer, Value> cells) {}
 
     /** Merged cells, from the first row and column to the last, counted as in {@link Row}. */
     public record Merged(int top, int left, int bottom, int right) {
@@ -111,23 +115,24 @@ public final class SheetReader {
             throw new XMLStreamException("it follows row " + previous);
         }
         var hidden = xml.isSet("hidden");
+        sums = false;
         var cells = new TreeMap<Integer, Value>();
         int column = -1;
         long characters = 0;
         for (int depth = xml.depth(); xml.nextInside(depth); ) {
             if (xml.name().equals("c")) {
                 column = columnAfter(column);
-                var value = cell();
+                var value = cell(column);
                 characters += value instanceof Value.Text(var text) ? text.length() : 0;
                 if (characters > LONGEST_ROW) {
-                    value = new Value.Unusable("…", "its row has more than " + LONGEST_ROW + " characters");
+                    value = new Value.Unusable("(text)", "its row has more than " + LONGEST_ROW + " characters");
                 }
                 if (value != null && cells.put(column, value) != null) {
                     throw new XMLStreamException("it has two cells in column " + letters(column));
                 }
             }
         }
-        return cells.isEmpty() || wantsMore.test(new Row(number, hidden, cells));
+        return cells.isEmpty() || wantsMore.test(new Row(number, hidden, sums, cells));
     }
 
     private int columnAfter(int previous) throws XMLStreamException {
@@ -143,7 +148,7 @@ public final class SheetReader {
         return column;
     }
 
-    private @Nullable Value cell() throws IOException, XMLStreamException {
+    private @Nullable Value cell(int column) throws IOException, XMLStreamException {
         var type = xml.attribute("t", "n");
         var format = format(xml.number("s", 0));
         String stored = null;
@@ -152,7 +157,11 @@ public final class SheetReader {
             switch (xml.name()) {
                 case "v" -> stored = xml.text();
                 case "is" -> stored = xml.runs();
-                case "f" -> formula = true;
+                case "f" -> {
+                    formula = true;
+                    var sum = SUM.matcher(xml.text());
+                    sums |= sum.matches() && sum.group(1).equals(letters(column));
+                }
                 default -> {}
             }
         }

@@ -60,6 +60,23 @@ public final class Workbook {
         return List.copyOf(sheets);
     }
 
+    /** Returns the sheets in which a cell has a value, a text or a formula. */
+    public List<Sheet> sheetsWithValues() throws IOException {
+        var found = new ArrayList<Sheet>();
+        try (var parts = new Parts(file)) {
+            for (var sheet : sheets) {
+                try (var xml = parts.xml(sheet.part)) {
+                    if (xml.next("v", "is", "f")) {
+                        found.add(sheet);
+                    }
+                } catch (XMLStreamException e) {
+                    throw Archive.damaged(file, "sheet '" + sheet.name + "': " + cause(e));
+                }
+            }
+        }
+        return found;
+    }
+
     /** Passes the rows that have values to {@code wantsMore}, until it returns false. */
     public Layout read(Sheet sheet, Predicate<Row> wantsMore) throws IOException {
         SheetReader reader = null;

@@ -3,6 +3,7 @@ package kontor.node.workbook;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
@@ -61,24 +62,24 @@ final class XmlPart implements AutoCloseable {
     /** Moves to the next element at any depth inside the one at this depth; returns false at its end. */
     boolean nextInside(int outer) throws XMLStreamException {
         while (depth >= outer && xml.hasNext()) {
-            if (next() == XMLStreamConstants.START_ELEMENT) {
+            if (event() == XMLStreamConstants.START_ELEMENT) {
                 return true;
             }
         }
         return false;
     }
 
-    /** Moves to the next element of this name; returns false at the end of the part. */
-    boolean next(String name) throws XMLStreamException {
+    /** Moves to the next element with one of these names; returns false at the end of the part. */
+    boolean next(String... names) throws XMLStreamException {
         while (nextInside(0)) {
-            if (name().equals(name)) {
+            if (List.of(names).contains(name())) {
                 return true;
             }
         }
         return false;
     }
 
-    private int next() throws XMLStreamException {
+    private int event() throws XMLStreamException {
         in.sinceEvent = 0;
         int event = xml.next();
         switch (event) {
@@ -144,7 +145,7 @@ final class XmlPart implements AutoCloseable {
 
     private void append(StringBuilder text) throws XMLStreamException {
         for (int outer = depth; depth >= outer; ) {
-            int event = next();
+            int event = event();
             if (event == XMLStreamConstants.CHARACTERS || event == XMLStreamConstants.CDATA) {
                 int room = LONGEST_TEXT + 1 - text.length();
                 text.append(xml.getTextCharacters(), xml.getTextStart(), Math.min(room, xml.getTextLength()));

@@ -17,6 +17,7 @@ import java.util.SplittableRandom;
 import kontor.kernel.model.Json;
 import kontor.node.TestNode;
 import kontor.node.cli.terminal.Prompt;
+import kontor.node.transfer.Book;
 import kontor.node.transfer.Clinic;
 import kontor.node.transfer.Patients;
 import kontor.node.transfer.Unclear;
@@ -97,6 +98,37 @@ class ImportCommandTest {
                         .path("version")
                         .asInt())
                 .isEqualTo(1);
+    }
+
+    @Test
+    void aWorkbookIsImportedBySheetAndItsExportChangesNothing() throws IOException {
+        var book = new Book();
+        var header = book.row("id", "lastName", "weight", "born");
+        book.sheet("Old", header)
+                .sheet(
+                        "New",
+                        header,
+                        book.row("w-1", "Ada", book.number(72.5, "0.00"), book.number(29586, "#14")),
+                        book.row("w-2", "Bo", "heavy"));
+        var file = book.write(folder.resolve("w.xlsx")).toString();
+        assertThat(line.call("import", "Patient", file).exit()).isEqualTo(ExitCode.USAGE);
+        var dry = line.call("import", "Patient", file, "--sheet", "New", "--dry-run");
+        assertThat(dry.out()).contains("sheet 'New'", "1 would be created");
+        assertThat(line.call("import", "Patient", file, "--sheet", "New").err())
+                .contains("sheet 'New', row 3: weight (C3)");
+        assertThat(folder.resolve("w.refused.xlsx")).isNotEmptyFile();
+        assertThat(Json.text(state("w-1"))).contains("\"born\":\"1980-12-31\",\"weight\":72.50");
+
+        var out = folder.resolve("out.xlsx").toString();
+        assertThat(line.call("export", "Patient", "--xlsx", "--out", out).exit())
+                .isEqualTo(ExitCode.OK);
+        assertThat(line.call("import", "Patient", out).out()).contains(": 0 created, 0 changed", " 0 refused");
+        assertThat(line.call("export", "Patient", "--xlsx", "--decimal", ",").exit())
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(line.call("export", "--xlsx").exit()).isEqualTo(ExitCode.USAGE);
+        var cut = line.call("import", "Patient", file("cut.xlsx", "PK\3\4"));
+        assertThat(cut.exit()).isEqualTo(ExitCode.USAGE);
+        assertThat(cut.err()).contains("KON-1930", "cut off");
     }
 
     @Test

@@ -38,6 +38,6 @@ record Imported(ImportFile file, List<Item> items) {
 
     /** Returns what the import says about the file. */
     String said() {
-        return file.told();
+        return String.join("\n", file.notes().stream().map(Note::sentence).toList());
     }
 }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A workbook's cell gives the value that a spreadsheet shows, or its row is refused with the cell's name. */
 class SheetCellsTest {
@@ -147,6 +148,22 @@ class SheetCellsTest {
         assertThat(read.values("seenAt")).containsExactly("\"2024-03-15T12:00:00+01:00\"", "null");
         var some = new ImportOptions(null, null, ',', "d/M/yyyy", null, null, null, Map.of(), Set.of(), false, null);
         assertThatThrownBy(() -> Imported.of(file, some)).hasMessageContaining("--zone");
+    }
+
+    @Test
+    void currenciesInFormatsAreDroppedWithANoteUnlessTheyDiffer() throws IOException {
+        var euros = book.number(5, "#,##0.00\\ [$€-407]");
+        var read = Imported.of(file("weight", euros, book.number(6, "[$EUR]\\ 0"), "7 €", book.number(0.5, "0%")));
+        assertThat(read.values("weight")).containsExactly("5.00", "6", "7", "0.50");
+        assertThat(read.said()).contains("EUR, € is dropped", "in sheet 'Data', row 2", "19% as 0.19");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[$$-409]#,##0.00", "\"CHF\" 0.00", "_-* #,##0\\ \"zł\"_-", "£0", "#7"})
+    void aSecondCurrencyRefusesTheFile(String format) {
+        assertThatThrownBy(() -> column("weight", book.number(500, "0\\ \"€\""), book.number(500, format)))
+                .hasMessageStartingWith("sheet 'Data', row 3, column 'weight'")
+                .hasMessageContaining("another currency");
     }
 
     @Test

@@ -51,7 +51,7 @@ class SheetLayoutTest {
         book.sheetOf("Lists", "veryHidden", patients("x")).sheetOf("Data", "visible", patients("a"));
         var read = Imported.of(book.sheet("Sheet3").write(folder.resolve("in.xlsx")));
         assertThat(read.values("id")).containsExactly("\"a\"");
-        assertThat(read.said()).contains("not imported: 'Lists' (hidden)");
+        assertThat(read.said()).contains("left out: 'Lists' (hidden)");
         assertThat(Imported.of(file(), Imported.sheet("Lists")).values("id")).containsExactly("\"x\"");
     }
 
@@ -81,7 +81,7 @@ class SheetLayoutTest {
         var read = Imported.of(file());
         assertThat(read.values("weight").subList(0, 2)).containsExactly("1.5", "null");
         assertThat(read.values("weight").get(2)).startsWith("sheet 'Data', row 1048576: weight (AB1048576): ");
-        assertThat(read.said()).contains("header in row 5");
+        assertThat(read.said()).contains("header is in row 5");
     }
 
     @Test
@@ -106,6 +106,18 @@ class SheetLayoutTest {
     }
 
     @Test
+    void aFormulaOverItsOwnColumnIsNoDataWhateverItsResult() throws IOException {
+        book.sheet(
+                "Data",
+                book.row("id", "lastName", "weight"),
+                book.row("a", "A", "<c><f>SUM(D1:D2)</f><v>5</v></c>"),
+                book.row("b", "B", "<c><f>SUBTOTAL(109,C$2:C2)</f><v>77</v></c>"));
+        var weights = Imported.of(file()).values("weight");
+        assertThat(weights.getFirst()).isEqualTo("5");
+        assertThat(weights.getLast()).contains("row 3", "adds up other rows", "--all-rows");
+    }
+
+    @Test
     void anOptionThatCannotApplyIsRefused() throws IOException {
         var file = book.sheetOf("Data", "visible", patients("a")).write(folder.resolve("in.xlsx"));
         var separator = new ImportOptions(null, ';', null, null, null, null, null, Map.of(), Set.of(), false, null);
@@ -126,7 +138,7 @@ class SheetLayoutTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"refused.xlsx"})
+    @ValueSource(strings = {"refused.xlsx", "refused.csv"})
     void refusedRowsKeepTheirValuesAndTheirFaults(String name) throws IOException {
         book.with("<workbookPr date1904=\"true\"/>")
                 .sheet(
