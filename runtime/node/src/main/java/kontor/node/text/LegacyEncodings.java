@@ -48,6 +48,8 @@ final class LegacyEncodings {
     /** The lead, of 100, that the detector's favourite must have. */
     private static final int LEAD = 15;
 
+    private static final int MAX_OFFERED = 6;
+
     private final List<Word> words;
     private final List<Reading> readings = new ArrayList<>();
 
@@ -146,11 +148,12 @@ final class LegacyEncodings {
         return leads && favourite.unusual == best.unusual && !favourite.charset.equals(WESTERN) ? favourite : null;
     }
 
-    /** Returns the most plausible readings, the best first. */
+    /** Returns the most plausible readings, the best first. The usual one is among them, for comparison. */
     List<Reading> likely() {
-        return readings.stream()
-                .filter(one -> one.unusual <= readings.getFirst().unusual + 1 + words.size() / 5)
-                .limit(6)
+        long most = readings.getFirst().unusual + 1 + words.size() / 5;
+        return IntStream.range(0, readings.size())
+                .filter(i -> i < 2 || (i < MAX_OFFERED && readings.get(i).unusual <= most) || readings.get(i).charset.equals(WESTERN))
+                .mapToObj(readings::get)
                 .toList();
     }
 

@@ -45,8 +45,8 @@ final class Currencies {
     /** Returns whether a text is a currency's sign, code or abbreviation. */
     static boolean isOne(String text) {
         return CODES.contains(text)
-                || SIGNS.containsKey(key(text))
-                // A cent is a hundredth of the unit that the field may hold.
+                || (SIGNS.containsKey(key(text)) && !text.startsWith("ft"))
+                // Feet are no forints, and a cent is a hundredth of the unit that the field may hold.
                 || (text.length() == 1
                         && Character.getType(text.charAt(0)) == Character.CURRENCY_SYMBOL
                         && !text.equals("¢"));

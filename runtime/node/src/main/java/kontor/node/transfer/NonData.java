@@ -264,7 +264,9 @@ final class NonData {
             var named = isLabelled(row) && (sum.terms() > 1 || odd || !words);
             var telling = named || (sum.isImprobable() && (odd || gap || last));
             if (words && !gap) {
-                return telling ? Verdict.MAYBE_TOTAL : Verdict.DATA;
+                // A company may be called Total, and a total may have its label beside a count in the id's column.
+                var strange = odd || (named && !LABEL.matcher(id(row)).matches());
+                return !telling ? Verdict.DATA : strange ? Verdict.MAYBE_TOTAL : Verdict.UNLIKE;
             }
             if (telling) {
                 return odd || (named && !words) ? Verdict.TOTAL : Verdict.MAYBE_TOTAL;
@@ -290,7 +292,7 @@ final class NonData {
                 return Verdict.TOTAL;
             }
             if (isLabelled(row) || (gap && !words && sums.isFigure(values))) {
-                return Verdict.MAYBE_TOTAL;
+                return gap ? Verdict.MAYBE_TOTAL : Verdict.UNLIKE;
             }
             if (gap && (totalled || id(row).endsWith(":"))) {
                 return Verdict.MAYBE_REMARK;

@@ -1,5 +1,6 @@
 package kontor.node.transfer;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -110,6 +111,8 @@ class MisreadsTest {
                 "id,lastName,weight / 1,Ada,1 / 2,Bob,2 / Total,,99|1 2 !",
                 "id,lastName,weight / North,, / 1,Ada,1 / 2,Bob,2|! 1 2",
                 "id,lastName,weight / shell,Shell,10 / bp,BP,20 / total,TotalEnergies,7|shell bp total",
+                "id,lastName,weight / shell,Shell,10 / bp,BP,20 / total,TotalEnergies,30|shell bp total",
+                "id,weight / a,1 / b,2 / total,7|a b total",
                 "id,lastName,weight / a,Ada,1 / b,Bob,2 / c,,3|a b c",
                 "id,weight / Ada,1 / Bob,2 / Cy,3|Ada Bob Cy",
                 "id,lastName,weight / a,Ada,1 / b,,|a b",
@@ -244,6 +247,16 @@ class MisreadsTest {
         assertThatThrownBy(() -> read("a.csv", "id,lastName / a,b", skip)).hasMessageContaining("--skip 'lastNme'");
         var separator = new ImportOptions(null, ';', null, null, null, null, null, Map.of(), Set.of(), false, null);
         assertThatThrownBy(() -> read("a.json", "[{\"id\":\"a\"}]", separator)).hasMessageContaining("--separator");
+    }
+
+    @Test
+    void eachOfManyRepeatedIdsNamesItsFirstLine() throws IOException {
+        var once = IntStream.range(0, 2_000).mapToObj(i -> "\np-" + i).collect(Collectors.joining());
+        var items = read("id" + once + once).items;
+        for (int i = 0; i < 2_000; i++) {
+            assertThat(items.get(i).reason()).isNull();
+            assertThat(items.get(2_000 + i).reason()).contains("is in line " + (i + 2) + " already");
+        }
     }
 
     @Test
