@@ -152,7 +152,9 @@ final class LegacyEncodings {
     List<Reading> likely() {
         long most = readings.getFirst().unusual + 1 + words.size() / 5;
         return IntStream.range(0, readings.size())
-                .filter(i -> i < 2 || (i < MAX_OFFERED && readings.get(i).unusual <= most) || readings.get(i).charset.equals(WESTERN))
+                .filter(i -> i < 2
+                        || (i < MAX_OFFERED && readings.get(i).unusual <= most)
+                        || readings.get(i).charset.equals(WESTERN))
                 .mapToObj(readings::get)
                 .toList();
     }

@@ -94,7 +94,7 @@ final class ImportColumn {
             inspect(typed, line);
         } else if (isRead(cell)) {
             var text = text(cell, escaped);
-            if (escaped && !Cells.plain(cell.asText()).equals(cell.asText())) {
+            if (escaped && Cells.plain(cell.asText()).length() != cell.asText().length()) {
                 marked = marked == null ? new Sighting(cell.asText(), line) : marked;
             } else if (escaped) {
                 lostDigits.inspect(text, line);

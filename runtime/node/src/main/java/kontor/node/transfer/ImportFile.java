@@ -189,11 +189,27 @@ public final class ImportFile {
     }
 
     private @Nullable BigDecimal number(int column, JsonNode cell) {
-        var text = Cells.plain(cell.asText());
         var parser = numbers[column];
+        if (parser == null && !mayBeNumber(cell.asText())) {
+            return null;
+        }
+        var text = Cells.plain(cell.asText());
         return cell instanceof TypedCell
                 ? NumberParser.parsed(text, '.')
                 : parser == null ? NumberParser.either(text) : parser.value(text);
+    }
+
+    // Most cells of other columns are words or dates, and parsing them all would double the time of a pass.
+    private static boolean mayBeNumber(String text) {
+        int dots = 0;
+        for (int i = 0; i < text.length(); i++) {
+            char next = text.charAt(i);
+            dots += next == '.' ? 1 : 0;
+            if (Character.isLetter(next) || next == '/' || next == ':') {
+                return false;
+            }
+        }
+        return dots != 2 || text.indexOf(',') > 0;
     }
 
     // --- rows
@@ -215,7 +231,7 @@ public final class ImportFile {
                     ? "it " + verdict.text + "; if it is data, say --all-rows"
                     : row.flaw();
             var item = flaw == null ? item(row) : new Item(row, null, flaw);
-            if (verdict == Verdict.UNLIKE && item.reason() == null) {
+            if (verdict.isNoted() && item.reason() == null) {
                 note(row, verdict.text);
             }
             consumer.accept(item);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  * left out, where it is weak the row is refused, and a sum alone proves nothing: 1, 2, 3 is data.
  */
 final class NonData {
-    private static final int MAX_PATTERNS = 1_000;
-
     /** A label only tips the balance for a row that its sums or its shape have made suspect. */
     private static final Pattern LABEL = Pattern.compile("(?iu)(grand |sub ?-?|sous-)?(totals?|totale|totaal|totalt|sum"
             + "|summe|summa|suma|somme|soma|gesamt(summe|ergebnis)?|insgesamt|zwischensumme|celkem|razem|toplam|итого"
@@ -31,7 +30,7 @@ final class NonData {
     private final int idColumn;
     private final BiFunction<Integer, JsonNode, @Nullable BigDecimal> numbers;
     private final long[] filled;
-    private final Map<String, Integer> patterns = new HashMap<>();
+    private final Map<IdForm, Integer> forms = new HashMap<>();
     private long rows;
     private long lastWideLine;
 
@@ -39,6 +38,7 @@ final class NonData {
     enum Verdict {
         DATA(""),
         UNLIKE("is imported, but looks unlike the other rows"),
+        SUMMING("is imported, although it holds the sum of the rows above it"),
         TOTAL("is a total"),
         FOOTER("is a remark"),
         HEADER("repeats the header"),
@@ -53,6 +53,10 @@ final class NonData {
 
         boolean isLeftOut() {
             return this == TOTAL || this == FOOTER || this == HEADER;
+        }
+
+        boolean isNoted() {
+            return this == UNLIKE || this == SUMMING;
         }
 
         boolean isDoubt() {
@@ -77,8 +81,8 @@ final class NonData {
                 filled[i] += has(row, i) ? 1 : 0;
             }
         }
-        if (has(row, idColumn) && hasWords(row) && patterns.size() < MAX_PATTERNS) {
-            patterns.merge(pattern(id(row)), 1, Integer::sum);
+        if (has(row, idColumn) && hasWords(row)) {
+            forms.merge(IdForm.of(id(row)), 1, Integer::sum);
         }
     }
 
@@ -142,21 +146,26 @@ final class NonData {
                 .anyMatch(text -> text.length() < 20 && LABEL.matcher(text).matches());
     }
 
-    /** Reduces an id to the kinds of its characters: {@code K-1042} becomes {@code A-9}. */
-    private static String pattern(String id) {
-        var kinds = new StringBuilder();
-        for (int i = 0; i < id.length() && kinds.length() < 12; i++) {
-            char next = id.charAt(i);
-            char kind = Character.isDigit(next)
-                    ? '9'
-                    : Character.isUpperCase(next)
-                            ? 'A'
-                            : Character.isLowerCase(next) ? 'a' : Character.isLetter(next) ? 'x' : next;
-            if (kinds.isEmpty() || kinds.charAt(kinds.length() - 1) != kind) {
-                kinds.append(kind);
-            }
+    /**
+     * The look of an id.
+     *
+     * @param isCode whether it has digits or an at sign and no space, as no label has
+     * @param first the Unicode category of its first character, which tells the case and caseless scripts
+     * @param capitals whether it has no small letter
+     */
+    private record IdForm(boolean isCode, int first, boolean capitals, boolean spaced) {
+        private static final IdForm CODE = new IdForm(true, 0, false, false);
+
+        static IdForm of(String id) {
+            var spaced = id.indexOf(' ') > 0;
+            return id.isEmpty() || (!spaced && id.chars().anyMatch(c -> Character.isDigit(c) || c == '@'))
+                    ? CODE
+                    : new IdForm(
+                            false,
+                            Character.getType(id.charAt(0)),
+                            id.chars().noneMatch(Character::isLowerCase),
+                            spaced);
         }
-        return kinds.toString();
     }
 
     private @Nullable BigDecimal[] values(Row row) {
@@ -180,7 +189,8 @@ final class NonData {
     /** Judges the rows in their order. */
     final class Pass {
         private final RunningSums sums = new RunningSums(filled.length);
-        private final Set<String> patternsAbove = new HashSet<>();
+        private final Set<IdForm> formsAbove = new HashSet<>();
+        private long dataRows;
         private int longestId;
         private boolean totalled;
         private boolean lookedAhead;
@@ -192,115 +202,140 @@ final class NonData {
                 return Verdict.HEADER;
             }
             var values = values(row);
-            var verdict = count(row) <= 1 ? lone(row) : wide(row, values);
+            var verdict = count(row) <= 1 ? lone(row, values) : wide(row, values);
             if (verdict == Verdict.TOTAL || verdict == Verdict.MAYBE_TOTAL) {
                 sums.beginGroup();
                 totalled = true;
-            } else if (verdict == Verdict.DATA || verdict == Verdict.UNLIKE) {
+            } else if (verdict == Verdict.DATA || verdict.isNoted()) {
                 sums.add(values);
+                dataRows++;
                 totalled = false;
-                if (verdict == Verdict.DATA && has(row, idColumn) && patternsAbove.size() < MAX_PATTERNS) {
-                    patternsAbove.add(pattern(id(row)));
+                if (verdict == Verdict.DATA && has(row, idColumn) && row.flaw() == null) {
+                    formsAbove.add(IdForm.of(id(row)));
                     longestId = Math.max(longestId, id(row).length());
                 }
             }
             return verdict;
         }
 
+        /** Whether the row's id is a word or a phrase that is unlike the ids of the others. */
         private boolean isOdd(Row row) {
             var id = id(row);
-            var pattern = pattern(id);
-            int own = hasWords(row) ? 1 : 0;
-            int alike = patterns.getOrDefault(pattern, 0);
-            if (patternsAbove.contains(pattern) || alike > own) {
-                return longestId > 0 && longestId <= 2 && id.length() > 4 && pattern.indexOf('9') < 0;
+            var form = IdForm.of(id);
+            if (form.isCode) {
+                return false;
             }
-            return patterns.size() < MAX_PATTERNS && (!patternsAbove.isEmpty() || patterns.size() > own);
+            int own = hasWords(row) ? 1 : 0;
+            var usual = formsAbove.contains(form) || forms.getOrDefault(form, 0) > own;
+            return !usual && (!formsAbove.isEmpty() || forms.size() > own);
+        }
+
+        /** Whether the row's id is a much longer word than the ids above, which is evidence only beside a sum. */
+        private boolean isLong(Row row) {
+            var id = id(row);
+            return longestId > 0 && id.length() > 2 * longestId + 1 && !IdForm.of(id).isCode;
         }
 
         // A row with one value may be a remark, the start of a row that was cut off, or a row that clears its fields.
-        private Verdict lone(Row row) {
+        private Verdict lone(Row row, @Nullable BigDecimal[] values) {
             if (filled.length < 2 || rows == 0) {
                 return Verdict.DATA;
             }
+            var id = id(row);
+            var below = row.line() > lastWideLine;
             if (!has(row, idColumn)) {
-                var sum = sums.match(values(row));
-                var below = row.line() > lastWideLine;
-                return count(row) == 0 && (id(row).length() != 1)
-                        ? Verdict.FOOTER
-                        : sum.terms() > 1 ? Verdict.TOTAL : below && totalled ? Verdict.FOOTER : Verdict.DATA;
+                if (sums.match(values).terms() > 1) {
+                    return Verdict.TOTAL;
+                }
+                var ruled = count(row) == 0 && id.length() != 1;
+                return ruled || (below && totalled) ? Verdict.FOOTER : Verdict.DATA;
             }
             if (!isOdd(row)) {
                 return Verdict.DATA;
             }
-            var id = id(row);
-            var prose = id.indexOf(' ') > 0 || id.startsWith("#") || id.endsWith(":");
-            if (row.line() > lastWideLine
-                    && (totalled || (prose && patternsAbove.stream().noneMatch(one -> one.contains(" "))))) {
+            var prose = id.indexOf(' ') > 0 || id.endsWith(":") || !Character.isLetter(id.charAt(0));
+            if (below && (totalled || (prose && formsAbove.stream().noneMatch(IdForm::spaced)))) {
                 return Verdict.FOOTER;
             }
-            return row.flaw() != null
-                    ? Verdict.DATA
-                    : prose || id.chars().noneMatch(Character::isDigit) ? Verdict.MAYBE_REMARK : Verdict.UNLIKE;
+            return row.flaw() == null ? Verdict.MAYBE_REMARK : Verdict.DATA;
         }
 
         private Verdict wide(Row row, @Nullable BigDecimal[] values) {
             var sum = sums.match(values);
             var gap = hasGap(row);
             if (!has(row, idColumn)) {
-                var sure = isLabelled(row) || sum.isImprobable() || (sum.terms() > 1 && (gap || !hasWords(row)));
-                return sum.terms() > 0 && sure ? Verdict.TOTAL : Verdict.DATA;
+                var plain = gap || !hasWords(row) || row.line() == lastWideLine;
+                var sure = sum.terms() > 0 && (isLabelled(row) || sum.isImprobable() || (sum.terms() > 1 && plain));
+                return sure ? Verdict.TOTAL : Verdict.DATA;
             }
-            if (sum.terms() > 0) {
-                return summing(row, sum, gap);
+            if (sum.terms() == 0) {
+                return notSumming(row, values, gap);
             }
-            return gap || !hasWords(row) ? notSumming(row, values, gap) : Verdict.DATA;
+            return hasWords(row) && !gap ? fullAndSumming(row, sum) : sparseAndSumming(row, sum, gap);
         }
 
-        private Verdict summing(Row row, RunningSums.Match sum, boolean gap) {
-            var odd = isOdd(row);
+        // A company may be called Total, and a total may have its label beside a count in the id's column.
+        private Verdict fullAndSumming(Row row, RunningSums.Match sum) {
+            var named = isLabelled(row);
+            if (isOdd(row)) {
+                return named || sum.terms() > 1 ? Verdict.MAYBE_TOTAL : Verdict.DATA;
+            }
+            if (named && sum.terms() > 1) {
+                return LABEL.matcher(id(row)).matches() ? Verdict.SUMMING : Verdict.MAYBE_TOTAL;
+            }
+            return sum.isImprobable() ? Verdict.SUMMING : Verdict.DATA;
+        }
+
+        private Verdict sparseAndSumming(Row row, RunningSums.Match sum, boolean gap) {
             var words = hasWords(row);
             var last = row.line() == lastWideLine;
-            var named = isLabelled(row) && (sum.terms() > 1 || odd || !words);
-            var telling = named || (sum.isImprobable() && (odd || gap || last));
-            if (words && !gap) {
-                // A company may be called Total, and a total may have its label beside a count in the id's column.
-                var strange = odd || (named && !LABEL.matcher(id(row)).matches());
-                return !telling ? Verdict.DATA : strange ? Verdict.MAYBE_TOTAL : Verdict.UNLIKE;
+            var several = sum.terms() > 1;
+            var named = isLabelled(row);
+            if (isOdd(row) || (several && isLong(row))) {
+                if (named || sum.isImprobable() || (!words && (gap || (several && last)))) {
+                    return Verdict.TOTAL;
+                }
+                return several ? Verdict.MAYBE_TOTAL : Verdict.DATA;
             }
-            if (telling) {
-                return odd || (named && !words) ? Verdict.TOTAL : Verdict.MAYBE_TOTAL;
+            if (named && !words) {
+                return Verdict.TOTAL;
             }
-            var wordLike = id(row).chars().noneMatch(Character::isDigit);
-            if (odd) {
-                var sure = !words && (gap ? sum.terms() > 1 || wordLike : sum.terms() > 1 && wordLike && last);
-                return sure
-                        ? Verdict.TOTAL
-                        : sum.terms() > 1 ? Verdict.MAYBE_TOTAL : gap ? Verdict.UNLIKE : Verdict.DATA;
+            if ((named && several) || (sum.isImprobable() && (gap || last))) {
+                return Verdict.MAYBE_TOTAL;
             }
-            return gap && !words && wordLike && sum.terms() > 1 && id(row).length() > 3
-                    ? Verdict.MAYBE_TOTAL
-                    : Verdict.DATA;
+            var id = id(row);
+            var mayBeLabel = id.equals(String.valueOf(dataRows)) || (id.length() > 3 && !IdForm.of(id).isCode);
+            if (words || !several || !mayBeLabel) {
+                return Verdict.DATA;
+            }
+            return gap || (last && sum.terms() > 2) ? Verdict.MAYBE_TOTAL : Verdict.SUMMING;
         }
 
         private Verdict notSumming(Row row, @Nullable BigDecimal[] values, boolean gap) {
-            var words = hasWords(row);
             if (!isOdd(row)) {
-                return gap && !words && LABEL.matcher(id(row)).matches() ? Verdict.MAYBE_TOTAL : Verdict.DATA;
+                return gap && LABEL.matcher(id(row)).matches() && !hasWords(row) ? Verdict.MAYBE_TOTAL : Verdict.DATA;
             }
-            if (gap && !words && sums.isEmpty() && isSumOfAll(values)) {
+            var words = hasWords(row);
+            var last = row.line() == lastWideLine;
+            if (!gap) {
+                var counts = !words
+                        && !forms.isEmpty()
+                        && last
+                        && Arrays.asList(values).contains(BigDecimal.valueOf(dataRows));
+                return counts ? Verdict.MAYBE_TOTAL : !words && isLabelled(row) ? Verdict.UNLIKE : Verdict.DATA;
+            }
+            if (!words && sums.isEmpty() && isSumOfAll(values)) {
                 return Verdict.TOTAL;
             }
-            if (isLabelled(row) || (gap && !words && sums.isFigure(values))) {
-                return gap ? Verdict.MAYBE_TOTAL : Verdict.UNLIKE;
+            if (isLabelled(row) || (!words && (last || sums.isFigure(values)))) {
+                return Verdict.MAYBE_TOTAL;
             }
-            if (gap && (totalled || id(row).endsWith(":"))) {
+            if (totalled
+                    || id(row).endsWith(":")
+                    || (last && formsAbove.equals(Set.of(IdForm.CODE)) && id(row).contains(" "))) {
                 return Verdict.MAYBE_REMARK;
             }
-            var label = id(row).chars().noneMatch(Character::isDigit);
-            return !gap || words
-                    ? Verdict.DATA
-                    : label && row.line() == lastWideLine ? Verdict.MAYBE_TOTAL : Verdict.UNLIKE;
+            return words && !last ? Verdict.DATA : Verdict.UNLIKE;
         }
 
         // A total may stand above its rows. All rows, itself included, then add up to its double.

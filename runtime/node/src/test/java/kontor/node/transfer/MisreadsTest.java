@@ -1,6 +1,5 @@
 package kontor.node.transfer;
 
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import kontor.kernel.model.Json;
 import kontor.node.transfer.ImportFile.Item;
 import org.jspecify.annotations.Nullable;
@@ -113,9 +113,15 @@ class MisreadsTest {
                 "id,lastName,weight / shell,Shell,10 / bp,BP,20 / total,TotalEnergies,7|shell bp total",
                 "id,lastName,weight / shell,Shell,10 / bp,BP,20 / total,TotalEnergies,30|shell bp total",
                 "id,weight / a,1 / b,2 / total,7|a b total",
+                "id,lastName,weight / 3f2a,Ada,1 / a9c1,,2 / 77e0,, / b-1_x,,3|3f2a a9c1 77e0 b-1_x",
+                "id,lastName,weight / ada,A,1 / bob,B,2 / jean-luc,,7|ada bob jean-luc",
+                "id,lastName,weight / Berlin,Ada,10 / Bonn,Bob,20 / Yhteensä,,30|Berlin Bonn !",
+                "id,lastName,weight / a,Ada,1 / b,Bob,2 / 計,2 guests,3|a b !",
+                "id,lastName,weight / 101,Ada,1 / 102,Bob,2 / 2,,3|101 102 !",
+                "lastName,id,weight / Ada,1,1 / Bob,2,2 / Ukupno,,3|1 2",
                 "id,lastName,weight / a,Ada,1 / b,Bob,2 / c,,3|a b c",
                 "id,weight / Ada,1 / Bob,2 / Cy,3|Ada Bob Cy",
-                "id,lastName,weight / a,Ada,1 / b,,|a b",
+                "id,lastName,weight / a,Ada,1 / cleared,, / unnamed,,1|a cleared unnamed",
                 "id,lastName / sum,Sum / total,Total|sum total"
             })
     void rowsThatAreNotDataAreKnownByShapeAndSums(String table, String ids) throws IOException {
