@@ -120,6 +120,14 @@ final class MissingClasses {
     }
 
     private void read(Method method) {
+        try {
+            followAll(method);
+        } catch (IllegalArgumentException malformed) {
+            // A class file is parsed as it is read. The JVM may never need this method.
+        }
+    }
+
+    private void followAll(Method method) {
         var owner = method.owner();
         for (var step : NeededInstructions.of(method.code(), owner.isOwn())) {
             var from = owner.isOwn()
@@ -254,7 +262,7 @@ final class MissingClasses {
                     var model = ClassFile.of().parse(source.bytes());
                     return new Type(name, model, source.isOwn() && (isOfBusiness(name) || !probes(model)));
                 });
-            } catch (IllegalArgumentException unparsable) {
+            } catch (IllegalArgumentException | SecurityException unreadable) {
                 return Optional.empty();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

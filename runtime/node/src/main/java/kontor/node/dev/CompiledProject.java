@@ -26,6 +26,11 @@ record CompiledProject(Path folder, Businesses businesses) implements AutoClosea
     @Override
     public void close() {
         businesses.unload();
+        retire();
+    }
+
+    /** Deletes the folder, but leaves the classes loaded for the steps and resources that still use them. */
+    void retire() {
         try {
             Folders.delete(Objects.requireNonNull(folder.getParent()));
         } catch (IOException e) {

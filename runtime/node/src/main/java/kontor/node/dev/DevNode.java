@@ -37,7 +37,7 @@ final class DevNode implements AutoCloseable {
             throw refused;
         }
         if (code != null) {
-            code.close();
+            code.retire();
         }
         code = next;
         return report;

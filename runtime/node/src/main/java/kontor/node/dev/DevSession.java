@@ -130,6 +130,10 @@ public final class DevSession implements AutoCloseable {
             log.say("runs at " + node.url() + "; edit a file and save it, Ctrl-C stops");
         }
         report.lines().forEach(log::say);
+        if (!isFirst) {
+            // Earlier edits keep their copies of all libraries until they are collected, and this heap fills slowly.
+            System.gc();
+        }
     }
 
     private static String names(SortedSet<Path> files) {

@@ -2,6 +2,8 @@ package kontor.node.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.Files;
@@ -10,13 +12,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import kontor.node.Patience;
 import kontor.node.change.Choir;
 import kontor.node.change.Operator;
 import kontor.node.change.Sources;
 import kontor.node.change.Stage;
 import kontor.node.libraries.Jars;
+import kontor.testkit.FreePorts;
+import kontor.testkit.cassandra.CassandraServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Releases with 30 MB of libraries and a JDBC driver, on a running node. */
@@ -25,7 +31,7 @@ class LargeReleaseTest {
     private static final int MEGABYTES = 30;
 
     /** Every place where a business's code executes fails unless the context class loader is its own. */
-    static final Sources BUSINESS = Choir.then("""
+    private static final Sources BUSINESS = Choir.then("""
                     Own.check();
                     db.list($.Singer);
                     mail("Again");
@@ -56,7 +62,7 @@ class LargeReleaseTest {
     @TempDir
     Path folder;
 
-    static Path packed(Sources sources, Path folder) throws IOException {
+    private static Path packed(Sources sources, Path folder) throws IOException {
         var libraries = List.of(Jars.published(Jars.H2).getFirst(), Jars.ballast(folder, MEGABYTES, 1));
         return Jars.nested(sources.jar(folder), libraries);
     }
@@ -89,6 +95,64 @@ class LargeReleaseTest {
             sweepTwice(deployments);
             assertThat(backupMegabytes("none.db")).isLessThan(3);
             assertThat(folder.resolve("data/releases")).isEmptyDirectory();
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "kontor.chaos", matches = "long")
+    void anotherNodeLoadsTheReleaseFromCassandra() throws Exception {
+        try (var cassandra = CassandraServer.create(folder.resolve("cassandra"))) {
+            cassandra.start();
+            int seed = FreePorts.one();
+            try (var first = node(cassandra, seed, seed, Choir.then("").jar(folder))) {
+                var deployments = first.node().deployments();
+                var operator = first.operator();
+                var small = loaderOf(deployments, deployments.live().get().release());
+                try (var second = node(cassandra, FreePorts.one(), seed, packed(BUSINESS, folder))) {
+                    var large = second.node().deployments().live().get().release();
+                    Operator.await(() -> deployments.live().get().release(), large::equals);
+                }
+                awaitCollected(small, deployments);
+                var ada = Choir.join(operator, "ada");
+                var followed = loaderOf(deployments, deployments.live().get().release());
+                first.deploy(packed(BUSINESS.edit("Hello", "Hi"), folder));
+                operator.finish(ada);
+                operator.awaitMails("choir@example.com", List.of("Hello", "Again", "own driver of Hello"));
+                assertThat(chunkMegabytes(cassandra)).isBetween(MEGABYTES + 2L, MEGABYTES + 3L);
+
+                awaitCollected(followed, deployments);
+                first.deploy(Choir.then(""));
+                sweepTwice(deployments);
+                assertThat(chunkMegabytes(cassandra)).isZero();
+            }
+        }
+    }
+
+    private Stage node(CassandraServer cassandra, int port, int seed, Path jar) throws Exception {
+        var home = Files.createDirectories(folder.resolve("node-" + port + "/data"));
+        return new Stage(home.resolveSibling(""), jar, """
+                kontor.shards = 8
+                kontor.store { kind = cassandra, cassandra { contact-points = "127.0.0.1:%d", datacenter = datacenter1, keyspace = choir } }
+                kontor.cluster { host = "127.0.0.1", port = %d, seeds = "127.0.0.1:%d" }
+                kontor.personal.keys = "%s"
+                pekko.cluster.failure-detector.acceptable-heartbeat-pause = 60s
+                """.formatted(
+                        cassandra.address().getPort(), port, seed, folder.resolve("keys")));
+    }
+
+    private static long chunkMegabytes(CassandraServer cassandra) {
+        var all = SimpleStatement.newInstance("SELECT payload FROM choir.k_snapshot")
+                .setPageSize(8)
+                .setTimeout(Patience.USUAL);
+        try (var session = CqlSession.builder()
+                .addContactPoint(cassandra.address())
+                .withLocalDatacenter("datacenter1")
+                .build()) {
+            long bytes = 0;
+            for (var row : session.execute(all)) {
+                bytes += Objects.requireNonNull(row.getByteBuffer(0)).remaining();
+            }
+            return bytes >> 20;
         }
     }
 
