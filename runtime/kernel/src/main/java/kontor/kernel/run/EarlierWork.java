@@ -205,7 +205,7 @@ final class EarlierWork {
         }
         if (kind.isOwnCode()) {
             // No record says which messages its body has worked on.
-            return new Verdict.Unsure();
+            return role(kind) == Role.EFFECT ? new Verdict.Unsure() : new Verdict.New();
         }
         var exact = first(same.stream().filter(one -> one.hash.equals(hash)).toList());
         return switch (role(kind)) {
