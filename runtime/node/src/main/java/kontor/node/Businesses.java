@@ -26,6 +26,7 @@ import kontor.kernel.model.ReleaseContext;
 import kontor.node.config.NodeConfig;
 import kontor.node.jars.JarCopies;
 import kontor.node.jars.JarCopy;
+import kontor.node.jars.JarLayout;
 import kontor.pekko.PlatformWorkers;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
@@ -116,9 +117,22 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
                     .filter(type -> !classes.contains(type))
                     .forEach(classes::add);
         } catch (ServiceConfigurationError | LinkageError e) {
-            throw notLoaded("a business", e);
+            throw e instanceof ServiceConfigurationError && absentClass(e) == null
+                    ? wronglyListed(e)
+                    : notLoaded("a business", e);
         }
         return new Businesses(List.copyOf(classes), loader);
+    }
+
+    private static KontorException wronglyListed(Error failure) {
+        var service = Business.class.getName();
+        return new KontorException(
+                Code.BUSINESS_NOT_LOADED,
+                JarLayout.SERVICES + service + " names a business that cannot be loaded: "
+                        + String.valueOf(failure.getMessage()).replace(service + ": ", "")
+                        + ". If its class was renamed or removed, correct that file; or delete it and build from clean, so"
+                        + " that the annotation processor writes it. Otherwise give every jar that it needs with --business",
+                failure);
     }
 
     private static KontorException notLoaded(String what, Throwable failure) {

@@ -17,6 +17,14 @@ final class Diagnostics {
         messager.printMessage(Diagnostic.Kind.ERROR, code + " " + text, at);
     }
 
+    void warn(Element at, String code, String text) {
+        messager.printMessage(Diagnostic.Kind.WARNING, code + " " + text, at);
+    }
+
+    void warn(String code, String text) {
+        messager.printMessage(Diagnostic.Kind.WARNING, code + " " + text);
+    }
+
     /** Refuses something that has no location in the sources. */
     void refuse(String code, String text) {
         messager.printMessage(Diagnostic.Kind.ERROR, code + " " + text);

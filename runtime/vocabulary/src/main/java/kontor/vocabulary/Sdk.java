@@ -9,6 +9,7 @@ final class Sdk {
     static final String VERB = "kontor.sdk.Verb";
     static final String SUBJECT = "kontor.sdk.Subject";
     static final String VOCABULARY = "kontor.sdk.Vocabulary";
+    static final String BUSINESS = "kontor.sdk.Business";
     static final String BUILTIN = "kontor.sdk.builtin";
 
     /** The name of the class that holds all words of a vocabulary. */

@@ -16,14 +16,17 @@ import javax.lang.model.element.TypeElement;
 /**
  * Generates the words of each package with {@code @Vocabulary}: one class {@code $} with a field for each {@code @Noun}
  * of the package. It reads the whole package, not only the recompiled classes, so an incremental build produces the
- * same output.
+ * same output. It also lists the module's businesses for a node.
  */
 public final class VocabularyProcessor extends AbstractProcessor {
+    private static final Set<String> WORDS = Set.of(Sdk.NOUN, Sdk.VERB, Sdk.VOCABULARY);
+
     private final Set<String> written = new TreeSet<>();
     private Annotations annotations;
     private Diagnostics diagnostics;
     private VocabularyReader reader;
     private IndexFile index;
+    private BusinessFile businesses;
 
     /** For the compiler, which finds it in {@code META-INF/services}. */
     public VocabularyProcessor() {}
@@ -36,6 +39,7 @@ public final class VocabularyProcessor extends AbstractProcessor {
         diagnostics = new Diagnostics(environment.getMessager());
         reader = new VocabularyReader(elements, environment.getTypeUtils(), annotations, diagnostics);
         index = new IndexFile(environment.getFiler(), elements, annotations);
+        businesses = new BusinessFile(environment, diagnostics);
     }
 
     @Override
@@ -45,20 +49,23 @@ public final class VocabularyProcessor extends AbstractProcessor {
 
     @Override
     public Set<String> getSupportedAnnotationTypes() {
-        return Set.of(Sdk.NOUN, Sdk.VERB, Sdk.VOCABULARY);
+        // A business has no annotation.
+        return Set.of("*");
     }
 
     @Override
     public boolean process(Set<? extends TypeElement> present, RoundEnvironment round) {
         var packages = new TreeMap<String, PackageElement>();
         for (var annotation : present) {
-            for (var element : round.getElementsAnnotatedWith(annotation)) {
-                collect(annotation, element, packages);
+            if (WORDS.contains(annotation.getQualifiedName().toString())) {
+                round.getElementsAnnotatedWith(annotation).forEach(element -> collect(annotation, element, packages));
             }
         }
         packages.forEach(this::write);
+        businesses.add(round.getRootElements());
         if (round.processingOver() && !round.errorRaised()) {
             index.write();
+            businesses.write();
         }
         // Other processors may read the annotations too.
         return false;

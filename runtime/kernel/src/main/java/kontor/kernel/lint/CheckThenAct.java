@@ -21,7 +21,7 @@ final class CheckThenAct {
     private static final Set<String> WAITS =
             Set.of("kontor/sdk/Do.sleep", "kontor/sdk/Do.sleepUntil", "kontor/sdk/Do.next", "kontor/sdk/Users.decide");
     private static final Set<String> CALLS =
-            Set.of("kontor/sdk/Api.fetch", "kontor/sdk/Ai.generate", "kontor/sdk/Ai.embed");
+            Set.of("kontor/sdk/Do.step", "kontor/sdk/Api.fetch", "kontor/sdk/Ai.generate", "kontor/sdk/Ai.embed");
 
     private final ReachableCode code;
     private final Set<ReachableCode.Key> entered = new HashSet<>();

@@ -46,6 +46,11 @@ class CheckThenActTest {
             api.slack.send("stock", "a message cannot fail the run");
             db.delete($.Item, seen.item());
         });
+        final Rule ownCode = on($.Item.seen, seen -> {
+            db.get($.Item, seen.item());
+            step("ask", _ -> {});
+            db.delete($.Item, seen.item());
+        });
         final Rule urgent = on($.Item.seen, _ -> {}).priority(5);
     }
 
@@ -67,6 +72,7 @@ class CheckThenActTest {
                                 .matches(
                                         "KON-1750 rule Clinic.careless reads \\(line \\d+\\), calls outside .* retried.*exclusive.*"),
                         warning -> assertThat(warning).contains("KON-1750", "Clinic.inOrderAsleep", "while it sleeps"),
+                        warning -> assertThat(warning).contains("KON-1750", "Clinic.ownCode"),
                         warning -> assertThat(warning).contains("KON-1751", "Clinic.urgent"));
     }
 }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
         name = "dev",
         description = {
             "Run the project in a folder, and reload it after each edit.",
-            "Its pom.xml says what it needs; Maven itself need not be installed."
+            "Its pom.xml or build.gradle says what it needs. Maven need not be installed; Gradle must be."
         },
         footer = {"", "Example: ./kontor dev my-business --port 8081"})
 final class DevCommand extends BaseCommand {
@@ -26,7 +26,7 @@ final class DevCommand extends BaseCommand {
             arity = "0..1",
             paramLabel = "FOLDER",
             defaultValue = ".",
-            description = "The folder with the pom.xml; the current one by default.")
+            description = "The folder with the pom.xml or build.gradle; the current one by default.")
     private Path folder = Path.of(".");
 
     @Mixin

@@ -3,6 +3,7 @@ package kontor.node.cli;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import kontor.node.dev.BuildTool;
 import kontor.node.dev.Template;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -24,13 +25,17 @@ final class NewCommand extends BaseCommand {
             description = "The Java package, such as com.example.orders; by default derived from the folder's name.")
     private @Nullable String pack;
 
+    @Option(names = "--gradle", description = "Write a project for Gradle 9.1 or newer, instead of Maven.")
+    private boolean gradle;
+
     @Override
     int execute() {
         try {
-            var type = Template.write(folder, pack);
+            var tool = gradle ? BuildTool.GRADLE : BuildTool.MAVEN;
+            var type = Template.write(folder, pack, tool);
             out().println(folder + " is ready: its rules are in " + type + ". In this folder:");
             out().println("  kontor dev    runs it, and again after each edit");
-            out().println("  mvn test      runs its tests");
+            out().printf("  %-14sruns its tests%n", tool.command() + " test");
             return ExitCode.OK;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -41,7 +41,7 @@ public final class DevSession implements AutoCloseable {
         this.log = new SessionLog(out);
         this.node = new DevNode(config);
         this.output = Files.createTempDirectory("kontor-dev");
-        this.files = new WatchedFiles(List.of(folder.resolve("pom.xml")));
+        this.files = new WatchedFiles(BuildTool.buildFiles(folder).toList());
         quieten();
     }
 
@@ -72,7 +72,7 @@ public final class DevSession implements AutoCloseable {
     }
 
     private void begin() throws IOException, InterruptedException {
-        ProjectReader.pom(folder);
+        BuildTool.buildFile(folder);
         Installation.noteIn(folder);
         log.begin(folder.getFileName() + ":");
         var refused = attempt(true);
@@ -86,7 +86,7 @@ public final class DevSession implements AutoCloseable {
 
     private void edited(SortedSet<Path> changed) throws IOException, InterruptedException {
         log.begin(names(changed));
-        reportRefusal(attempt(project == null || changed.stream().anyMatch(project.poms()::contains)));
+        reportRefusal(attempt(project == null || changed.stream().anyMatch(project.buildFiles()::contains)));
     }
 
     /** Compiles and runs the project. Returns the node's refusal, or null. */
@@ -144,21 +144,22 @@ public final class DevSession implements AutoCloseable {
         return names + (files.size() > 3 ? " and " + (files.size() - 3) + " more" : "") + ":";
     }
 
-    private boolean readProject() {
+    private boolean readProject() throws IOException, InterruptedException {
         try {
-            var read = ProjectReader.read(folder);
+            var buildFile = BuildTool.buildFile(folder);
+            var read = BuildTool.read(buildFile);
             if (compiler != null) {
                 compiler.close();
             }
             project = read;
             compiler = new SourceCompiler(read);
             files = new WatchedFiles(Stream.of(
-                            read.poms().stream(),
-                            Stream.of(read.sources()),
+                            read.buildFiles().stream(),
+                            read.sources().stream(),
                             read.resources().stream().map(Project.Resources::folder))
                     .flatMap(paths -> paths)
                     .toList());
-            log.done("read pom.xml");
+            log.done("read " + buildFile.getFileName());
             return true;
         } catch (KontorException refused) {
             log.problem(refused.toString());

@@ -4,11 +4,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A project as its {@code pom.xml} describes it.
+ * A project as its build file describes it.
  *
  * @param folder the project's root
- * @param poms its {@code pom.xml}, and the parents that are in the file system
- * @param sources the folder of Java sources
+ * @param buildFiles the files that describe it, such as its {@code pom.xml} and the parents in the file system
+ * @param sources the folders of Java sources
  * @param resources the resource folders
  * @param compileClassPath the jars that it is compiled against
  * @param processorPath the jars of annotation processors
@@ -17,8 +17,8 @@ import java.util.List;
  */
 record Project(
         Path folder,
-        List<Path> poms,
-        Path sources,
+        List<Path> buildFiles,
+        List<Path> sources,
         List<Resources> resources,
         List<Path> compileClassPath,
         List<Path> processorPath,

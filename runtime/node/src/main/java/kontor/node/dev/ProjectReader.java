@@ -6,7 +6,6 @@ import eu.maveniverse.maven.mima.context.Runtimes;
 import eu.maveniverse.maven.mima.extensions.mmr.MavenModelReader;
 import eu.maveniverse.maven.mima.extensions.mmr.ModelRequest;
 import eu.maveniverse.maven.mima.extensions.mmr.ModelResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,9 +45,9 @@ final class ProjectReader {
         this.folder = folder;
     }
 
-    /** Reads the project in a folder. Refused with KON-1952 if there is none or one of its jars cannot be resolved. */
+    /** Reads the project in a folder. Refused with KON-1952 if its pom or one of its jars cannot be resolved. */
     static Project read(Path folder) {
-        var pom = pom(folder);
+        var pom = folder.resolve("pom.xml");
         try (var context = Runtimes.INSTANCE.getRuntime().create(overrides())) {
             var response = new MavenModelReader(context)
                     .readModel(ModelRequest.builder().setPomFile(pom).build());
@@ -56,17 +55,6 @@ final class ProjectReader {
         } catch (RepositoryException | RuntimeException e) {
             throw new KontorException(Code.UNREADABLE_PROJECT, pom + " cannot be used: " + rootMessage(e), e);
         }
-    }
-
-    /** Returns a folder's {@code pom.xml}. Refused with KON-1952 if there is none. */
-    static Path pom(Path folder) {
-        var pom = folder.resolve("pom.xml");
-        if (!Files.isReadable(pom)) {
-            throw new KontorException(
-                    Code.UNREADABLE_PROJECT,
-                    "there is no pom.xml in " + folder + "; `kontor new NAME` writes a project");
-        }
-        return pom;
     }
 
     private static ContextOverrides overrides() {
@@ -90,7 +78,7 @@ final class ProjectReader {
         return new Project(
                 folder,
                 poms(),
-                Path.of(model.getBuild().getSourceDirectory()),
+                List.of(Path.of(model.getBuild().getSourceDirectory())),
                 model.getBuild().getResources().stream()
                         .map(ProjectReader::resources)
                         .toList(),

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import javax.tools.Diagnostic;
@@ -68,7 +69,8 @@ final class SourceCompiler implements AutoCloseable {
     List<Remark> compile(Path classes) throws IOException {
         var sources = sources();
         if (sources.isEmpty()) {
-            return List.of(new Remark(true, place(project.sources()) + ": there is no Java in this folder"));
+            var folder = project.sources().stream().findFirst().orElse(project.folder());
+            return List.of(new Remark(true, place(folder) + ": there is no Java in this folder"));
         }
         files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes));
         files.setLocationFromPaths(
@@ -101,12 +103,15 @@ final class SourceCompiler implements AutoCloseable {
     }
 
     private List<Path> sources() throws IOException {
-        if (!Files.isDirectory(project.sources())) {
-            return List.of();
+        var sources = new ArrayList<Path>();
+        for (var folder : project.sources()) {
+            if (Files.isDirectory(folder)) {
+                try (var found = Files.walk(folder)) {
+                    found.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
+                }
+            }
         }
-        try (var found = Files.walk(project.sources())) {
-            return found.filter(file -> file.toString().endsWith(".java")).toList();
-        }
+        return sources;
     }
 
     private Remark remark(Diagnostic<? extends JavaFileObject> diagnostic) {

@@ -24,10 +24,17 @@ public final class Template {
 
     private final Installation installation;
     private final ProjectNames names;
+    private final BuildTool tool;
 
-    private Template(Installation installation, ProjectNames names) {
+    private Template(Installation installation, ProjectNames names, BuildTool tool) {
         this.installation = installation;
         this.names = names;
+        this.tool = tool;
+    }
+
+    /** Writes a Maven project; see {@link #write(Path, String, BuildTool)}. */
+    public static String write(Path folder, @Nullable String pack) throws IOException {
+        return write(folder, pack, BuildTool.MAVEN);
     }
 
     /**
@@ -36,13 +43,13 @@ public final class Template {
      * <p>Refused with KON-1950 if Kontor's installation is not found, or KON-1951 if the folder or the package is
      * unsuitable.
      */
-    public static String write(Path folder, @Nullable String pack) throws IOException {
+    public static String write(Path folder, @Nullable String pack, BuildTool tool) throws IOException {
         var project = folder.toAbsolutePath().normalize();
         var installation = Installation.find();
         var name = project.getFileName();
         var names = ProjectNames.of(name == null ? "" : name.toString(), pack);
         refuseFiles(project);
-        new Template(installation, names).writeTo(project);
+        new Template(installation, names, tool).writeTo(project);
         Installation.noteIn(project);
         return names.pack() + "." + names.type();
     }
@@ -74,20 +81,25 @@ public final class Template {
             Files.createDirectories(target.getParent());
             Files.writeString(target, text(file.getValue()));
         }
-        Folders.copy(installation.repository(), project.resolve(".mvn/repository"));
+        Folders.copy(installation.repository(), project.resolve(tool.repository()));
     }
 
     private Map<String, String> files() {
         var main = "src/main/java/" + names.pack().replace('.', '/') + "/";
         var test = "src/test/java/" + names.pack().replace('.', '/') + "/";
         var files = new LinkedHashMap<String, String>();
-        files.put("pom.xml", "pom.xml");
-        files.put("README.md", "README.md");
+        if (tool == BuildTool.GRADLE) {
+            files.put("build.gradle", "build.gradle");
+            files.put("settings.gradle", "settings.gradle");
+            files.put("README.md", "README-gradle.md");
+        } else {
+            files.put("pom.xml", "pom.xml");
+            files.put("README.md", "README.md");
+        }
         files.put(".gitignore", "gitignore");
         files.put(main + "package-info.java", "package-info.java");
         files.put(main + "Order.java", "Order.java");
         files.put(main + names.type() + ".java", "MyTemplate.java");
-        files.put("src/main/resources/META-INF/services/kontor.sdk.Business", "Business");
         files.put(test + names.type() + "Test.java", "MyTemplateTest.java");
         files.put(test + "Main.java", "Main.java");
         return files;

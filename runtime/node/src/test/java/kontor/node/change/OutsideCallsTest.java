@@ -2,6 +2,7 @@ package kontor.node.change;
 
 import static kontor.node.change.Operator.kontor;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
+import kontor.kernel.guard.Fence;
 import kontor.kernel.release.ChangeReport;
 import kontor.node.Businesses;
 import org.junit.jupiter.api.AfterAll;
@@ -191,7 +193,7 @@ class OutsideCallsTest {
     }
 
     @Test
-    void aLibraryIsFollowedToItsSocketButItsOwnReadsAreNotNamed() throws IOException {
+    void aLibraryIsFollowedAndFencedAtItsSocketButItsOwnReadsAreNotNamed() throws Exception {
         var sources = Files.createDirectories(folder.resolve("library"));
         var source = Files.writeString(sources.resolve("Crm.java"), """
                 package org.crm;
@@ -222,6 +224,12 @@ class OutsideCallsTest {
                 .asString()
                 .contains(
                         "rule Shop.loud uses the network outside a step: new Socket (Shop.java:11), by way of Shop.java:11 > Crm.Wire.post");
+        var crm = businesses.loader().loadClass("org.crm.Crm");
+        var wire = crm.getMethod("create").invoke(null);
+        try (var fence = Fence.around(businesses.loader())) {
+            assertThatThrownBy(() -> crm.getMethod("post").invoke(wire)).hasRootCauseInstanceOf(Error.class);
+            assertThat(fence.stopped()).containsExactly("new Socket (Crm.java:8)");
+        }
         businesses.unload();
     }
 }
