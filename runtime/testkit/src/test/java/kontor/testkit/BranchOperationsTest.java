@@ -21,9 +21,11 @@ import kontor.testkit.words.$;
 import kontor.testkit.words.Bell;
 import kontor.testkit.words.Guest;
 import kontor.testkit.words.Tally;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Branches where they meet an operator, flow control and forgetting. */
+@Tag("slow")
 class BranchOperationsTest {
     private static final List<String> NAMES = List.of("a", "b", "c");
 

@@ -30,9 +30,11 @@ import kontor.testkit.words.Buyer;
 import kontor.testkit.words.Mark;
 import kontor.testkit.words.Order;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code all} and {@code first}, as an author meets them. */
+@Tag("slow")
 class BranchRehearsalTest {
     private static final ScopedValue<Task> BODY = ScopedValue.newInstance();
     private static final List<Integer> THREE = List.of(3, 1, 2);

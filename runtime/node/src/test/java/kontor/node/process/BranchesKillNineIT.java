@@ -25,7 +25,15 @@ import org.junit.jupiter.api.io.TempDir;
 class BranchesKillNineIT {
     private static final int ITEMS = "long".equals(System.getProperty("kontor.chaos")) ? 1_000 : 100;
     private static final int AT_ONCE = 20;
-    private static final String BROKER = """
+
+    @TempDir
+    Path folder;
+
+    private final Semaphore answers = new Semaphore(ITEMS / 2);
+    private final Set<String> asked = ConcurrentHashMap.newKeySet();
+
+    private static String broker(int port) {
+        return """
             import static kontor.sdk.Do.*;
             import java.util.stream.IntStream;
             import kontor.examples.vocabulary.$;
@@ -39,13 +47,8 @@ class BranchesKillNineIT {
                     throw refuse(offers.stream().map(Offer::price).toList().toString());
                 });
             }
-            """;
-
-    @TempDir
-    Path folder;
-
-    private final Semaphore answers = new Semaphore(ITEMS / 2);
-    private final Set<String> asked = ConcurrentHashMap.newKeySet();
+            """.formatted(ITEMS, AT_ONCE, port);
+    }
 
     private void answer(HttpExchange call) throws IOException {
         var item = call.getRequestURI().getPath().substring(1);
@@ -65,10 +68,8 @@ class BranchesKillNineIT {
         partner.setExecutor(Thread::startVirtualThread);
         partner.createContext("/", this::answer);
         partner.start();
-        var broker = BusinessJar.of(
-                folder,
-                "Broker",
-                BROKER.formatted(ITEMS, AT_ONCE, partner.getAddress().getPort()));
+        var broker =
+                BusinessJar.of(folder, "Broker", broker(partner.getAddress().getPort()));
         var conf = Files.writeString(folder.resolve("kontor.conf"), "kontor.fetch.allow = [\"127.0.0.1/32\"]");
         try (var node = NodeProcess.start(
                 folder, List.of(broker, NodeProcess.saas().get(1)), Map.of("KONTOR_CONF", conf.toString()))) {
