@@ -1,6 +1,7 @@
 /**
  * Classes of the node that each release's class loader defines for itself, because they must see that release's
  * libraries. The node knows them only by name and by an interface. Internal.
+ * Begin with {@link kontor.node.guest.DriverRemoval}.
  */
 @NullMarked
 package kontor.node.guest;

@@ -1,6 +1,6 @@
 /**
- * The files of a release: the node's own copies of the jars that it was given, and of the libraries inside them. Start
- * at {@link kontor.node.jars.JarCopies}. Internal.
+ * The files of a release: the node's own copies of the jars that it was given, and of the libraries inside them.
+ * Internal. Begin with {@link kontor.node.jars.JarCopies}.
  */
 @NullMarked
 package kontor.node.jars;
