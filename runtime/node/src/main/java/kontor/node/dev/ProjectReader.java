@@ -6,6 +6,7 @@ import eu.maveniverse.maven.mima.context.Runtimes;
 import eu.maveniverse.maven.mima.extensions.mmr.MavenModelReader;
 import eu.maveniverse.maven.mima.extensions.mmr.ModelRequest;
 import eu.maveniverse.maven.mima.extensions.mmr.ModelResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,7 +140,16 @@ final class ProjectReader {
                 .toList();
     }
 
-    private static List<Path> files(List<Artifact> artifacts) {
-        return artifacts.stream().map(artifact -> artifact.getFile().toPath()).toList();
+    private List<Path> files(List<Artifact> artifacts) {
+        return artifacts.stream().map(this::file).toList();
+    }
+
+    // Maven never refreshes its copy of a version, which may be from an earlier build of Kontor.
+    private Path file(Artifact artifact) {
+        var resolved = artifact.getFile().toPath();
+        var carried = folder.resolve(BuildTool.MAVEN.repository())
+                .resolve(KONTOR, artifact.getArtifactId(), artifact.getVersion())
+                .resolve(artifact.getFile().getName());
+        return artifact.getGroupId().equals(KONTOR) && Files.isRegularFile(carried) ? carried : resolved;
     }
 }

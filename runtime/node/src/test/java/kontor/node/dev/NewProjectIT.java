@@ -28,6 +28,10 @@ class NewProjectIT {
             assertThat(compiler.compile(classes)).isEmpty();
         }
         assertThat(classes.resolve("mybikes/$.class")).exists();
+        assertThat(classes.resolve("META-INF/services/kontor.sdk.Business"))
+                .content()
+                .contains("mybikes.MyBikes");
+        assertThat(project.processorPath().getFirst()).startsWith(folder);
         assertThat(project.libraries())
                 .extracting(Path::getFileName)
                 .noneMatch(name -> name.toString().startsWith("kontor-"));
