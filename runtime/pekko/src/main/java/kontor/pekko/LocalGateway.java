@@ -55,6 +55,11 @@ final class LocalGateway implements Gateway {
     }
 
     @Override
+    public CompletionStage<Boolean> isForgotten(String person) {
+        return node.store().isForgotten(person);
+    }
+
+    @Override
     public Guard newGuard() {
         return new Guard(PlatformWorkers.SHARED);
     }

@@ -119,6 +119,9 @@ class NodeSerializerTest {
             // It holds another command.
             return List.of(new EntityCommand.IfVersion(new EntityCommand.Delete(), 3));
         }
+        if (raw == EntityCommand.WithoutRules.class) {
+            return List.of(new EntityCommand.WithoutRules(new EntityCommand.IfVersion(new EntityCommand.Delete(), 3)));
+        }
         var known = known(raw);
         return known != null ? List.of(known) : records(raw, nulls);
     }

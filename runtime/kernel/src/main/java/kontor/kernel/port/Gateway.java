@@ -96,6 +96,11 @@ public interface Gateway {
         return CompletableFuture.completedStage(new FlowFigures.Place(null));
     }
 
+    /** Whether a {@linkplain kontor.kernel.personal.Persons person} is forgotten. */
+    default CompletionStage<Boolean> isForgotten(String person) {
+        return CompletableFuture.completedStage(false);
+    }
+
     /** Returns a new guard, for calling the tests of rules outside a shard. */
     default Guard newGuard() {
         return Guard.INLINE;

@@ -42,11 +42,6 @@ public interface Queries {
         return CompletableFuture.completedStage(Optional.empty());
     }
 
-    /** Whether a {@linkplain kontor.kernel.personal.Persons person} is forgotten. */
-    default CompletionStage<Boolean> isForgotten(String person) {
-        return CompletableFuture.completedStage(false);
-    }
-
     /** Events of an entity with a version above {@code after}, in order. */
     CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit);
 

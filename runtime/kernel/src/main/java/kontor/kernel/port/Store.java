@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionStage;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.Cause;
 import kontor.kernel.message.Message;
@@ -32,11 +31,6 @@ public interface Store extends ShardStore, EntityStore, Queries, Maintenance {
     /** Whether a write was refused for lack of room, in the queue (KON-3503) or on the disk: it had no effect, and may be repeated. */
     static boolean lacksRoom(KontorException refusal) {
         return Code.STORE_OVERLOADED.is(refusal.code()) || refusal.code().equals(DISK_FULL);
-    }
-
-    @Override
-    default CompletionStage<Boolean> isForgotten(String person) {
-        return EntityStore.super.isForgotten(person);
     }
 
     /**

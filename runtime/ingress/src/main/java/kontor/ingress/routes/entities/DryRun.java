@@ -70,7 +70,7 @@ final class DryRun {
         var id = write.subject();
         var personal = context.model().personal();
         for (var person : personal.personsWritten(noun, id, HttpWrite.command(write.data()))) {
-            if (await(context.store().isForgotten(person))) {
+            if (await(context.gateway().isForgotten(person))) {
                 var refused = Erasure.ofWrite(noun, id);
                 throw new KontorException(refused.code(), refused.detail());
             }
