@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @SuppressWarnings("NullAway.Init") // Set before each test.
 class StepsKillNineIT {
-    private static final int BILLS = Chaos.size(300, 1_000);
+    private static final int BILLS = 1_000;
     private static final int KILLS = Chaos.size(2, 5);
 
     @TempDir
