@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -149,7 +151,13 @@ class StepsKillNineIT {
 
     private void eachBillHasOneKeyAndNoPostAfterItsRecord(NodeProcess node) {
         var operator = operator(node);
-        awaitRuns(node, "sleeping", BILLS).parallelStream().forEach(operator::wake);
+        var asleep = awaitRuns(node, "sleeping", BILLS);
+        try (var callers = Executors.newFixedThreadPool(32)) {
+            asleep.stream()
+                    .map(run -> CompletableFuture.runAsync(() -> operator.wake(run), callers))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
         var completed = awaitRuns(node, "completed", BILLS);
         assertThat(operator.count("Bill", "{}")).isEqualTo(BILLS);
         assertThat(completed)
