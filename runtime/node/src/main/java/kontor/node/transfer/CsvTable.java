@@ -187,12 +187,12 @@ final class CsvTable implements Table {
                 return INCOMPLETE + "it has " + (cells.size() == 1 ? "one cell" : cells.size() + " cells")
                         + ", and the header " + columns;
             }
-            // In a file of refused rows every row has the header's width, whether or not it has been mended.
+            // In a file of refused rows every row has the header's width, whether or not it has been corrected.
             var earlier = reason >= 0 && reason < cells.size() ? cells.get(reason) : "";
-            var mend = "mend it, and then clear its cell in '" + RefusedRows.REASON + "'";
+            var advice = "correct it, and then clear its cell in '" + RefusedRows.REASON + "'";
             return earlier.startsWith(INCOMPLETE)
-                    ? INCOMPLETE + mend
-                    : earlier.startsWith(SURPLUS) ? SURPLUS + ": " + mend : null;
+                    ? INCOMPLETE + advice
+                    : earlier.startsWith(SURPLUS) ? SURPLUS + ": " + advice : null;
         }
 
         private void emit(CsvFormat.Record record, @Nullable String flaw) {

@@ -82,7 +82,7 @@ class ConfigFileTest {
                 "kontor.port = 1                    | kontor.http.port",
                 "http.port = 1                      | write kontor.http",
                 "Kontor.http.port = 1               | write kontor",
-                "kontor.ai.providers.mine.uri = \"\" | expected key-file, kind",
+                "kontor.ai.providers.mine.uri = \"\" | expected context-tokens, key-file, kind",
                 "kontor.fetch.credentials.\"a.example\".value = x | expected file, header, prefix, variable",
             })
     void anUnknownKeyIsNamedWithASuggestion(String line, String meant) {
