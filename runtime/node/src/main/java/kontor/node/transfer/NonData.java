@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import kontor.node.transfer.Table.Row;
 import org.jspecify.annotations.Nullable;
 
@@ -190,6 +192,9 @@ final class NonData {
     final class Pass {
         private final RunningSums sums = new RunningSums(filled.length);
         private final Set<IdForm> formsAbove = new HashSet<>();
+        /** The columns in which a row since the last total has something that is no number, so that their sums are unknown. */
+        private final BitSet unsummed = new BitSet();
+
         private long dataRows;
         private int longestId;
         private boolean totalled;
@@ -205,9 +210,17 @@ final class NonData {
             var verdict = count(row) <= 1 ? lone(row, values) : wide(row, values);
             if (verdict == Verdict.TOTAL || verdict == Verdict.MAYBE_TOTAL) {
                 sums.beginGroup();
+                unsummed.clear();
                 totalled = true;
             } else if (verdict == Verdict.DATA || verdict.isNoted()) {
                 sums.add(values);
+                IntStream.range(0, values.length)
+                        .filter(i -> values[i] == null && has(row, i))
+                        .forEach(unsummed::set);
+                // If it is a subtotal that does not add up, it must not hide the later ones.
+                if (verdict == Verdict.UNLIKE) {
+                    sums.beginGroup();
+                }
                 dataRows++;
                 totalled = false;
                 if (verdict == Verdict.DATA && has(row, idColumn) && row.flaw() == null) {
@@ -327,7 +340,8 @@ final class NonData {
             if (!words && sums.isEmpty() && isSumOfAll(values)) {
                 return Verdict.TOTAL;
             }
-            if (isLabelled(row) || (!words && (last || sums.isFigure(values)))) {
+            var maySum = unsummed.stream().anyMatch(i -> values[i] != null);
+            if (isLabelled(row) || (!words && (last || maySum || sums.isFigure(values)))) {
                 return Verdict.MAYBE_TOTAL;
             }
             if (totalled

@@ -102,6 +102,8 @@ class MisreadsTest {
                 "id,lastName,weight / 1,Ada,1 / 2,Bob,2 / ,Insgesamt,3|1 2",
                 "id,lastName,weight / Alle,,3 / 1,Ada,1 / 2,Bob,2|1 2",
                 "id,lastName,weight / 1,A,1 / 2,B,2 / Nord,,3 / 3,C,4 / Süd,,4 / Alle,,7|1 2 3",
+                "id,lastName,weight / 1,A,1x / 2,B,2 / Nord,,3 / 3,C,4 / 4,D,5 / Süd,,9 / 5,E,1|! 2 ! 3 4 5",
+                "id,lastName,weight / 1,A,1 / 2,B,2 / Nord,,7 / 3,C,4 / 4,D,5 / Süd,,9 / 5,E,1|1 2 Nord 3 4 5",
                 "id,lastName,weight / 1,A,0.33 / 2,B,0.33 / 3,C,0.33 / 計,,1.00|1 2 3",
                 "id,weight / 1,10 / 2,20 / Razem,30|1 2",
                 "id,weight / Ada,12.34 / Bob,1.11 / Cyd,2.22 / Yekün,15.67|Ada Bob Cyd !",
