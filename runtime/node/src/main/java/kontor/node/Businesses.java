@@ -213,19 +213,6 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
         return loader instanceof ReleaseClassLoader release ? MissingClasses.of(release, classes) : List.of();
     }
 
-    /**
-     * Returns whether a class, given by its internal name, is a business's own code and not a library's: it is in a jar
-     * that declares a business or a vocabulary, and was not compiled for an older Java than they were.
-     */
-    public boolean isOwn(String internalName) {
-        try {
-            var source = loader instanceof ReleaseClassLoader release ? release.source(internalName) : null;
-            return source != null && source.isOwn();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     /** Returns the calls that constructing the businesses would make outside, without executing any of their code. */
     public List<OutsideCall> callsOfLoading() {
         return new OutsideScan(classes, this::classFile).loading();

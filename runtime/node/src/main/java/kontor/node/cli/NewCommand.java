@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import kontor.node.dev.BuildTool;
+import kontor.node.dev.MavenCache;
 import kontor.node.dev.Template;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -33,12 +34,25 @@ final class NewCommand extends BaseCommand {
         try {
             var tool = gradle ? BuildTool.GRADLE : BuildTool.MAVEN;
             var type = Template.write(folder, pack, tool);
+            if (tool == BuildTool.MAVEN) {
+                dropOutdatedLibraries();
+            }
             out().println(folder + " is ready: its rules are in " + type + ". In this folder:");
             out().println("  kontor dev    runs it, and again after each edit");
             out().printf("  %-14sruns its tests%n", tool.command() + " test");
             return ExitCode.OK;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    // The project is written, so a cache or settings that cannot be read are no reason to fail.
+    private void dropOutdatedLibraries() {
+        try {
+            MavenCache.dropOutdated()
+                    .forEach(copy -> err().println("deleted Maven's copy of another build of Kontor: " + copy));
+        } catch (IOException | RuntimeException e) {
+            err().println("Maven's local repository was not checked for copies of another build of Kontor: " + e);
         }
     }
 }

@@ -58,6 +58,16 @@ final class ProjectReader {
         }
     }
 
+    /** Returns the folder of Maven's local repository, as the user's settings have it. */
+    static Path localRepository() {
+        try (var context = Runtimes.INSTANCE.getRuntime().create(overrides())) {
+            return context.repositorySystemSession()
+                    .getLocalRepository()
+                    .getBasedir()
+                    .toPath();
+        }
+    }
+
     private static ContextOverrides overrides() {
         var overrides = ContextOverrides.create().withUserSettings(true);
         var local = System.getProperty("maven.repo.local");

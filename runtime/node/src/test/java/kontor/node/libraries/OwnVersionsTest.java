@@ -106,8 +106,6 @@ class OwnVersionsTest {
         for (var release : List.of(with(GSON), load(business, gson.getFirst()), load(Jars.shaded(business, gson)))) {
             assertThat(gsonOf(release)).isEqualTo("2.8.9");
             assertThat(ask(release, "gson")).endsWith("[1]");
-            assertThat(release.isOwn("choir/Probe")).isTrue();
-            assertThat(release.isOwn("com/google/gson/Gson")).isFalse();
         }
     }
 
