@@ -92,7 +92,7 @@ class FlowTest {
     void stepsOfOwnCodeAreShownByTheirNamesUnlessThoseAreComputed() {
         assertThat(of(() -> {
                     var phone = step("phone", String.class, key -> key);
-                    step("crm", days(1), Retry.times(3), key -> phone.concat("other"));
+                    step("crm", days(1), Retry.times(3), key -> new StringBuilder(phone).append("other"));
                     step("call " + phone, key -> {});
                 }))
                 .containsExactly("calls step.phone", "calls step.crm", "calls step");
