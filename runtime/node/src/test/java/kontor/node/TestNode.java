@@ -19,11 +19,7 @@ public final class TestNode implements AutoCloseable {
     private final boolean ownFolder;
     private final KontorNode node;
 
-    private TestNode(
-            Path folder,
-            boolean ownFolder,
-            Map<String, String> environment,
-            List<Class<? extends Business>> businesses) {
+    private TestNode(Path folder, boolean ownFolder, Map<String, String> environment, Businesses businesses) {
         this.folder = folder;
         this.ownFolder = ownFolder;
         try {
@@ -31,7 +27,7 @@ public final class TestNode implements AutoCloseable {
             var config = NodeConfig.load(file == null ? null : Path.of(file), environment)
                     .withData(folder)
                     .withPort(0);
-            this.node = KontorNode.start(config, Businesses.of(businesses));
+            this.node = KontorNode.start(config, businesses);
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
@@ -46,7 +42,13 @@ public final class TestNode implements AutoCloseable {
     @SafeVarargs
     public static TestNode start(
             @Nullable Path folder, Map<String, String> environment, Class<? extends Business>... businesses) {
-        return new TestNode(folder == null ? temporary() : folder, folder == null, environment, List.of(businesses));
+        return new TestNode(
+                folder == null ? temporary() : folder, folder == null, environment, Businesses.of(List.of(businesses)));
+    }
+
+    /** Starts a node with a business's jar, in a folder that is deleted on close. */
+    public static TestNode start(Path jar) {
+        return new TestNode(temporary(), true, Map.of(), Businesses.load(List.of(jar)));
     }
 
     private static Path temporary() {

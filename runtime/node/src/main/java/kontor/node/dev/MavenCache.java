@@ -13,7 +13,7 @@ import java.util.Objects;
  * that a project of another build of this version has left there.
  */
 public final class MavenCache {
-    /** How Maven notes that a file is its copy from a project's own repository, and was not installed by hand. */
+    /** How Maven notes that a file is its copy from a project's own repository, and not from {@code mvn install}. */
     private static final String FROM_A_PROJECT = ">kontor=";
 
     private final Path folder;

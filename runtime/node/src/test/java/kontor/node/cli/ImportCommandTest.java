@@ -165,8 +165,7 @@ class ImportCommandTest {
         assertThat(outcome.err()).contains("line 3: lastName: missing").contains("line 4: born: expected date");
         var kept = Files.readString(refused);
         assertThat(kept.lines()).hasSize(4).first().isEqualTo("id,lastName,born,email,refused because");
-        // Either of the two rows with the same address may win it.
-        assertThat(kept).containsPattern("(r-1,Ada|r-4,Di),2000-01-01,a@r.c,email: .*taken");
+        assertThat(kept).contains("r-4,Di,2000-01-01,a@r.c,\"email: this unique value is taken by line 2");
         Files.writeString(
                 refused,
                 kept.replace("r-2,,", "r-2,Bo,").replace("never", "2001-01-01").replace("a@r.c,", "d@r.c,"));

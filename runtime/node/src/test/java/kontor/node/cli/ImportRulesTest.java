@@ -18,7 +18,6 @@ import kontor.kernel.model.Json;
 import kontor.kernel.run.RunState;
 import kontor.node.TestNode;
 import kontor.node.access.Caller;
-import kontor.node.transfer.hotel.Hotel;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -35,8 +34,8 @@ class ImportRulesTest {
     private Path folder = Path.of("");
 
     @BeforeAll
-    static void start() {
-        node = TestNode.start(null, Map.of(), Hotel.class);
+    static void start(@TempDir Path build) {
+        node = TestNode.start(Hotel.SOURCES.jar(build));
         line = new CommandRunner(node.url());
     }
 

@@ -83,7 +83,8 @@ class EnvironmentTest {
                 .matcher(Files.readString(EXPLAINED))
                 .results()
                 .map(found -> found.group())
-                .filter(name -> !name.matches("KONTOR_(OPENAI|ANTHROPIC|OLLAMA)_(KEY|URL)|KONTOR_JWT"))
+                .filter(name -> !name.matches(
+                        "KONTOR_(OPENAI|ANTHROPIC|OLLAMA)_(KEY|URL)|KONTOR_JWT|KONTOR_SQL_BOOKS_(URL|USER|PASSWORD)"))
                 .forEach(explained::add);
         assertThat(Variables.KNOWN).containsAll(explained);
     }
