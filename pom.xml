@@ -6,7 +6,7 @@
 
   <groupId>kontor</groupId>
   <artifactId>kontor-parent</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Kontor</name>
   <description>Runs businesses written as rules on Apache Pekko.</description>
@@ -23,9 +23,11 @@
     <module>runtime/sdk</module>
     <module>runtime/kernel</module>
     <module>runtime/store</module>
+    <module>runtime/store-personal</module>
+    <module>runtime/store-contract</module>
+    <module>runtime/store-embedded</module>
+    <module>runtime/store-cassandra</module>
     <module>runtime/pekko</module>
-    <module>runtime/store-tests</module>
-    <module>runtime/pekko-tests</module>
     <module>runtime/ingress</module>
     <module>runtime/connectors</module>
     <module>runtime/testkit</module>
@@ -40,7 +42,7 @@
     <module>business-examples/newsletter</module>
     <module>runtime/bench</module>
     <module>runtime/node</module>
-    <module>runtime/cluster-tests</module>
+    <module>runtime/cli</module>
     <module>runtime/dist</module>
   </modules>
 
@@ -150,6 +152,26 @@
       </dependency>
       <dependency>
         <groupId>kontor</groupId>
+        <artifactId>kontor-store-personal</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kontor</groupId>
+        <artifactId>kontor-store-contract</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kontor</groupId>
+        <artifactId>kontor-store-embedded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kontor</groupId>
+        <artifactId>kontor-store-cassandra</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kontor</groupId>
         <artifactId>kontor-pekko</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -161,6 +183,16 @@
       <dependency>
         <groupId>kontor</groupId>
         <artifactId>kontor-connectors</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kontor</groupId>
+        <artifactId>kontor-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kontor</groupId>
+        <artifactId>kontor-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -29,4 +29,4 @@ resources:
 images:
   - name: kontor-examples
     newName: registry.example.com/kontor-examples
-    newTag: 0.1.0
+    newTag: 0.2.0

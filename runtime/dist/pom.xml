@@ -7,57 +7,65 @@
   <parent>
     <groupId>kontor</groupId>
     <artifactId>kontor-parent</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>kontor-dist</artifactId>
-  <packaging>pom</packaging>
   <description>What people install: a folder, the archive of it, and the tests that use it as they do.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.install.skip>true</maven.install.skip>
     <folder>${project.build.directory}/kontor-${project.version}</folder>
     <root>${project.basedir}/../..</root>
-    <!-- One test alone leaves a core idle while its node starts or stops. -->
-    <kontor.test.classes>2</kontor.test.classes>
+    <!-- Scripts expect it there. -->
+    <node.jar>${root}/runtime/node/target/kontor-node.jar</node.jar>
+    <!-- One test alone leaves a core idle while its node starts, stops or fails over. -->
+    <kontor.test.classes>3</kontor.test.classes>
   </properties>
 
-  <!-- Named so that they are built first: their files are copied from their target folders. -->
+  <!-- The command line, with the node, goes into the node's jar. The others are named so that they are built first. -->
   <dependencies>
     <dependency>
       <groupId>kontor</groupId>
-      <artifactId>kontor-node</artifactId>
-      <version>${project.version}</version>
+      <artifactId>kontor-cli</artifactId>
     </dependency>
     <dependency>
       <groupId>kontor</groupId>
       <artifactId>kontor-repository</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>kontor</groupId>
       <artifactId>kontor-examples-apifirst</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>kontor</groupId>
       <artifactId>kontor-examples-marketplace</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>kontor</groupId>
       <artifactId>kontor-examples-newsletter</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>kontor</groupId>
       <artifactId>kontor-examples-patterns</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>kontor</groupId>
       <artifactId>kontor-examples-saas</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>kontor</groupId>
       <artifactId>kontor-examples-shop</artifactId>
+      <scope>provided</scope>
     </dependency>
   </dependencies>
 
@@ -65,8 +73,45 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <skipIfEmpty>true</skipIfEmpty>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
+        <dependencies>
+          <dependency>
+            <groupId>org.apache.commons</groupId>
+            <artifactId>commons-compress</artifactId>
+            <version>${commons-compress.version}</version>
+          </dependency>
+        </dependencies>
         <executions>
+          <execution>
+            <!-- One jar with everything that a node needs. -->
+            <id>node-jar</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <pathconvert property="tool.classpath" refid="maven.plugin.classpath" />
+                <pathconvert property="node.classpath" refid="maven.runtime.classpath" />
+                <exec executable="${java.home}/bin/java" failonerror="true">
+                  <arg line="-XX:TieredStopAtLevel=1 -cp" />
+                  <arg value="${tool.classpath}" />
+                  <arg file="${project.basedir}/src/build/NodeJar.java" />
+                  <arg file="${node.jar}" />
+                  <arg value="${project.version}" />
+                  <arg value="${project.build.outputTimestamp}" />
+                  <arg value="${node.classpath}" />
+                </exec>
+              </target>
+            </configuration>
+          </execution>
           <execution>
             <id>folder</id>
             <phase>package</phase>
@@ -78,12 +123,12 @@
                 <!-- The start-up cache of the jar before stays behind. -->
                 <delete dir="${folder}" />
                 <copy todir="${folder}">
-                  <fileset dir="${project.basedir}/src" />
+                  <fileset dir="${project.basedir}/src" includes="bin/** conf/** lib/**" />
                   <fileset dir="${root}" includes="conf/** docs/** README.md CHANGELOG.md LICENSE" />
                   <fileset dir="${root}/runtime/repository/target" includes="repository/**" />
                   <fileset dir="${root}" includes="business-examples/**" excludes="**/target/** **/src/test/** **/pom.xml **/client/**" />
                 </copy>
-                <copy todir="${folder}/lib" file="${root}/runtime/node/target/kontor-node.jar" />
+                <copy todir="${folder}/lib" file="${node.jar}" />
                 <copy todir="${folder}/business-examples">
                   <fileset dir="${root}/business-examples" includes="*/target/*.jar" excludes="*/target/*-sources.jar" />
                   <regexpmapper from="^([^/]+)/target/(.+)$$" to="\1/\2" handledirsep="true" />
@@ -102,7 +147,6 @@
 
   <profiles>
     <profile>
-      <!-- The sources of these tests are in runtime/node. -->
       <id>tests</id>
       <activation>
         <property>
@@ -139,6 +183,29 @@
           <artifactId>opentelemetry-proto</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>kontor</groupId>
+          <artifactId>kontor-cli</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit-junit6</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- The models of Kubernetes' API, to which docker/kubernetes must conform. -->
+        <dependency>
+          <groupId>io.kubernetes</groupId>
+          <artifactId>client-java-api</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.yaml</groupId>
+          <artifactId>snakeyaml</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
       <build>
         <plugins>
@@ -146,11 +213,6 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
-              <dependenciesToScan>
-                <dependency>kontor:kontor-node:test-jar</dependency>
-              </dependenciesToScan>
-              <!-- kontor-cluster-tests runs these. -->
-              <excludedGroups>cluster</excludedGroups>
               <systemPropertyVariables>
                 <kontor.archive>${folder}</kontor.archive>
               </systemPropertyVariables>

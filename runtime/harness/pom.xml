@@ -7,7 +7,7 @@
   <parent>
     <groupId>kontor</groupId>
     <artifactId>kontor-parent</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>kontor-harness</artifactId>
@@ -112,8 +112,9 @@
         <!-- Named so that it is built first: BenchIT starts its jar. -->
         <dependency>
           <groupId>kontor</groupId>
-          <artifactId>kontor-node</artifactId>
+          <artifactId>kontor-dist</artifactId>
           <version>${project.version}</version>
+          <type>pom</type>
           <scope>test</scope>
           <exclusions>
             <exclusion>

@@ -7,11 +7,11 @@
   <parent>
     <groupId>kontor</groupId>
     <artifactId>kontor-parent</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>kontor-node</artifactId>
-  <description>Main, wiring, configuration and CLI of a node; the tests of the architecture.</description>
+  <description>A running node: wiring, configuration, releases, the console.</description>
 
   <properties>
     <!-- No other module is left to build at the same time, and many tests wait for a browser or a timer. -->
@@ -42,6 +42,18 @@
     </dependency>
     <dependency>
       <groupId>kontor</groupId>
+      <artifactId>kontor-store-personal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-store-embedded</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-store-cassandra</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kontor</groupId>
       <artifactId>kontor-pekko</artifactId>
     </dependency>
     <dependency>
@@ -52,45 +64,10 @@
       <groupId>kontor</groupId>
       <artifactId>kontor-connectors</artifactId>
     </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <!-- Reads and writes the tables of import and export. -->
-    <dependency>
-      <groupId>de.siegmar</groupId>
-      <artifactId>fastcsv</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.dhatim</groupId>
-      <artifactId>fastexcel</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.poi</groupId>
-      <artifactId>poi-ooxml</artifactId>
-    </dependency>
-    <!-- POI logs through Log4j's API. -->
-    <dependency>
-      <groupId>org.apache.logging.log4j</groupId>
-      <artifactId>log4j-to-slf4j</artifactId>
-    </dependency>
-    <!-- Detects the encoding of a file to import. -->
+    <!-- Detects the encoding of a file. -->
     <dependency>
       <groupId>com.ibm.icu</groupId>
       <artifactId>icu4j</artifactId>
-    </dependency>
-    <!-- For `kontor dev`: the class path of a business's project. -->
-    <dependency>
-      <groupId>eu.maveniverse.maven.mima</groupId>
-      <artifactId>context</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>eu.maveniverse.maven.mima.runtime</groupId>
-      <artifactId>standalone-static</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>eu.maveniverse.maven.mima.extensions</groupId>
-      <artifactId>mmr</artifactId>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
@@ -133,23 +110,6 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The entry of the jar must load on a Java that is too old, to say so. -->
-            <id>launcher</id>
-            <goals>
-              <goal>compile</goal>
-            </goals>
-            <configuration>
-              <release>8</release>
-              <proc>none</proc>
-              <compileSourceRoots>
-                <compileSourceRoot>${project.basedir}/src/launcher/java</compileSourceRoot>
-              </compileSourceRoots>
-              <compilerArgs combine.self="override">
-                <arg>-Xlint:-options</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-          <execution>
             <id>default-testCompile</id>
             <configuration>
               <annotationProcessorPaths combine.children="append">
@@ -163,51 +123,12 @@
           </execution>
         </executions>
       </plugin>
-      <!-- One jar with everything that a node needs. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <dependencies>
-          <dependency>
-            <groupId>org.apache.commons</groupId>
-            <artifactId>commons-compress</artifactId>
-            <version>${commons-compress.version}</version>
-          </dependency>
-        </dependencies>
-        <executions>
-          <execution>
-            <id>node-jar</id>
-            <phase>package</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <pathconvert property="tool.classpath" refid="maven.plugin.classpath" />
-                <pathconvert property="node.classpath">
-                  <path location="${project.build.directory}/${project.build.finalName}.jar" />
-                  <path refid="maven.runtime.classpath" />
-                </pathconvert>
-                <exec executable="${java.home}/bin/java" failonerror="true">
-                  <arg line="-XX:TieredStopAtLevel=1 -cp" />
-                  <arg value="${tool.classpath}" />
-                  <arg file="${project.basedir}/src/build/NodeJar.java" />
-                  <arg file="${project.build.directory}/kontor-node.jar" />
-                  <arg value="${project.version}" />
-                  <arg value="${project.build.outputTimestamp}" />
-                  <arg value="${node.classpath}" />
-                </exec>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- Needed only by tests: a browser's driver, models of Kubernetes, the examples. -->
+      <!-- Needed only by tests: a browser's driver, databases, the examples. -->
       <id>tests</id>
       <activation>
         <property>
@@ -217,6 +138,11 @@
       <build>
         <plugins>
           <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <!-- The command line and the installation test with the same helpers. -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-jar-plugin</artifactId>
             <executions>
@@ -280,15 +206,21 @@
           <artifactId>h2</artifactId>
           <scope>test</scope>
         </dependency>
-        <dependency>
-          <groupId>com.tngtech.archunit</groupId>
-          <artifactId>archunit-junit6</artifactId>
-          <scope>test</scope>
-        </dependency>
         <!-- Drives Debian's chromium through the console's pages. -->
         <dependency>
           <groupId>com.microsoft.playwright</groupId>
           <artifactId>playwright</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- Fetches the libraries that the businesses of tests bring. -->
+        <dependency>
+          <groupId>eu.maveniverse.maven.mima</groupId>
+          <artifactId>context</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>eu.maveniverse.maven.mima.runtime</groupId>
+          <artifactId>standalone-static</artifactId>
           <scope>test</scope>
         </dependency>
         <!-- Reads what is sent to a collector of traces. -->
@@ -297,13 +229,7 @@
           <artifactId>opentelemetry-proto</artifactId>
           <scope>test</scope>
         </dependency>
-        <!-- The models of Kubernetes' API, to which docker/kubernetes must conform. -->
-        <dependency>
-          <groupId>io.kubernetes</groupId>
-          <artifactId>client-java-api</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <!-- Reads the alerts of docker/prometheus, and the manifests next to it. -->
+        <!-- Reads the alerts of docker/prometheus. -->
         <dependency>
           <groupId>org.yaml</groupId>
           <artifactId>snakeyaml</artifactId>

@@ -7,11 +7,16 @@
   <parent>
     <groupId>kontor</groupId>
     <artifactId>kontor-parent</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>kontor-pekko</artifactId>
   <description>The actors: shards, schedulers, entities; cluster and serialization.</description>
+
+  <properties>
+    <!-- These tests mostly wait for timers and heartbeats. -->
+    <kontor.test.classes>4</kontor.test.classes>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -40,7 +45,7 @@
     </dependency>
     <dependency>
       <groupId>kontor</groupId>
-      <artifactId>kontor-store</artifactId>
+      <artifactId>kontor-store-embedded</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -69,25 +74,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- kontor-pekko-tests runs these. -->
-          <excludedGroups>slow</excludedGroups>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>

@@ -7,11 +7,11 @@
   <parent>
     <groupId>kontor</groupId>
     <artifactId>kontor-parent</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>kontor-store</artifactId>
-  <description>The stores behind the ports of the kernel, as Pekko Persistence plugins.</description>
+  <description>The parts that all stores of a node share: their interfaces and provider, and the Pekko Persistence plugin over them.</description>
 
   <dependencies>
     <dependency>
@@ -19,21 +19,8 @@
       <artifactId>kontor-kernel</artifactId>
     </dependency>
     <dependency>
-      <groupId>kontor</groupId>
-      <artifactId>kontor-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.cassandra</groupId>
-      <artifactId>java-driver-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.xerial</groupId>
-      <artifactId>sqlite-jdbc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.crypto.tink</groupId>
-      <artifactId>tink</artifactId>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
@@ -44,8 +31,13 @@
       <artifactId>pekko-persistence-query_${scala.binary}</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-testkit_${scala.binary}</artifactId>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -53,34 +45,5 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-slf4j_${scala.binary}</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- kontor-store-tests runs these. -->
-          <excludedGroups>slow</excludedGroups>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -65,7 +65,7 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
     }
 
     /** Loads the jars that a node is configured with. Their copies outlive any cleaning of the temporary folder. */
-    static Businesses loadForNode(NodeConfig config) {
+    public static Businesses loadForNode(NodeConfig config) {
         // A node of a cluster may have no data folder.
         boolean hasData = config.cassandra() == null || Files.isDirectory(config.data());
         return load(config.businesses(), hasData ? List.of(config.data(), temporary()) : List.of(temporary()));
@@ -174,7 +174,7 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
     }
 
     /** Returns whether any of the vocabularies declares a verb with this wire name. */
-    boolean declares(String verb) {
+    public boolean declares(String verb) {
         return indexes().stream()
                 .flatMap(index -> index.verbs().stream())
                 .anyMatch(one -> one.name().equals(verb));

@@ -11,13 +11,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Selects the log's format: text as configured in {@code logback.xml}, or JSON. */
-final class Logs {
+public final class Logs {
     private static final String APPENDER = "err";
 
     private Logs() {}
 
     /** Switches the log to this format. */
-    static void use(LogForm form) {
+    public static void use(LogForm form) {
         // A program that embeds a node may use another logging backend.
         if (form == LogForm.JSON && LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             var root = context.getLogger(Logger.ROOT_LOGGER_NAME);

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import kontor.kernel.port.Meters;
 import kontor.node.config.NodeConfig;
-import kontor.node.dev.Folders;
+import kontor.node.internal.Folders;
 import kontor.node.release.DeployedModel;
 import kontor.store.cassandra.CassandraStore;
 import kontor.store.embedded.Backups;

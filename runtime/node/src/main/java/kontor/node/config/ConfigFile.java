@@ -22,7 +22,7 @@ import kontor.node.text.SavedText;
 import kontor.node.text.TextInput;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.store.embedded.FileLookup;
+import kontor.store.files.FileLookup;
 import org.jspecify.annotations.Nullable;
 
 /** A configuration file with its includes, each read as {@link SavedText}. */

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import kontor.node.dev.Folders;
+import kontor.node.internal.Folders;
 
 /**
  * A folder for the copies of one loaded release. Its process holds a lock in it, so that the next process can tell the

@@ -2,8 +2,6 @@ package kontor.node.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,8 +17,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import kontor.kernel.model.Json;
 import kontor.node.Patience;
-import kontor.node.cli.Commands;
-import picocli.CommandLine;
 
 /** A caller with a key, or without one if it is empty. JSON is written with single quotes. */
 public record Caller(String url, String key) {
@@ -45,9 +41,6 @@ public record Caller(String url, String key) {
                     .toList();
         }
     }
-
-    @CommandLine.Command(name = "kontor")
-    private static final class Root {}
 
     public Answer get(String path) {
         return send("GET", path, "");
@@ -92,23 +85,6 @@ public record Caller(String url, String key) {
     public JsonNode mcp(String method, String params) {
         return post("/mcp", "{'jsonrpc':'2.0','id':1,'method':'%s','params':%s}".formatted(method, params))
                 .json();
-    }
-
-    /** Runs a command that calls the node. */
-    public Answer command(String... arguments) {
-        return run(Stream.concat(Stream.of(arguments), Stream.of("--url", url, "--key", key))
-                .toArray(String[]::new));
-    }
-
-    /** Runs a command; the text is its output, or its errors if it fails. */
-    public static Answer run(String... arguments) {
-        var out = new StringWriter();
-        var err = new StringWriter();
-        int exit = Commands.addTo(new CommandLine(new Root()), arguments)
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(err, true))
-                .execute(arguments);
-        return new Answer(exit, (exit == 0 ? out : err).toString().strip());
     }
 
     public Caller with(String other) {

@@ -4,15 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -21,21 +18,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import kontor.kernel.model.Json;
 import kontor.node.Patience;
-import kontor.node.cli.Commands;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** An operator with curl and the command line. JSON is written with single quotes. */
 public record Operator(String url) {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-
-    /** The exit code of a command, and what it printed. */
-    public record Printed(int exit, String out, String err) {
-        public JsonNode json() {
-            return Json.parse(out);
-        }
-    }
 
     public static JsonNode json(String text) {
         return Json.parse(text.replace('\'', '"'));
@@ -133,20 +120,6 @@ public record Operator(String url) {
                     .map(line -> line.substring(field.length() + 1).strip())
                     .toList();
         }
-    }
-
-    public Printed check(Path jar) {
-        return kontor("check", "--business", jar.toString(), "--json", "--url", url);
-    }
-
-    public static Printed kontor(String... arguments) {
-        var out = new StringWriter();
-        var err = new StringWriter();
-        int exit = Commands.addTo(new CommandLine(CommandSpec.create()), arguments)
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(err, true))
-                .execute(arguments);
-        return new Printed(exit, out.toString(), err.toString());
     }
 
     public static <T> T await(Supplier<T> look, Predicate<T> isThere) {

@@ -13,6 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import kontor.kernel.backend.Backend;
+import kontor.kernel.backend.BackendStore;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
@@ -24,7 +26,6 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.PageItems;
-import kontor.kernel.port.Store;
 import kontor.kernel.port.Vectors;
 import kontor.kernel.port.Write;
 import kontor.kernel.run.RunRecord;
@@ -46,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * A store that keeps everything in memory, for rehearsals and simulations. It survives the crash of a virtual node as a file
  * survives the crash of a real one: everything that is read has been through its JSON.
  */
-public final class MemoryStore implements Store {
+public final class MemoryStore extends BackendStore {
     private final Map<String, NounModel> nouns = new HashMap<>();
     private final MemoryTables tables;
     private final Snapshots snapshots;
@@ -276,7 +277,7 @@ public final class MemoryStore implements Store {
     @Override
     public CompletionStage<Outcome> forget(String noun, String id) {
         var known = erasure;
-        return known == null ? Store.super.forget(noun, id) : now(() -> known.forget(noun(noun), id));
+        return known == null ? super.forget(noun, id) : now(() -> known.forget(noun(noun), id));
     }
 
     @Override
@@ -405,5 +406,10 @@ public final class MemoryStore implements Store {
     @Override
     public Map<String, Double> figures() {
         return Map.of();
+    }
+
+    @Override
+    protected Backend backend() {
+        return new Backend() {};
     }
 }

@@ -1,0 +1,64 @@
+package kontor.node;
+
+import kontor.node.cli.Commands;
+import kontor.node.cli.GarbledArguments;
+import kontor.node.cli.RunCommand;
+import kontor.node.cli.StartUpCache;
+import kontor.node.cli.UnsafeWarning;
+import kontor.node.cli.Version;
+import org.slf4j.bridge.SLF4JBridgeHandler;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.HelpCommand;
+
+/** The command line of Kontor. */
+@Command(
+        name = "kontor",
+        mixinStandardHelpOptions = true,
+        versionProvider = Version.class,
+        description = "Runs businesses written as rules.",
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:done",
+            "1:refused, or a check failed",
+            "2:wrong usage",
+            "3:no node answers",
+            "4:the cluster has continued without this node: start it again",
+        },
+        footerHeading = "%nBegin with:%n",
+        footer = {
+            "  ./kontor run                       start a node, and leave it running",
+            "  ./kontor list                      in another terminal: list the stored nouns",
+            "  ./kontor events --follow           what happens, as it happens",
+            "  ./kontor send --help               every command's help has examples",
+            "  source <(./kontor completion bash) complete commands with the tab key",
+            "",
+            "Commands that call a node find it at KONTOR_URL (http://127.0.0.1:8080), with the key in",
+            "KONTOR_KEY; with --json they print JSON for programs instead of tables for people."
+        },
+        subcommands = {RunCommand.class, HelpCommand.class},
+        synopsisSubcommandLabel = "COMMAND")
+public final class Main {
+    private Main() {}
+
+    /**
+     * Runs a command and exits with 0 (done), 1 (refused), 2 (wrong usage), 3 (the node is unreachable) or 4 (the
+     * cluster has continued without this node).
+     */
+    public static void main(String[] args) {
+        // The JVM reads this when the first virtual thread starts. It is set here for users who run the jar without the
+        // launcher's flags.
+        System.getProperties().putIfAbsent("jdk.trackAllThreads", "false");
+        StartUpCache.discardUnlessTrained();
+        GarbledArguments.exitIfAny(args);
+        UnsafeWarning.silence();
+        SLF4JBridgeHandler.removeHandlersForRootLogger();
+        SLF4JBridgeHandler.install();
+        System.exit(commandLine(args).execute(args));
+    }
+
+    /** The command line, ready to execute these arguments. */
+    static CommandLine commandLine(String... arguments) {
+        return Commands.addTo(new CommandLine(new Main()), arguments);
+    }
+}

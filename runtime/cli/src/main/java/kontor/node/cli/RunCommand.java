@@ -1,0 +1,115 @@
+package kontor.node.cli;
+
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
+import kontor.node.Businesses;
+import kontor.node.KontorNode;
+import kontor.node.Logs;
+import kontor.node.config.NodeConfig;
+import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Starts a node and blocks until it is stopped. */
+@Command(
+        name = "run",
+        mixinStandardHelpOptions = true,
+        description = "Start a node and run until it is stopped.",
+        footer = {"", "Example: ./kontor run --business my-business/target/my-business.jar"})
+public final class RunCommand implements Callable<Integer> {
+    private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
+    private static final String SIGN_UP = """
+              curl -s URL/events -H 'content-type: application/json' -d '{"type":"Customer.signup","data":{"id":"c-1","email":"ada@example.com","name":"Ada","company":"Analytical Engines"}}'
+              curl -s URL/db/Account/ada@example.com/history
+              curl -s URL/db/Delivery
+            """;
+    private static final String LOOK_AROUND = """
+              curl -s URL/rules          # what the businesses listen to
+              curl -s URL/openapi.json   # every message that they accept, with its fields
+              curl -s URL/db             # what they store; the console is at URL/
+            """;
+
+    /** The exit code when the cluster has continued without this node. */
+    private static final int LOST = 4;
+
+    @Mixin
+    private final FolderOptions folder = new FolderOptions();
+
+    @Mixin
+    private final PortOption port = new PortOption();
+
+    @Option(
+            names = "--allow-lost-rules",
+            description = "Start even if open runs belong to removed rules; those runs stay blocked.")
+    private boolean allowLostRules;
+
+    @Override
+    public Integer call() throws Exception {
+        var config = config();
+        Logs.use(config.log());
+        config.report().remarks().forEach(LOG::warn);
+        var businesses = Businesses.loadForNode(config);
+        var lost = new AtomicReference<@Nullable String>();
+        var stop = new CountDownLatch(1);
+        var stopped = new CountDownLatch(1);
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(
+                        () -> {
+                            stop.countDown();
+                            await(stopped);
+                            StartUpCache.announce();
+                        },
+                        "stop"));
+        try (var node = KontorNode.start(config, businesses)) {
+            node.lost().thenAccept(why -> {
+                lost.set(why);
+                stop.countDown();
+            });
+            StartUpCache.trained();
+            printBanner(node, businesses);
+            stop.await();
+        } finally {
+            stopped.countDown();
+        }
+        if (lost.get() == null) {
+            return 0;
+        }
+        System.err.println(Code.LEFT_BY_CLUSTER + " the cluster has continued without this node: " + lost.get()
+                + ". Its unfinished work continues on other nodes; start it again");
+        return LOST;
+    }
+
+    private static void await(CountDownLatch latch) {
+        try {
+            latch.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private NodeConfig config() {
+        return port.applyTo(folder.config().withLostRules(allowLostRules));
+    }
+
+    private static void printBanner(KontorNode node, Businesses businesses) {
+        var url = node.url();
+        var madeUp = String.join(", ", node.config().http().madeUp());
+        System.out.println("""
+
+                Kontor runs at %1$s
+                Data folder:   %2$s
+                %4$s
+                Try:
+                %3$s""".formatted(
+                url,
+                node.config().data().toAbsolutePath().normalize(),
+                (businesses.declares("Customer.signup") ? SIGN_UP : LOOK_AROUND).replace("URL", url),
+                madeUp.isEmpty() ? "" : "Simulated:     " + madeUp + " (KONTOR_ENV=production refuses them)\n"));
+        System.out.flush();
+    }
+}

@@ -1,0 +1,169 @@
+package kontor.node.cli.doctor;
+
+import static kontor.kernel.port.Futures.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import kontor.node.cli.terminal.Progress;
+import kontor.node.cli.terminal.Text;
+import kontor.node.config.NodeConfig;
+import kontor.node.internal.Folders;
+import kontor.node.release.Candidate;
+import kontor.node.release.StoreInventory;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import kontor.store.cassandra.CassandraSettings;
+import kontor.store.cassandra.CassandraStore;
+import kontor.store.cassandra.ServerSettings;
+import kontor.store.embedded.EmbeddedStore;
+import kontor.store.embedded.Settings;
+import kontor.store.journal.JournalStore;
+import kontor.store.personal.PersonalStore;
+import kontor.store.personal.StoredNouns;
+
+/** Checks that the store can be opened, is intact, and fits the businesses. */
+final class StoreChecks {
+    private static final int SHOWN = 5;
+    private static final Map<String, String> ADVICE = Map.of(
+            Code.CASSANDRA_NOT_CONNECTED.id(),
+                    "look at KONTOR_CASSANDRA_CONTACT_POINTS, _DATACENTER, _USER and _PASSWORD_FILE, and at Cassandra itself",
+            Code.SCHEMA_OUTDATED.id(), "run ./kontor schema with the same businesses");
+
+    private final NodeConfig config;
+    private final Candidate candidate;
+    private final Progress progress;
+
+    StoreChecks(NodeConfig config, Candidate candidate, Progress progress) {
+        this.config = config;
+        this.candidate = candidate;
+        this.progress = progress;
+    }
+
+    List<Diagnosis> examine() {
+        if (config.cassandra() != null) {
+            return cluster(config.cassandra());
+        }
+        return Files.exists(config.data().resolve("kontor.db")) ? stored() : engine();
+    }
+
+    private EmbeddedStore open(Path folder) {
+        return EmbeddedStore.open(folder, List.of(), config.node().shards(), Settings.standard());
+    }
+
+    private List<Diagnosis> stored() {
+        try (var store = PersonalStore.ofCommand(open(config.data()), config.personalKeys())) {
+            store.adopt(candidate.modelIn(store));
+            var checks =
+                    new ArrayList<>(List.of(Diagnosis.ok("lock", "no node has the data folder"), integrity(store)));
+            checks.addAll(keysAndRules(store));
+            return checks;
+        } catch (KontorException e) {
+            return Code.FOLDER_IN_USE.is(e.code())
+                    ? List.of(
+                            Diagnosis.note("lock", String.valueOf(e.getMessage()), ""),
+                            Diagnosis.skipped(
+                                    "store", "a node has it", "stop the node and run this again to check the store"))
+                    : List.of(Diagnosis.failed(
+                            "store",
+                            e.toString(),
+                            Code.Area.BUSINESS.has(e.code())
+                                    ? "./kontor check gives details"
+                                    : "restore a backup if it cannot be fixed"));
+        }
+    }
+
+    // Read-only, so nodes may keep running.
+    private List<Diagnosis> cluster(CassandraSettings settings) {
+        try (var releases = PersonalStore.ofCommand(
+                        CassandraStore.asItIs(settings, List.of(), config.node().shards()), config.personalKeys());
+                var store = CassandraStore.asItIs(
+                        settings,
+                        StoredNouns.of(candidate.modelIn(releases)),
+                        config.node().shards())) {
+            var reached = "keyspace " + settings.keyspace() + ", "
+                    + Text.count(config.node().shards(), "shard") + ", tables as they should be";
+            var checks = new ArrayList<>(List.of(Diagnosis.ok("cassandra", reached)));
+            ServerSettings.check(settings)
+                    .forEach(warning -> checks.add(Diagnosis.note("cassandra", warning.found(), warning.advice())));
+            checks.add(integrity(store));
+            checks.addAll(keysAndRules(releases));
+            return checks;
+        } catch (KontorException e) {
+            return List.of(
+                    Diagnosis.failed("cassandra", e.toString(), ADVICE.getOrDefault(e.code(), "")),
+                    Diagnosis.skipped("store", "Cassandra comes first", ""));
+        }
+    }
+
+    private Diagnosis integrity(JournalStore store) {
+        var seen = new long[1];
+        var problems = await(store.verify(entities -> {
+            seen[0] = entities;
+            progress.update("checking: " + entity(entities));
+        }));
+        if (problems.isEmpty()) {
+            return Diagnosis.ok("store", entity(seen[0]) + " and their histories are intact");
+        }
+        var shown = problems.stream().limit(SHOWN).collect(Collectors.joining("; "));
+        return Diagnosis.failed(
+                "store",
+                problems.size() + " problems: " + shown,
+                "if only rows are wrong, ./kontor rebuild NOUN rebuilds them; if a history is broken, restore a"
+                        + " backup and keep the folder for investigation");
+    }
+
+    private static String entity(long number) {
+        return number == 1 ? "1 entity" : String.format(Locale.ROOT, "%,d entities", number);
+    }
+
+    // Open runs cannot be read without the keys to their personal data.
+    private List<Diagnosis> keysAndRules(PersonalStore store) {
+        try {
+            var folder = store.keyFolder();
+            return folder == null
+                    ? List.of(rules(store))
+                    : List.of(Diagnosis.ok("personal keys", folder.toString()), rules(store));
+        } catch (KontorException e) {
+            if (!Code.Area.PERSONAL_DATA.has(e.code())) {
+                throw e;
+            }
+            return List.of(Diagnosis.failed("personal keys", e.toString(), "see docs/personal-data.md"));
+        }
+    }
+
+    private Diagnosis rules(JournalStore store) {
+        var lost = candidate.check(new StoreInventory(store), Long.MAX_VALUE, progress::update).report().runs().stream()
+                .filter(runs -> runs.blocked() > 0)
+                .map(runs -> runs.rule() + " (" + runs.blocked() + ")")
+                .collect(Collectors.joining(", "));
+        return lost.isEmpty()
+                ? Diagnosis.ok("open runs", "every open run has its rule")
+                : Diagnosis.failed(
+                        "open runs",
+                        "rules with open runs are gone or do not fit: " + lost,
+                        "load the business that has them with --business, or start once with --allow-lost-rules and cancel"
+                                + " the runs");
+    }
+
+    // There is no store yet, so check only that one can be created on this machine.
+    private List<Diagnosis> engine() {
+        try {
+            var folder = Files.createTempDirectory("kontor-doctor");
+            try (var store = open(folder)) {
+                await(store.verify(_ -> {}));
+            } finally {
+                Folders.delete(folder);
+            }
+            return List.of(Diagnosis.ok("store", "none yet; ./kontor run makes it"));
+        } catch (IOException | KontorException e) {
+            return List.of(Diagnosis.failed(
+                    "store", "a store cannot be made: " + e, "is there room in the temporary folder?"));
+        }
+    }
+}

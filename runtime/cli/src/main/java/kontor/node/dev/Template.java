@@ -1,0 +1,135 @@
+package kontor.node.dev;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import kontor.node.internal.Folders;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import kontor.store.files.FileLookup;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The project that {@code kontor new} writes. Its files are in {@code kontor/template}, in a form that compiles; their
+ * placeholder names are replaced. Kontor's libraries are copied into the project, so that it builds on any machine,
+ * with any IDE, and without a Kontor installation.
+ */
+public final class Template {
+    /** The entries that a folder may contain and still count as empty. */
+    private static final Set<String> HARMLESS = Set.of(".git", ".DS_Store");
+
+    private final Installation installation;
+    private final ProjectNames names;
+    private final BuildTool tool;
+
+    private Template(Installation installation, ProjectNames names, BuildTool tool) {
+        this.installation = installation;
+        this.names = names;
+        this.tool = tool;
+    }
+
+    /** Writes a Maven project; see {@link #write(Path, String, BuildTool)}. */
+    public static String write(Path folder, @Nullable String pack) throws IOException {
+        return write(folder, pack, BuildTool.MAVEN);
+    }
+
+    /**
+     * Writes a project into a new or empty folder, and returns the qualified name of its business class.
+     *
+     * <p>Refused with KON-1950 if Kontor's installation is not found, or KON-1951 if the folder or the package is
+     * unsuitable.
+     */
+    public static String write(Path folder, @Nullable String pack, BuildTool tool) throws IOException {
+        var project = folder.toAbsolutePath().normalize();
+        var installation = Installation.find();
+        var name = project.getFileName();
+        var names = ProjectNames.of(name == null ? "" : name.toString(), pack);
+        refuseFiles(project);
+        new Template(installation, names, tool).writeTo(project);
+        Installation.noteIn(project);
+        return names.pack() + "." + names.type();
+    }
+
+    private static void refuseFiles(Path project) throws IOException {
+        boolean exists = FileLookup.exists(project);
+        if (exists && !Files.isDirectory(project)) {
+            throw new KontorException(Code.INVALID_NEW_PROJECT, project + " is a file; give a new or an empty folder");
+        }
+        if (exists) {
+            try (var files = Files.list(project)) {
+                var found = files.map(file -> file.getFileName().toString())
+                        .filter(file -> !HARMLESS.contains(file))
+                        .sorted()
+                        .findFirst();
+                if (found.isPresent()) {
+                    throw new KontorException(
+                            Code.INVALID_NEW_PROJECT,
+                            "the folder " + project + " is not empty: it has " + found.get()
+                                    + "; give a new or an empty one");
+                }
+            }
+        }
+    }
+
+    private void writeTo(Path project) throws IOException {
+        for (var file : files().entrySet()) {
+            var target = project.resolve(file.getKey());
+            Files.createDirectories(target.getParent());
+            Files.writeString(target, text(file.getValue()));
+        }
+        Folders.copy(installation.repository(), project.resolve(tool.repository()));
+    }
+
+    private Map<String, String> files() {
+        var main = "src/main/java/" + names.pack().replace('.', '/') + "/";
+        var test = "src/test/java/" + names.pack().replace('.', '/') + "/";
+        var files = new LinkedHashMap<String, String>();
+        if (tool == BuildTool.GRADLE) {
+            files.put("build.gradle", "build.gradle");
+            files.put("settings.gradle", "settings.gradle");
+            files.put("README.md", "README-gradle.md");
+        } else {
+            files.put("pom.xml", "pom.xml");
+            files.put("README.md", "README.md");
+        }
+        files.put(".gitignore", "gitignore");
+        files.put(main + "package-info.java", "package-info.java");
+        files.put(main + "Order.java", "Order.java");
+        files.put(main + names.type() + ".java", "MyTemplate.java");
+        files.put(test + names.type() + "Test.java", "MyTemplateTest.java");
+        files.put(test + "Main.java", "Main.java");
+        return files;
+    }
+
+    private String text(String template) throws IOException {
+        return read(template)
+                .replace("my.template", names.pack())
+                .replace("my-template", names.artifact())
+                .replace("MyTemplate", names.type())
+                .replace("0.0.0-template", version());
+    }
+
+    private static String read(String template) throws IOException {
+        try (InputStream in = Template.class.getResourceAsStream("/kontor/template/" + template)) {
+            if (in == null) {
+                throw new IllegalStateException("the jar has no template " + template);
+            }
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    /** The version of the libraries that come with this installation. */
+    private String version() throws IOException {
+        try (var versions = Files.list(installation.repository().resolve("kontor/kontor-business"))) {
+            return versions.filter(Files::isDirectory)
+                    .map(version -> version.getFileName().toString())
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+}

@@ -1,0 +1,562 @@
+package kontor.store.cassandra;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import kontor.kernel.Limits;
+import kontor.kernel.backend.Backend;
+import kontor.kernel.backend.BackendStore;
+import kontor.kernel.entity.EntityEvent;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.StepKey;
+import kontor.kernel.entity.Stored;
+import kontor.kernel.message.Message;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Meters;
+import kontor.kernel.port.Write;
+import kontor.kernel.port.WriteSizes;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunState;
+import kontor.kernel.shard.EachState;
+import kontor.kernel.shard.ShardRecord;
+import kontor.kernel.shard.ShardSnapshot;
+import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.where.Filter;
+import kontor.kernel.where.WaitAddress;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import kontor.sdk.words.Sort;
+import kontor.store.cassandra.cql.Cql;
+import kontor.store.cassandra.cql.Retries;
+import kontor.store.cassandra.entity.EntityPlans;
+import kontor.store.cassandra.entity.NounTables;
+import kontor.store.cassandra.entity.SchemaLock;
+import kontor.store.cassandra.entity.UniqueTable;
+import kontor.store.cassandra.log.CassandraLog;
+import kontor.store.cassandra.log.CassandraMetrics;
+import kontor.store.cassandra.log.EntryApplier;
+import kontor.store.cassandra.log.ShardLog;
+import kontor.store.cassandra.log.ShardLogs;
+import kontor.store.cassandra.query.CassandraEmbeddings;
+import kontor.store.cassandra.query.EntityReads;
+import kontor.store.cassandra.query.StoredRows;
+import kontor.store.cassandra.shard.ShardPlans;
+import kontor.store.cassandra.shard.ShardTables;
+import kontor.store.cassandra.shard.read.MessageReads;
+import kontor.store.cassandra.shard.read.Pruning;
+import kontor.store.cassandra.shard.read.RunReads;
+import kontor.store.cassandra.shard.read.ShardReads;
+import kontor.store.journal.JournalStore;
+import kontor.store.journal.PlainJournal;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The store of a cluster: a Cassandra keyspace that every node reads and writes. A shard's writes go through the
+ * shard's log, to which only the owner of the newest epoch can append; see docs/internals/cassandra.md.
+ */
+public final class CassandraStore extends BackendStore implements JournalStore {
+    private static final Logger LOG = LoggerFactory.getLogger(CassandraStore.class);
+    private static final int PROGRESS_EVERY = 10_000;
+
+    /** The largest write of an entity, in a record that also holds a delivery to every other shard. */
+    private static final int MAX_WRITE = Limits.WRITE + Limits.RECORD / 2;
+
+    private static final ShardLog.Limits BATCH = new ShardLog.Limits(512, 256 * 1024, CassandraLog.BUCKET);
+
+    private final CqlSession session;
+    private final Cql cql;
+    private final boolean ownsSession;
+    private final boolean createsSchema;
+    private final CassandraMetrics metrics;
+    private final Retries retries = new Retries();
+    private final PendingWrites pendingWrites = new PendingWrites();
+    private final PendingEntityWrites pendingEntityWrites = new PendingEntityWrites();
+    private final NounTables nouns;
+    private final ShardLogs logs;
+    private final UniqueTable unique;
+    private final CassandraJournal journal;
+    private final EntityReads entities;
+    private final CassandraEmbeddings embeddings;
+    private final Rebuild rebuild;
+    private final EntityVerifier verifier;
+    private final SchemaLock schemaLock;
+    private final ShardReads shardReads;
+    private final MessageReads messageReads;
+    private final RunReads runReads;
+    private final Pruning pruning;
+
+    private CassandraStore(
+            CqlSession session,
+            boolean ownsSession,
+            Cql cql,
+            NounTables nouns,
+            int shards,
+            CassandraMetrics metrics,
+            boolean createsSchema) {
+        this.createsSchema = createsSchema;
+        this.session = session;
+        this.cql = cql;
+        this.ownsSession = ownsSession;
+        this.metrics = metrics;
+        this.nouns = nouns;
+        this.logs = new ShardLogs(
+                new CassandraLog(cql, new EntryApplier(cql, ShardTables.ALL), metrics),
+                shard -> new ShardPlans(shard, cql, new EntityPlans(shard, cql, nouns)),
+                BATCH,
+                metrics);
+        this.unique = new UniqueTable(cql, retries);
+        this.journal = new CassandraJournal(cql, retries, pendingWrites);
+        this.entities = new EntityReads(cql, nouns);
+        this.embeddings = new CassandraEmbeddings(cql, nouns);
+        this.rebuild = new Rebuild(cql, nouns, unique);
+        this.verifier = new EntityVerifier(cql, nouns, unique);
+        this.schemaLock = new SchemaLock(cql);
+        this.shardReads = new ShardReads(cql, shards);
+        this.messageReads = new MessageReads(cql);
+        this.runReads = new RunReads(cql, shards);
+        this.pruning = new Pruning(cql, logs);
+    }
+
+    /**
+     * Opens the store in a keyspace. Blocks while the keyspace and its tables are created, if the settings ask for
+     * that, and while rows are rebuilt because a field's type or index has changed. The nodes of a cluster do this one
+     * at a time.
+     *
+     * <p>Refused with KON-3002 if the store was created with another number of shards, KON-3003 if a newer version
+     * created it, KON-3007 if Cassandra is unreachable or rejects this node, and KON-3016 if tables are missing and may
+     * not be created.
+     *
+     * @param settings the connection to Cassandra
+     * @param models the nouns whose entities are stored
+     * @param shards the number of shards, fixed for the store's life
+     * @param meters the receiver of the store's measurements
+     */
+    public static CassandraStore open(
+            CassandraSettings settings, Collection<NounModel> models, int shards, Meters meters) {
+        var store = connect(settings, models, shards, meters);
+        try {
+            store.refresh();
+            return store;
+        } catch (RuntimeException e) {
+            store.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Opens the store for inspection, and changes nothing. Refused like {@link #open}, and with KON-3016 if anything is
+     * missing.
+     */
+    public static CassandraStore asItIs(CassandraSettings settings, Collection<NounModel> models, int shards) {
+        return connect(settings.asItIs(), models, shards, Meters.NONE);
+    }
+
+    private static CassandraStore connect(
+            CassandraSettings settings, Collection<NounModel> models, int shards, Meters meters) {
+        var session = Schema.open(settings, shards);
+        try {
+            return over(session, true, settings, models, shards, meters);
+        } catch (RuntimeException e) {
+            session.close();
+            throw e;
+        }
+    }
+
+    /** Opens the store over a session whose keyspace already has the store's tables. */
+    static CassandraStore over(
+            CqlSession session,
+            boolean ownsSession,
+            CassandraSettings settings,
+            Collection<NounModel> models,
+            int shards,
+            Meters meters) {
+        var cql = new Cql(session);
+        var nouns = await(NounTables.open(cql, models, settings.createSchema()));
+        return new CassandraStore(
+                session,
+                ownsSession,
+                cql,
+                nouns,
+                shards,
+                new CassandraMetrics(meters, settings.queueBytes()),
+                settings.createSchema());
+    }
+
+    private static <T> T await(CompletionStage<T> stage) {
+        try {
+            return stage.toCompletableFuture().join();
+        } catch (CompletionException e) {
+            throw Cql.failure(e);
+        }
+    }
+
+    /** Rebuilds the rows of stale nouns, unless another node has done so in the meantime. Blocks. */
+    void refresh() {
+        for (var noun : List.copyOf(nouns.stale())) {
+            var done = schemaLock.withLock(() -> nouns.isStale(cql, noun)
+                    .thenCompose(still -> still ? refresh(noun) : CompletableFuture.<Long>completedStage(0L)));
+            await(done);
+        }
+    }
+
+    private CompletionStage<Long> refresh(String noun) {
+        LOG.info(
+                "a field of {} has another type, default or index than before: rebuilding its rows from its events",
+                noun);
+        return rebuild.rebuild(noun, rows -> {
+            if (rows % PROGRESS_EVERY == 0) {
+                LOG.info("{} rows of {} done", rows, noun);
+            }
+        });
+    }
+
+    // --- ownership
+
+    @Override
+    public CompletionStage<Long> own(int shard) {
+        return logs.own(shard);
+    }
+
+    @Override
+    public boolean owns(int shard, long epoch) {
+        return logs.owns(shard, epoch);
+    }
+
+    @Override
+    public CompletionStage<Boolean> stillOwns(int shard, long epoch) {
+        return logs.stillOwns(shard, epoch);
+    }
+
+    // --- writing
+
+    @Override
+    public CompletionStage<Void> write(Write write) {
+        return switch (write) {
+            case Stored stored ->
+                Cql.catching(() -> pendingEntityWrites.add(
+                        stored.noun(), stored.id(), writeToLog(stored.shard(), stored.epoch(), stored)));
+            case ShardRecord record -> Cql.catching(() -> writeToLog(record.shard(), record.epoch(), record));
+            default -> throw new IllegalArgumentException("not a write of this store: " + write.getClass());
+        };
+    }
+
+    private CompletionStage<Void> writeToLog(int shard, long epoch, Write write) {
+        // An unknown noun is refused here, before it can fail the other writes of an entry.
+        Write.entitiesOf(write).forEach(stored -> nouns.get(stored.noun()));
+        long bytes = WriteSizes.of(write);
+        if (bytes > MAX_WRITE) {
+            throw CassandraLog.tooLarge(bytes);
+        }
+        metrics.admit(bytes);
+        return pendingWrites.add(logs.write(shard, epoch, write, bytes)
+                .whenComplete((_, failure) -> metrics.release(bytes, failure == null)));
+    }
+
+    @Override
+    public CompletionStage<Void> settled() {
+        return pendingWrites.settled();
+    }
+
+    private <T> CompletionStage<T> read(Supplier<CompletionStage<T>> request) {
+        return Cql.catching(() -> metrics.timeRead(request.get()));
+    }
+
+    // --- recovery
+
+    @Override
+    public CompletionStage<ShardSnapshot> shard(int shard, Instant horizon) {
+        return read(() -> shardReads.shard(shard, horizon));
+    }
+
+    @Override
+    public CompletionStage<Optional<ActiveRun>> parked(String run) {
+        return read(() -> runReads.parked(run));
+    }
+
+    @Override
+    public CompletionStage<Optional<ActiveRun>> parked(String run, int lastStep) {
+        return read(() -> runReads.parked(run, lastStep));
+    }
+
+    @Override
+    public CompletionStage<List<Due>> due(int shard, Instant after, Instant until) {
+        return read(() -> shardReads.due(shard, after, until));
+    }
+
+    @Override
+    public CompletionStage<List<Waiting>> waiting(String type) {
+        return read(() -> shardReads.waiting(type));
+    }
+
+    @Override
+    public CompletionStage<List<String>> waitForms(String type) {
+        return read(() -> shardReads.waitForms(type));
+    }
+
+    @Override
+    public CompletionStage<List<Waiting>> waitingAt(String type, Set<WaitAddress> addresses) {
+        return read(() -> shardReads.waitingAt(type, addresses));
+    }
+
+    @Override
+    public CompletionStage<Page<Message>> arrivedSince(String type, Instant since, @Nullable String cursor) {
+        return read(() -> messageReads.arrivedSince(type, since, cursor));
+    }
+
+    @Override
+    public CompletionStage<List<Message>> arrived(String type, Map<String, String> equals, Instant since, int limit) {
+        return read(() -> messageReads.arrived(type, equals, since, limit));
+    }
+
+    @Override
+    public CompletionStage<Map<String, Long>> openRuns() {
+        return read(runReads::openRuns);
+    }
+
+    // --- entities
+
+    @Override
+    public CompletionStage<Optional<EntityState>> entity(String noun, String id) {
+        return read(() -> entities.entity(noun, id));
+    }
+
+    @Override
+    public CompletionStage<Optional<EntityEvent>> applied(String noun, String id, StepKey key, Instant since) {
+        return read(() -> entities.applied(noun, id, key, since));
+    }
+
+    @Override
+    public CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit) {
+        return read(() -> entities.history(noun, id, after, limit));
+    }
+
+    @Override
+    public CompletionStage<Page<EntityRow>> rows(
+            String noun, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
+        return read(() -> entities.rows(noun, where, sort, limit, cursor));
+    }
+
+    @Override
+    public CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit) {
+        return read(() -> entities.ids(noun, where, after, limit));
+    }
+
+    @Override
+    public CompletionStage<Long> count(String noun, Filter where) {
+        return read(() -> entities.count(noun, where));
+    }
+
+    @Override
+    public CompletionStage<List<Figure>> aggregate(String noun, Filter where, Aggregation what, int limit) {
+        return read(() -> entities.aggregate(noun, where, what, limit));
+    }
+
+    @Override
+    public CompletionStage<List<EntityId>> entities(@Nullable EntityId after, int limit) {
+        return read(() -> entities.entities(after, limit));
+    }
+
+    // --- unique values
+
+    @Override
+    public CompletionStage<Optional<String>> claim(Claim claim) {
+        return Cql.catching(
+                () -> pendingWrites.add(unique.claim(nouns.get(claim.noun()).stored(claim))));
+    }
+
+    @Override
+    public CompletionStage<Optional<String>> claimant(Claim claim) {
+        return read(() -> {
+            var stored = nouns.get(claim.noun()).stored(claim);
+            return unique.owner(stored.noun(), stored.field(), stored.value());
+        });
+    }
+
+    @Override
+    public CompletionStage<Void> release(Claim claim) {
+        return Cql.catching(
+                () -> pendingWrites.add(unique.release(nouns.get(claim.noun()).stored(claim))));
+    }
+
+    // --- embeddings
+
+    @Override
+    public CompletionStage<Void> embed(String noun, String id, long version, float[] vector) {
+        return Cql.catching(() -> pendingWrites.add(
+                pendingEntityWrites.settled(noun, id).thenCompose(_ -> embeddings.embed(noun, id, version, vector))));
+    }
+
+    @Override
+    public CompletionStage<List<Scored>> nearest(String noun, float[] vector, Filter where, int limit) {
+        return read(() -> embeddings.nearest(noun, vector, where, limit));
+    }
+
+    @Override
+    public CompletionStage<List<String>> notEmbedded(String noun, int length, @Nullable String after, int limit) {
+        return read(() -> embeddings.notEmbedded(noun, length, after, limit));
+    }
+
+    // --- messages, runs, schedules
+
+    @Override
+    public CompletionStage<Optional<LoggedMessage>> message(String source, String id) {
+        return read(() -> messageReads.message(source, id));
+    }
+
+    @Override
+    public CompletionStage<Optional<LoggedMessage>> message(String id) {
+        return read(() -> messageReads.message(id));
+    }
+
+    @Override
+    public CompletionStage<Page<LoggedMessage>> messages(
+            @Nullable String type, @Nullable Instant since, int limit, @Nullable String cursor) {
+        return read(() -> messageReads.messages(type, since, limit, cursor));
+    }
+
+    @Override
+    public CompletionStage<List<LoggedMessage>> messagesAfter(long position, int limit) {
+        return read(() -> messageReads.messagesAfter(position, limit));
+    }
+
+    @Override
+    public CompletionStage<Long> lastPosition() {
+        return read(messageReads::lastPosition);
+    }
+
+    @Override
+    public CompletionStage<Page<RunRecord>> runs(
+            @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {
+        return read(() -> runReads.runs(state, rule, limit, cursor));
+    }
+
+    @Override
+    public CompletionStage<Counted> countRuns(RunState state, @Nullable String rule, int most) {
+        return read(() -> runReads.count(state, rule, most));
+    }
+
+    @Override
+    public CompletionStage<Optional<RunWithSteps>> run(String id) {
+        return read(() -> runReads.run(id));
+    }
+
+    @Override
+    public CompletionStage<Optional<EachState>> openEach(String run) {
+        return read(() -> runReads.openEach(run));
+    }
+
+    @Override
+    public CompletionStage<List<ScheduleRow>> schedules() {
+        return read(runReads::schedules);
+    }
+
+    @Override
+    public CompletionStage<List<Integer>> shards() {
+        return read(shardReads::shards);
+    }
+
+    @Override
+    public CompletionStage<Long> sequence(int shard) {
+        return read(() -> shardReads.sequence(shard));
+    }
+
+    @Override
+    public PlainJournal plain() {
+        return journal;
+    }
+
+    // --- maintenance
+
+    @Override
+    public void adopt(Collection<NounModel> models) {
+        nouns.use(await(NounTables.open(cql, models, createsSchema)).inOrder());
+        await(settled());
+        refresh();
+    }
+
+    @Override
+    public void refill(Instant after) {
+        await(rebuild.refill(after));
+    }
+
+    @Override
+    public CompletionStage<List<String>> storedNouns() {
+        return read(() -> StoredRows.nouns(cql));
+    }
+
+    @Override
+    public CompletionStage<Page<JsonNode>> storedRows(String noun, @Nullable String cursor) {
+        return read(() -> StoredRows.page(cql, noun, cursor));
+    }
+
+    /** Deletes old messages and runs in the shards that this node owns; each other node does so for its own. */
+    @Override
+    public CompletionStage<Long> prune(Instant before) {
+        return Cql.catching(() -> pruning.prune(before));
+    }
+
+    @Override
+    public CompletionStage<Long> rebuild(String noun, LongConsumer progress) {
+        return Cql.catching(() -> rebuild.rebuild(noun, progress));
+    }
+
+    @Override
+    public CompletionStage<List<String>> verify(LongConsumer progress) {
+        return Cql.catching(() -> verifier.verify(progress));
+    }
+
+    /** Refused with KON-3006: a cluster's store is backed up on Cassandra's nodes. */
+    @Override
+    public CompletionStage<Void> backup(String file) {
+        return CompletableFuture.failedStage(notCopied());
+    }
+
+    /** Returns the KON-3006 that explains why a cluster's store cannot be copied into a file. */
+    public static KontorException notCopied() {
+        return new KontorException(
+                Code.BACKUP_FAILED,
+                "a cluster's store is not copied into a file; back up the keyspace on Cassandra's nodes with"
+                        + " `nodetool snapshot`, see docs/backup.md#cassandra");
+    }
+
+    @Override
+    public String kind() {
+        return "cassandra";
+    }
+
+    @Override
+    public @Nullable String trouble() {
+        return metrics.trouble();
+    }
+
+    @Override
+    public Map<String, Double> figures() {
+        return metrics.all();
+    }
+
+    @Override
+    public void close() {
+        logs.close();
+        retries.close();
+        if (ownsSession) {
+            session.close();
+        }
+    }
+
+    @Override
+    protected Backend backend() {
+        return new Backend() {};
+    }
+}

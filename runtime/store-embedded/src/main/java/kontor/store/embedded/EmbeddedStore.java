@@ -1,0 +1,615 @@
+package kontor.store.embedded;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
+import kontor.kernel.backend.Backend;
+import kontor.kernel.backend.BackendStore;
+import kontor.kernel.entity.EntityEvent;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.StepKey;
+import kontor.kernel.entity.Stored;
+import kontor.kernel.message.Message;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Meters;
+import kontor.kernel.port.Store;
+import kontor.kernel.port.Write;
+import kontor.kernel.port.WriteSizes;
+import kontor.kernel.rows.RowChanges;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunState;
+import kontor.kernel.shard.EachState;
+import kontor.kernel.shard.ShardRecord;
+import kontor.kernel.shard.ShardSnapshot;
+import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.where.Filter;
+import kontor.kernel.where.WaitAddress;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import kontor.sdk.words.Sort;
+import kontor.store.embedded.log.LogFile;
+import kontor.store.embedded.log.LogWriter;
+import kontor.store.embedded.log.WriteQueue;
+import kontor.store.embedded.maintenance.FolderLock;
+import kontor.store.embedded.maintenance.Housekeeping;
+import kontor.store.embedded.maintenance.StoreStartup;
+import kontor.store.embedded.query.AggregateQuery;
+import kontor.store.embedded.query.EntityQueries;
+import kontor.store.embedded.query.MessageAndRunQueries;
+import kontor.store.embedded.query.RawRows;
+import kontor.store.embedded.query.ReaderPool;
+import kontor.store.embedded.query.RecoveryQueries;
+import kontor.store.embedded.query.WaitReads;
+import kontor.store.embedded.schema.NounCatalog;
+import kontor.store.embedded.schema.SqliteNounTable;
+import kontor.store.embedded.schema.SqliteSchema;
+import kontor.store.embedded.search.EmbeddingIndex;
+import kontor.store.embedded.sqlite.EmbeddedMetrics;
+import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.embedded.sqlite.Sqlite;
+import kontor.store.embedded.sqlite.SqliteLibrary;
+import kontor.store.embedded.sqlite.WalGuard;
+import kontor.store.embedded.table.ClaimTable;
+import kontor.store.embedded.table.SqliteRowAccess;
+import kontor.store.embedded.table.TableLag;
+import kontor.store.embedded.table.VectorTable;
+import kontor.store.embedded.table.WriterTables;
+import kontor.store.journal.JournalStore;
+import kontor.store.journal.PlainJournal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The store of one node: a log and a SQLite database in a folder. All pending writes become one log entry with one fsync. The tables are
+ * committed later, and reads run in parallel.
+ *
+ * <p>The folder holds {@code kontor.db} (with {@code kontor.db-log} and {@code kontor.db-wal} while the node runs) and {@code lock}.
+ */
+public final class EmbeddedStore extends BackendStore implements JournalStore {
+    private static final long EPOCH = 1;
+    private final FolderLock lock;
+    private final NounCatalog nouns;
+    private final EmbeddedMetrics metrics;
+    private final TableLag lag;
+    private final LogWriter writer;
+    private final ReaderPool readers;
+    /** Runs reads that may be slow: {@code readers}, or a separate pool in the view that {@link #forPeople()} returns. */
+    private final ReaderPool listReaders;
+
+    private final @Nullable EmbeddedStore forPeople;
+    private final EmbeddingIndex embeddings;
+    private final Housekeeping housekeeping;
+    private final PlainJournal plain;
+
+    private EmbeddedStore(
+            FolderLock lock,
+            Path folder,
+            LogFile log,
+            WalGuard wal,
+            SqlConnection db,
+            NounCatalog nouns,
+            int shards,
+            Settings settings,
+            Meters meters)
+            throws SQLException {
+        var file = file(folder);
+        var queue = new WriteQueue(settings.queueBytes());
+        this.lag = new TableLag(queue::wake);
+        this.lock = lock;
+        this.nouns = nouns;
+        this.metrics = new EmbeddedMetrics(meters);
+        this.readers = new ReaderPool(() -> Sqlite.reader(file, settings), lag, settings, metrics);
+        this.listReaders = readers;
+        this.embeddings = new EmbeddingIndex(readers, settings, metrics);
+        var tables = new WriterTables(db, shards, lag, embeddings::changed);
+        this.writer = new LogWriter(tables, log, wal, Sqlite.checkpointer(file), queue, settings, metrics);
+        this.housekeeping = new Housekeeping(folder, nouns, writer, readers);
+        this.plain = new EmbeddedJournal(writer, readers);
+        this.forPeople =
+                new EmbeddedStore(this, new ReaderPool(() -> Sqlite.reader(file, settings), lag, settings, metrics));
+    }
+
+    private void fill(NounCatalog prepared) {
+        housekeeping.rebuildStale(prepared.stale());
+        housekeeping.claim(prepared.unclaimed());
+    }
+
+    // A view of the same store with other threads for lists and aggregates.
+    private EmbeddedStore(EmbeddedStore same, ReaderPool listReaders) {
+        this.lock = same.lock;
+        this.nouns = same.nouns;
+        this.metrics = same.metrics;
+        this.lag = same.lag;
+        this.writer = same.writer;
+        this.readers = same.readers;
+        this.listReaders = listReaders;
+        this.forPeople = null;
+        this.embeddings = same.embeddings;
+        this.housekeeping = same.housekeeping;
+        this.plain = same.plain;
+    }
+
+    /**
+     * Opens the store in a folder, and creates it if there is none.
+     *
+     * <p>Refused with KON-3001 when another node is using the folder, KON-3002 when the store was created with another number of shards,
+     * KON-3003 when a newer version wrote it, KON-3004 when it is damaged, KON-3005 when the folder cannot be used, KON-3021 when
+     * SQLite's native library cannot be loaded.
+     *
+     * @param folder the data folder
+     * @param models the nouns whose entities are stored
+     * @param shards the number of shards, fixed for the store's life
+     * @param settings limits and tuning
+     * @param meters receives the durations of commits and reads
+     */
+    public static EmbeddedStore open(
+            Path folder, Collection<NounModel> models, int shards, Settings settings, Meters meters) {
+        return open(folder, models, shards, settings, meters, UnaryOperator.identity());
+    }
+
+    /** Opens the store with {@code disk} wrapped around its log's file, so that a test can lose unsynced bytes. */
+    static EmbeddedStore open(
+            Path folder,
+            Collection<NounModel> models,
+            int shards,
+            Settings settings,
+            Meters meters,
+            UnaryOperator<FileChannel> disk) {
+        var lock = FolderLock.take(folder);
+        var file = file(folder);
+        try {
+            SqliteLibrary.load(folder);
+            StoreStartup.check(file, settings);
+            return openLocked(lock, folder, models, shards, settings, meters, disk)
+                    .filled();
+        } catch (IOException | SQLException e) {
+            release(lock);
+            throw StoreStartup.refusal(file, e);
+        } catch (RuntimeException e) {
+            release(lock);
+            throw e;
+        }
+    }
+
+    /** Opens the store without meters. */
+    public static EmbeddedStore open(Path folder, Collection<NounModel> models, int shards, Settings settings) {
+        return open(folder, models, shards, settings, Meters.NONE);
+    }
+
+    private static Path file(Path folder) {
+        return folder.resolve("kontor.db");
+    }
+
+    private static EmbeddedStore openLocked(
+            FolderLock lock,
+            Path folder,
+            Collection<NounModel> models,
+            int shards,
+            Settings settings,
+            Meters meters,
+            UnaryOperator<FileChannel> disk)
+            throws SQLException, IOException {
+        var file = file(folder);
+        var db = Sqlite.writer(file, settings);
+        WalGuard wal = null;
+        try {
+            wal = WalGuard.of(file);
+            var nouns = StoreStartup.prepare(db, wal, file, models, shards, settings);
+            var log = StoreStartup.beginLog(db, wal, file, disk);
+            return new EmbeddedStore(lock, folder, log, wal, db, nouns, shards, settings, meters);
+        } catch (SQLException | IOException | RuntimeException e) {
+            try (var _ = wal) {
+                db.close();
+            }
+            throw e;
+        }
+    }
+
+    private EmbeddedStore filled() {
+        try {
+            fill(nouns);
+            return this;
+        } catch (CompletionException e) {
+            close();
+            throw e.getCause() instanceof KontorException refused ? refused : e;
+        }
+    }
+
+    private static void release(FolderLock lock) {
+        try {
+            lock.close();
+        } catch (IOException e) {
+            throw new KontorException(
+                    Code.FOLDER_UNUSABLE, "the folder's lock cannot be released: " + e.getMessage(), e);
+        }
+    }
+
+    // --- ownership
+
+    // The folder's lock is the fence: one process has every shard, in one epoch.
+    @Override
+    public CompletionStage<Long> own(int shard) {
+        return CompletableFuture.completedStage(EPOCH);
+    }
+
+    @Override
+    public boolean owns(int shard, long epoch) {
+        return epoch == EPOCH;
+    }
+
+    // --- writing
+
+    @Override
+    public CompletionStage<Void> write(Write write) {
+        int shard = switch (write) {
+            case Stored stored -> stored.shard();
+            case ShardRecord record -> record.shard();
+            default -> throw new IllegalArgumentException("not a write of this store: " + write.getClass());
+        };
+        return writer.submit(
+                List.of(tables -> RowChanges.apply(write, new SqliteRowAccess(tables, nouns, shard))),
+                WriteSizes.of(write));
+    }
+
+    @Override
+    public CompletionStage<Void> settled() {
+        return writer.submit(List.of(), 0);
+    }
+
+    // --- recovery
+
+    @Override
+    public CompletionStage<ShardSnapshot> shard(int shard, Instant horizon) {
+        return readers.readInTransaction(db -> RecoveryQueries.shard(db, shard, horizon));
+    }
+
+    @Override
+    public CompletionStage<Optional<ActiveRun>> parked(String run) {
+        return readers.readById(run, db -> RecoveryQueries.run(db, run));
+    }
+
+    @Override
+    public CompletionStage<Optional<ActiveRun>> parked(String run, int lastStep) {
+        return readers.readById(run, db -> RecoveryQueries.run(db, run, lastStep));
+    }
+
+    @Override
+    public CompletionStage<List<Due>> due(int shard, Instant after, Instant until) {
+        return readers.read(db -> RecoveryQueries.due(db, shard, after, until));
+    }
+
+    @Override
+    public CompletionStage<List<Waiting>> waiting(String type) {
+        return readers.readById(TableLag.WAITS, db -> WaitReads.ofType(db, type));
+    }
+
+    @Override
+    public CompletionStage<List<String>> waitForms(String type) {
+        return readers.readById(TableLag.WAITS, db -> WaitReads.forms(db, type));
+    }
+
+    @Override
+    public CompletionStage<List<Waiting>> waitingAt(String type, Set<WaitAddress> addresses) {
+        return readers.readById(TableLag.WAITS, db -> WaitReads.at(db, type, addresses));
+    }
+
+    @Override
+    public CompletionStage<Page<Message>> arrivedSince(String type, Instant since, @Nullable String cursor) {
+        return readers.read(db -> MessageAndRunQueries.arrivedSince(db, type, since, cursor));
+    }
+
+    @Override
+    public CompletionStage<List<Message>> arrived(String type, Map<String, String> equals, Instant since, int limit) {
+        return readers.read(db -> MessageAndRunQueries.arrived(db, type, equals, since, limit));
+    }
+
+    @Override
+    public CompletionStage<Map<String, Long>> openRuns() {
+        return readers.read(RecoveryQueries::openRuns);
+    }
+
+    // --- entities
+
+    @Override
+    public CompletionStage<Optional<EntityState>> entity(String noun, String id) {
+        return withTable(noun, table -> {
+            var last = lag.entity(table, id);
+            return last == null
+                    ? readers.readWithoutWaiting(db -> EntityQueries.entity(db, table, id))
+                    : CompletableFuture.completedStage(Optional.of(last.afterIn(table.noun())));
+        });
+    }
+
+    @Override
+    public CompletionStage<Optional<EntityEvent>> applied(String noun, String id, StepKey key, Instant since) {
+        return withTable(
+                noun, table -> readers.readInTransaction(db -> EntityQueries.applied(db, table, id, key, since)));
+    }
+
+    @Override
+    public CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit) {
+        return withTable(
+                noun, table -> readers.readInTransaction(db -> EntityQueries.history(db, table, id, after, limit)));
+    }
+
+    @Override
+    public CompletionStage<Page<EntityRow>> rows(
+            String noun, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
+        return withTable(
+                noun,
+                table ->
+                        listReaders.readInTransaction(db -> EntityQueries.rows(db, table, where, sort, limit, cursor)));
+    }
+
+    @Override
+    public CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit) {
+        return withTable(noun, table -> readers.read(db -> EntityQueries.ids(db, table, where, after, limit)));
+    }
+
+    @Override
+    public CompletionStage<Long> count(String noun, Filter where) {
+        return withTable(noun, table -> listReaders.read(db -> EntityQueries.count(db, table, where)));
+    }
+
+    @Override
+    public CompletionStage<List<Figure>> aggregate(String noun, Filter where, Aggregation aggregation, int limit) {
+        return withTable(
+                noun, table -> listReaders.read(db -> AggregateQuery.run(db, table, where, aggregation, limit)));
+    }
+
+    // --- unique values
+
+    @Override
+    public CompletionStage<Optional<String>> claim(Claim claim) {
+        var owner = new AtomicReference<@Nullable String>();
+        return changeClaim(claim, (db, table) -> owner.set(ClaimTable.claim(db, table, claim)))
+                .thenApply(_ -> Optional.ofNullable(owner.get()));
+    }
+
+    @Override
+    public CompletionStage<Optional<String>> claimant(Claim claim) {
+        return withTable(
+                claim.noun(), table -> readers.read(db -> ClaimTable.owner(db, table, claim.field(), claim.value())));
+    }
+
+    @Override
+    public CompletionStage<Void> release(Claim claim) {
+        return changeClaim(claim, (db, table) -> ClaimTable.release(db, table, claim));
+    }
+
+    private CompletionStage<Void> changeClaim(Claim claim, ClaimTable.ClaimChange change) {
+        long bytes = 200L + claim.value().length() + claim.id().length();
+        return withTable(
+                claim.noun(), table -> writer.submit(List.of(tables -> change.apply(tables.db, table)), bytes));
+    }
+
+    // --- embeddings
+
+    @Override
+    public CompletionStage<Void> embed(String noun, String id, long version, float[] vector) {
+        return withTable(noun, table -> {
+            var encoded = VectorTable.EncodedVector.of(table, id, version, vector);
+            return writer.submit(List.of(tables -> tables.vectors.embed(encoded)), encoded.bytes());
+        });
+    }
+
+    @Override
+    public CompletionStage<List<Scored>> nearest(String noun, float[] vector, Filter where, int limit) {
+        return withTable(noun, table -> embeddings.nearest(listReaders, table, vector, where, limit));
+    }
+
+    @Override
+    public CompletionStage<List<EntityId>> entities(@Nullable EntityId after, int limit) {
+        return readers.read(db -> EntityQueries.entities(db, nouns, after, limit));
+    }
+
+    private <T> CompletionStage<T> withTable(
+            String noun, java.util.function.Function<SqliteNounTable, CompletionStage<T>> operation) {
+        try {
+            return operation.apply(nouns.get(noun));
+        } catch (KontorException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    @Override
+    public CompletionStage<List<String>> notEmbedded(String noun, int length, @Nullable String after, int limit) {
+        return withTable(noun, table -> readers.read(db -> VectorTable.notEmbedded(db, table, length, after, limit)));
+    }
+
+    // --- messages, runs, schedules
+
+    @Override
+    public CompletionStage<Optional<LoggedMessage>> message(String source, String id) {
+        ReaderPool.Query<Optional<LoggedMessage>> query = db -> MessageAndRunQueries.message(db, source, id);
+        // Most ids are new and need not wait for the tables. A message that exists is read again, because its runs may
+        // have changed.
+        return lag.touches(id)
+                ? readers.read(query)
+                : readers.readWithoutWaiting(query)
+                        .thenCompose(found ->
+                                found.isEmpty() ? CompletableFuture.completedStage(found) : readers.read(query));
+    }
+
+    @Override
+    public CompletionStage<Optional<LoggedMessage>> message(String id) {
+        return readers.read(db -> MessageAndRunQueries.message(db, id));
+    }
+
+    @Override
+    public CompletionStage<Page<LoggedMessage>> messages(
+            @Nullable String type, @Nullable Instant since, int limit, @Nullable String cursor) {
+        return listReaders.read(db -> MessageAndRunQueries.messages(db, type, since, limit, cursor));
+    }
+
+    @Override
+    public CompletionStage<List<LoggedMessage>> messagesAfter(long position, int limit) {
+        return listReaders.read(db -> MessageAndRunQueries.after(db, position, limit));
+    }
+
+    @Override
+    public CompletionStage<Long> lastPosition() {
+        return readers.read(db -> db.number("SELECT max(position) FROM k_message"));
+    }
+
+    @Override
+    public CompletionStage<Page<RunRecord>> runs(
+            @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {
+        return listReaders.read(db -> MessageAndRunQueries.runs(db, state, rule, limit, cursor));
+    }
+
+    @Override
+    public CompletionStage<Counted> countRuns(RunState state, @Nullable String rule, int max) {
+        return listReaders.read(db -> MessageAndRunQueries.countRuns(db, state, rule, max));
+    }
+
+    @Override
+    public CompletionStage<Optional<RunWithSteps>> run(String id) {
+        return readers.readById(id, db -> MessageAndRunQueries.run(db, id));
+    }
+
+    @Override
+    public CompletionStage<Optional<EachState>> openEach(String run) {
+        return readers.read(db -> MessageAndRunQueries.openEach(db, run));
+    }
+
+    @Override
+    public CompletionStage<List<ScheduleRow>> schedules() {
+        return readers.readInTransaction(MessageAndRunQueries::schedules);
+    }
+
+    @Override
+    public CompletionStage<List<Integer>> shards() {
+        return readers.read(db -> db.list("SELECT shard FROM k_shard ORDER BY shard", row -> row.getInt(1)));
+    }
+
+    @Override
+    public CompletionStage<Long> sequence(int shard) {
+        return readers.read(db -> db.number("SELECT sequence FROM k_shard WHERE shard = ?", shard));
+    }
+
+    @Override
+    public PlainJournal plain() {
+        return plain;
+    }
+
+    @Override
+    public Store forPeople() {
+        return forPeople == null ? this : forPeople;
+    }
+
+    // --- maintenance
+
+    @Override
+    public void adopt(Collection<NounModel> models) {
+        var made = new AtomicReference<>(nouns);
+        try {
+            writer.submitUnlogged(tables -> made.set(NounCatalog.prepare(tables.db, models)))
+                    .toCompletableFuture()
+                    .join();
+            var prepared = Objects.requireNonNull(made.get());
+            nouns.use(prepared.inOrder());
+            settled().toCompletableFuture().join();
+            fill(prepared);
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof KontorException refused ? refused : e;
+        }
+    }
+
+    @Override
+    public CompletionStage<String> copiedAt() {
+        return readers.read(db -> SqliteSchema.getMeta(db, Backups.COPIED));
+    }
+
+    @Override
+    public CompletionStage<List<String>> storedNouns() {
+        return listReaders.read(NounCatalog::storedNames);
+    }
+
+    @Override
+    public CompletionStage<Page<JsonNode>> storedRows(String noun, @Nullable String cursor) {
+        return listReaders.readInTransaction(db -> RawRows.page(db, noun, cursor));
+    }
+
+    @Override
+    public CompletionStage<Long> prune(Instant before) {
+        return housekeeping.prune(before);
+    }
+
+    @Override
+    public CompletionStage<Long> rebuild(String noun, LongConsumer progress) {
+        return withTable(noun, table -> housekeeping.rebuild(table, progress));
+    }
+
+    @Override
+    public CompletionStage<Void> backup(String file) {
+        return housekeeping.backup(Path.of(file));
+    }
+
+    @Override
+    public CompletionStage<List<String>> verify(LongConsumer progress) {
+        return housekeeping.verify(progress);
+    }
+
+    @Override
+    public String kind() {
+        return "embedded";
+    }
+
+    @Override
+    public @Nullable String trouble() {
+        return writer.trouble();
+    }
+
+    @Override
+    public @Nullable KontorException diskFull() {
+        return writer.refusal();
+    }
+
+    @Override
+    public Map<String, Double> figures() {
+        var queue = writer.queue();
+        return metrics.snapshot(
+                queue.depth(),
+                queue.bytes(),
+                readers.waiting() + (forPeople == null ? 0 : forPeople.listReaders.waiting()),
+                writer.isCheckpointing());
+    }
+
+    /** Finishes the pending writes, checkpoints everything into the database file, and releases the folder. */
+    @Override
+    public void close() {
+        try {
+            housekeeping.close();
+            if (forPeople != null) {
+                forPeople.listReaders.close();
+            }
+            readers.close();
+            writer.close();
+        } catch (SQLException | IOException e) {
+            throw new KontorException(
+                    Code.STORE_STOPPED, "the store could not be closed cleanly: " + e.getMessage(), e);
+        } finally {
+            release(lock);
+        }
+    }
+
+    @Override
+    protected Backend backend() {
+        return new Backend() {};
+    }
+}
