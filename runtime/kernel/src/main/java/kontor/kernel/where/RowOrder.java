@@ -27,10 +27,24 @@ public final class RowOrder {
 
     /** A row's place in the order: the values of the sort fields, and its id. */
     public record Place(List<JsonNode> keys, String id) {
-        /** Returns the place as a JSON array, which {@link RowOrder#parse} reads. */
+        /** Returns the place as a JSON array, which {@link #parse} reads. */
         public String json() {
             var array = (ArrayNode) Json.of(keys);
             return Json.text(array.add(id));
+        }
+
+        /** Reads {@link #json}; returns empty if the text is not a place with this number of keys. */
+        public static Optional<Place> parse(String json, int count) {
+            var keys = new ArrayList<JsonNode>();
+            try {
+                Json.parseOwn(json).forEach(keys::add);
+            } catch (KontorException e) {
+                return Optional.empty();
+            }
+            return keys.size() == count + 1 && keys.getLast().isTextual()
+                    ? Optional.of(
+                            new Place(keys.subList(0, count), keys.getLast().textValue()))
+                    : Optional.empty();
         }
     }
 
@@ -43,16 +57,7 @@ public final class RowOrder {
 
     /** Reads {@link Place#json}; returns empty if the text is not a place in this order. */
     public Optional<Place> parse(String json) {
-        var keys = new ArrayList<JsonNode>();
-        try {
-            Json.parseOwn(json).forEach(keys::add);
-        } catch (KontorException e) {
-            return Optional.empty();
-        }
-        return keys.size() == sorts.size() + 1 && keys.getLast().isTextual()
-                ? Optional.of(
-                        new Place(keys.subList(0, sorts.size()), keys.getLast().textValue()))
-                : Optional.empty();
+        return Place.parse(json, sorts.size());
     }
 
     /** Returns the comparator of places. */

@@ -48,7 +48,6 @@ import kontor.store.embedded.log.WriteQueue;
 import kontor.store.embedded.maintenance.FolderLock;
 import kontor.store.embedded.maintenance.Housekeeping;
 import kontor.store.embedded.maintenance.StoreStartup;
-import kontor.store.embedded.query.AggregateQuery;
 import kontor.store.embedded.query.EntityQueries;
 import kontor.store.embedded.query.MessageAndRunQueries;
 import kontor.store.embedded.query.RawRows;
@@ -368,7 +367,7 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
     @Override
     public CompletionStage<List<Figure>> aggregate(String noun, Filter where, Aggregation aggregation, int limit) {
         return withTable(
-                noun, table -> listReaders.read(db -> AggregateQuery.run(db, table, where, aggregation, limit)));
+                noun, table -> listReaders.read(db -> EntityQueries.aggregate(db, table, where, aggregation, limit)));
     }
 
     // --- unique values

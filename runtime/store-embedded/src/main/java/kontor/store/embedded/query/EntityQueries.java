@@ -1,6 +1,5 @@
 package kontor.store.embedded.query;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -10,13 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import kontor.kernel.backend.Cursors;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.PageItems;
+import kontor.kernel.port.Store.Aggregation;
 import kontor.kernel.port.Store.EntityRow;
+import kontor.kernel.port.Store.Figure;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.where.Filter;
 import kontor.sdk.words.Sort;
@@ -28,6 +30,10 @@ import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.embedded.table.EntityTable;
 import kontor.store.embedded.table.EntityTable.Head;
 import kontor.store.journal.JournalStore.EntityId;
+import kontor.store.sql.AggregateQuery;
+import kontor.store.sql.RowQuery;
+import kontor.store.sql.Sql;
+import kontor.store.sql.WhereSql;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the current state of entities, their histories, and lists of their rows. */
@@ -137,15 +143,17 @@ public final class EntityQueries {
             int limit,
             @Nullable String cursor)
             throws SQLException {
-        var query = new RowQuery(table, new KernelCallbacks(db), where, sort, cursor);
-        var found = db.listDynamic(query.select(limit + 1), row -> SortedRow.of(row, sort.size()), query.values());
+        var after = cursor == null ? null : Cursors.place(cursor, sort.size());
+        var sql = RowQuery.keys(new SqliteDialect(db, table), where, sort, after, limit + 1);
+        var found = db.listDynamic(
+                sql.text(), row -> Map.entry(row.getLong(1), RowQuery.place(row, sort.size())), sql.values());
         var page = PageItems.ofRows(limit);
         for (int from = 0; from < found.size() && !page.isFull(); ) {
             var some = found.subList(from, Math.min(found.size(), from + page.room()));
-            var rows = rows(db, table, some.stream().map(SortedRow::row).toList());
+            var rows = rows(db, table, some.stream().map(Map.Entry::getKey).toList());
             for (var place : some) {
                 // The row exists, because both reads are in one transaction.
-                if (!page.add(Objects.requireNonNull(rows.get(place.row())))) {
+                if (!page.add(Objects.requireNonNull(rows.get(place.getKey())))) {
                     break;
                 }
             }
@@ -154,7 +162,7 @@ public final class EntityQueries {
         int size = page.items().size();
         return new Page<>(
                 page.items(),
-                page.isFull() && size > 0 ? PageCursor.of(found.get(size - 1).keys()) : null);
+                page.isFull() && size > 0 ? Cursors.of(found.get(size - 1).getValue()) : null);
     }
 
     /** Returns rows by their numbers. Missing and deleted rows are omitted. */
@@ -168,35 +176,23 @@ public final class EntityQueries {
         return rows;
     }
 
-    /** A row of a sorted list: its number, and its sort keys followed by its id. */
-    private record SortedRow(long row, List<@Nullable Object> keys) {
-        static SortedRow of(ResultSet row, int sorts) throws SQLException {
-            var keys = new ArrayList<@Nullable Object>();
-            for (int i = 0; i < sorts; i++) {
-                keys.add(row.getObject(3 + i));
-            }
-            keys.add(row.getString(2));
-            return new SortedRow(row.getLong(1), keys);
-        }
-    }
-
     public static List<String> ids(
             SqlConnection db, SqliteNounTable table, Filter where, @Nullable String after, int limit)
             throws SQLException {
-        var condition = new WhereSql(table, new KernelCallbacks(db));
-        var sql = "SELECT id FROM " + table.relation() + " WHERE _deleted = 0 AND " + condition.of(where);
-        var values = condition.values();
-        if (after != null) {
-            sql += " AND id > ?";
-            values.add(after);
-        }
-        values.add(limit);
-        return db.listDynamic(sql + " ORDER BY id LIMIT ?", row -> row.getString(1), values);
+        var sql = RowQuery.ids(new SqliteDialect(db, table), where, after, limit);
+        return db.listDynamic(sql.text(), row -> row.getString(1), sql.values());
     }
 
     public static long count(SqlConnection db, SqliteNounTable table, Filter where) throws SQLException {
-        var condition = new WhereSql(table, new KernelCallbacks(db));
-        var sql = "SELECT count(*) FROM " + table.relation() + " WHERE _deleted = 0 AND " + condition.of(where);
-        return db.listDynamic(sql, row -> row.getLong(1), condition.values()).getFirst();
+        var sql = Sql.of("SELECT count(*)", WhereSql.from(new SqliteDialect(db, table), where));
+        return db.listDynamic(sql.text(), row -> row.getLong(1), sql.values()).getFirst();
+    }
+
+    public static List<Figure> aggregate(
+            SqlConnection db, SqliteNounTable table, Filter where, Aggregation aggregation, int limit)
+            throws SQLException {
+        var query = new AggregateQuery(new SqliteDialect(db, table), table.noun(), where, aggregation);
+        db.forEachRow(query.sql().text(), query::add, query.sql().values());
+        return query.figures(limit);
     }
 }

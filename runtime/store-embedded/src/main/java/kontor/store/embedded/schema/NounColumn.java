@@ -21,6 +21,7 @@ import java.time.ZonedDateTime;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Shape;
 import kontor.kernel.text.TimeText;
+import kontor.store.sql.Dialect;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the column's name
  * @param indexed whether the column has an index
  */
-public record NounColumn(String field, Shape shape, Kind kind, String name, boolean indexed) {
+public record NounColumn(String field, Shape shape, Kind kind, String name, boolean indexed) implements Dialect.Column {
     /** How a field's values are stored. */
     public enum Kind {
         /** Unchanged. */
@@ -88,6 +89,7 @@ public record NounColumn(String field, Shape shape, Kind kind, String name, bool
     }
 
     /** Returns the quoted name of the column by which rows are compared. */
+    @Override
     public String comparable() {
         return kind == Kind.KEYED ? quoted(keyName()) : quoted();
     }
@@ -117,8 +119,8 @@ public record NounColumn(String field, Shape shape, Kind kind, String name, bool
     }
 
     /** Returns the key by which a value is compared, or null if the value has no order in this column. */
-    @Nullable
-    public Object key(@Nullable JsonNode node) {
+    @Override
+    public @Nullable Object key(@Nullable JsonNode node) {
         if (node == null || node.isNull()) {
             return null;
         }

@@ -11,11 +11,12 @@ import kontor.kernel.where.Filter;
 import kontor.kernel.where.Matching;
 import kontor.store.SearchSize;
 import kontor.store.embedded.query.EntityQueries;
-import kontor.store.embedded.query.KernelCallbacks;
-import kontor.store.embedded.query.WhereSql;
+import kontor.store.embedded.query.SqliteDialect;
 import kontor.store.embedded.schema.SqliteNounTable;
 import kontor.store.embedded.search.ScoreHeap.Candidate;
 import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.sql.Sql;
+import kontor.store.sql.WhereSql;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,12 +107,10 @@ final class NearestSearch {
     }
 
     private long[] matching() throws SQLException {
-        var condition = new WhereSql(table, new KernelCallbacks(db));
-        var sql = "SELECT _row FROM " + table.relation() + " WHERE _deleted = 0 AND " + condition.of(where)
-                + " ORDER BY _row";
+        var sql = Sql.of("SELECT _row", WhereSql.from(new SqliteDialect(db, table), where), " ORDER BY _row");
         var rows = new long[1_024];
         int count = 0;
-        for (long row : db.listDynamic(sql, found -> found.getLong(1), condition.values())) {
+        for (long row : db.listDynamic(sql.text(), found -> found.getLong(1), sql.values())) {
             rows = count < rows.length ? rows : Arrays.copyOf(rows, count * 2);
             rows[count++] = row;
         }

@@ -1,0 +1,144 @@
+package kontor.store.embedded.query;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Function;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Shape;
+import kontor.kernel.where.Filter;
+import kontor.kernel.where.Filters;
+import kontor.kernel.where.Matching;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import kontor.store.embedded.schema.DecimalKey;
+import kontor.store.embedded.schema.NounColumn;
+import kontor.store.embedded.schema.SqliteNounTable;
+import kontor.store.embedded.sqlite.CallbackFunction;
+import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.sql.Dialect;
+import kontor.store.sql.Sql;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A noun's table in SQLite. For values that SQL cannot compare as the kernel does (fields of any JSON, lists, and fields inside records),
+ * SQLite calls the kernel for each row, through the connection's {@link CallbackFunction}.
+ */
+public final class SqliteDialect implements Dialect {
+    private static final int MAX_BOUND_VALUES = 100;
+
+    private final SqliteNounTable table;
+    private final CallbackFunction callbacks;
+
+    /** Begins a query on this connection, and drops the callbacks of the previous one. */
+    public SqliteDialect(SqlConnection db, SqliteNounTable table) throws SQLException {
+        this.table = table;
+        this.callbacks = db.resetCallbacks();
+    }
+
+    @Override
+    public String table() {
+        return table.relation();
+    }
+
+    @Override
+    public @Nullable Column column(String path) {
+        var column = holding(path);
+        return column.field().equals(path) && column.kind() != NounColumn.Kind.JSON ? column : null;
+    }
+
+    // The column of a field or, for a field inside a record, the column of that record.
+    private NounColumn holding(String path) {
+        var column = switch (path) {
+            case "id" -> new NounColumn(path, new Shape.Text(), NounColumn.Kind.TEXT, "id", true);
+            case "version" -> new NounColumn(path, new Shape.Whole(64), NounColumn.Kind.WHOLE, "_version", false);
+            case "createdAt" -> time(path, "_created");
+            case "updatedAt" -> time(path, "_updated");
+            default -> table.column(path.split("\\.", 2)[0]);
+        };
+        if (column == null) {
+            throw new KontorException(Code.UNKNOWN_FIELD, table.noun().name() + " has no field '" + path + "'");
+        }
+        return column;
+    }
+
+    private static NounColumn time(String field, String name) {
+        return new NounColumn(field, new Shape.Time(Instant.class), NounColumn.Kind.INSTANT, name, false);
+    }
+
+    @Override
+    public Sql test(Filter.Compare compare) {
+        var column = holding(compare.field());
+        return call(column, field -> {
+            var state = Json.object();
+            state.set(column.field(), field);
+            var entity = new EntityState(1, null, null, false, state, "");
+            return Matching.test(compare, table.noun(), "", entity) ? 1L : 0L;
+        });
+    }
+
+    @Override
+    public Sql sortKey(String path) {
+        var shape = Filters.shape(table.noun(), path);
+        if (shape != null && NounColumn.kind(shape) != NounColumn.Kind.JSON) {
+            return call(path, new NounColumn(path, shape, NounColumn.kind(shape), path, false)::key);
+        }
+        // Any JSON: numbers sort before text, and other values have no order.
+        return call(
+                path,
+                value -> value.isNumber()
+                        ? "n" + DecimalKey.of(value.decimalValue())
+                        : value.isTextual() ? "t" + value.textValue() : null);
+    }
+
+    @Override
+    public Selected selected(String path) {
+        var column = holding(path);
+        return column.field().equals(path)
+                ? new Selected(Sql.of(column.quoted()), column::json)
+                : new Selected(
+                        call(path, value -> value.isNull() ? null : Json.text(value)),
+                        text -> text == null ? NullNode.getInstance() : Json.parseOwn(text.toString()));
+    }
+
+    // Applies a callback to the value at a path.
+    private Sql call(String path, Function<JsonNode, @Nullable Object> callback) {
+        var parts = path.split("\\.", 2);
+        return call(holding(path), field -> callback.apply(parts.length == 1 ? field : Matching.at(field, parts[1])));
+    }
+
+    private Sql call(NounColumn column, Function<JsonNode, @Nullable Object> callback) {
+        int number = callbacks.add(value -> callback.apply(column.json(value)));
+        return Sql.of(CallbackFunction.NAME, "(", Sql.value(number), ", ", column.quoted(), ")");
+    }
+
+    @Override
+    public String constant(boolean holds) {
+        return holds ? "1" : "0";
+    }
+
+    @Override
+    public Sql is(Sql expression, @Nullable Object key, boolean same) {
+        return Sql.of(expression, same ? " IS " : " IS NOT ", Sql.value(key));
+    }
+
+    @Override
+    public Sql contains(String column, Object key) {
+        return Sql.of("instr(", column, ", ", Sql.value(key), ") > 0");
+    }
+
+    @Override
+    public Sql list(List<Object> keys) {
+        return keys.size() > MAX_BOUND_VALUES
+                ? Sql.of("(SELECT value FROM json_each(", Sql.value(Json.text(Json.of(keys))), "))")
+                : Sql.list(keys);
+    }
+
+    @Override
+    public String direction(boolean descending) {
+        return descending ? " DESC" : "";
+    }
+}

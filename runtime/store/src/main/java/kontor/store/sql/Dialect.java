@@ -1,0 +1,69 @@
+package kontor.store.sql;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.function.Function;
+import kontor.kernel.model.Shape;
+import kontor.kernel.where.Filter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A noun's table in one kind of database: how it holds fields, and the SQL in which databases differ. An instance serves one query.
+ *
+ * <p>The table has the columns {@code _row} (a number), {@code id} and {@code _deleted} (0 or 1). A <em>key</em> is a {@code Long}, a
+ * {@code Double} or a {@code String} that the database compares as {@link kontor.kernel.where.Matching} compares the value. A path of an
+ * unknown field is refused with KON-3430.
+ */
+public interface Dialect {
+    /** A field that the database compares by itself. */
+    interface Column {
+        Shape shape();
+
+        /** Returns the expression for a row's key, which is NULL if the row has no value. */
+        String comparable();
+
+        /** Returns the key of a value, or null if no row can have the value. The key of a whole number is that number. */
+        @Nullable
+        Object key(JsonNode value);
+    }
+
+    /**
+     * A field in a select list.
+     *
+     * @param sql the expression
+     * @param json converts the expression's result to the field's value
+     */
+    record Selected(Sql sql, Function<@Nullable Object, JsonNode> json) {}
+
+    /** Returns the table's quoted name. */
+    String table();
+
+    /** Returns the column of a field, {@code id}, {@code version}, {@code createdAt} and {@code updatedAt} included; null if it has none. */
+    @Nullable
+    Column column(String path);
+
+    /** Returns the condition, never NULL, for a field without a column, or for a search in a field that is not text. */
+    Sql test(Filter.Compare compare);
+
+    /** Returns the expression for the key by which a field without a column is sorted. */
+    Sql sortKey(String path);
+
+    Selected selected(String path);
+
+    /** Returns the condition that holds for every row, or for none. */
+    String constant(boolean holds);
+
+    /** Returns the condition, never NULL, that an expression has a key, or that it has not. A null key stands for NULL. */
+    Sql is(Sql expression, @Nullable Object key, boolean same);
+
+    /** Returns the condition that a text column contains the text of a key. */
+    Sql contains(String column, Object key);
+
+    /** Returns the operand of {@code IN} for one or more keys. */
+    default Sql list(List<Object> keys) {
+        return Sql.list(keys);
+    }
+
+    /** Returns the words after an expression in {@code ORDER BY} that make NULL smaller than any key. */
+    String direction(boolean descending);
+}

@@ -1,0 +1,8 @@
+/**
+ * Internal: conditions, sorting, paging and aggregates of a noun's rows as SQL, for any database that has a
+ * {@link kontor.store.sql.Dialect}. Begin with that.
+ */
+@NullMarked
+package kontor.store.sql;
+
+import org.jspecify.annotations.NullMarked;
