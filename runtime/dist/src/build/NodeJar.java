@@ -41,7 +41,7 @@ final class NodeJar {
             "bert-.*"));
 
     private static final Pattern JOINED =
-            Pattern.compile("META-INF/services/.+|META-INF/helidon/manifest|reference\\.conf");
+            Pattern.compile("META-INF/services/.+|META-INF/helidon/manifest|(reference|kontor-defaults)\\.conf");
     private static final Pattern LICENSE =
             Pattern.compile("(META-INF/)?(LICENSE|NOTICE|DEPENDENCIES)[^/]*", Pattern.CASE_INSENSITIVE);
 

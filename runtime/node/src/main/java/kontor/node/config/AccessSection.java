@@ -9,6 +9,7 @@ import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kontor.ingress.access.AccessSettings;
@@ -23,22 +24,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads roles and identity providers: {@code http.roles}, {@code http.jwt.roles-claim} and {@code http.oidc}. */
 final class AccessSection {
-    static final String ROLES = "http.roles";
-
-    private static final List<String> KEYS = List.of("read", "write", "operate", "administer", "groups", "people");
+    private static final Set<String> KEYS =
+            Declaration.OF_NODE.ofEntries("http.roles").keySet();
     private static final Duration MIN_SESSION = Duration.ofMinutes(1);
     private static final Duration MAX_SESSION = Duration.ofDays(30);
 
     private AccessSection() {}
 
     static AccessSettings read(ConfigSource source) {
-        var claim = source.textOrNull("KONTOR_JWT_ROLES_CLAIM", "http.jwt.roles-claim");
-        if (claim != null && source.textOrNull("KONTOR_JWT_ISSUER", "http.jwt.issuer") == null) {
+        var claim = source.textOrNull("http.jwt.roles-claim");
+        if (claim != null && source.textOrNull("http.jwt.issuer") == null) {
             throw invalid(
                     "http.jwt.roles-claim is set, but http.jwt has no issuer; configure one, or leave the claim out");
         }
         var roles = new ArrayList<Role>();
-        new TreeMap<>(source.config().getObject(ROLES)).forEach((name, value) -> roles.add(role(name, value)));
+        new TreeMap<>(source.section("http.roles").root()).forEach((name, value) -> roles.add(role(name, value)));
         return new AccessSettings(new Roles(roles), claim == null ? null : claim.strip(), oidc(source));
     }
 
@@ -50,7 +50,7 @@ final class AccessSection {
                 var _ = new Roles(List.of(role(name, value)));
             } catch (KontorException e) {
                 problems.add(
-                        "kontor." + ROLES + "." + name + " (" + value.origin().description() + "): " + e.getMessage());
+                        "kontor.http.roles." + name + " (" + value.origin().description() + "): " + e.getMessage());
             }
         });
         return problems;
@@ -87,33 +87,32 @@ final class AccessSection {
     }
 
     private static @Nullable OidcSettings oidc(ConfigSource source) {
-        var issuer = source.textOrNull("KONTOR_OIDC_ISSUER", "http.oidc.issuer");
-        var client = source.textOrNull("KONTOR_OIDC_CLIENT_ID", "http.oidc.client-id");
+        var issuer = source.textOrNull("http.oidc.issuer");
+        var client = source.textOrNull("http.oidc.client-id");
         if (issuer == null && client == null) {
             return null;
         }
         if (issuer == null || client == null) {
             throw invalid("http.oidc needs both issuer and client-id (KONTOR_OIDC_ISSUER, KONTOR_OIDC_CLIENT_ID)");
         }
-        var config = source.config().getConfig("http.oidc");
-        var session = config.getDuration("session");
+        var session = source.duration("http.oidc.session");
         if (session.compareTo(MIN_SESSION) < 0 || session.compareTo(MAX_SESSION) > 0) {
             throw invalid("http.oidc.session is " + session.toSeconds() + " s; expected 1 minute to 30 days");
         }
-        var redirect = source.textOrNull("KONTOR_OIDC_REDIRECT_URL", "http.oidc.redirect-url");
+        var redirect = source.textOrNull("http.oidc.redirect-url");
         return new OidcSettings(
                 address(issuer.strip().replaceFirst("/\\.well-known/openid-configuration$", ""), "issuer"),
                 client.strip(),
-                source.secret("KONTOR_OIDC_CLIENT_SECRET", "http.oidc.client-secret-file"),
+                source.secret("http.oidc.client-secret-file"),
                 redirect == null ? null : address(redirect.strip(), "redirect-url"),
-                Stream.concat(Stream.of("openid"), config.getStringList("scopes").stream())
+                Stream.concat(Stream.of("openid"), source.list("http.oidc.scopes").stream())
                         .distinct()
                         .toList(),
                 new OidcSettings.Claims(
-                        config.getString("name-claim").strip(),
-                        config.getString("roles-claim").strip(),
-                        config.getString("groups-claim").strip(),
-                        config.getBoolean("trust-name-claim")),
+                        source.text("http.oidc.name-claim").strip(),
+                        source.text("http.oidc.roles-claim").strip(),
+                        source.text("http.oidc.groups-claim").strip(),
+                        source.flag("http.oidc.trust-name-claim")),
                 session);
     }
 

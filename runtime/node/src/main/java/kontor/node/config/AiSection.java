@@ -1,7 +1,5 @@
 package kontor.node.config;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigUtil;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -14,57 +12,40 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads {@code ai}: the language models. A provider's key comes from {@code KONTOR_<PROVIDER>_KEY} or from its file.
- */
+/** Reads {@code ai}: the language models. */
 final class AiSection {
     private AiSection() {}
 
     static AiSettings read(ConfigSource source, Environment environment) {
-        var ai = source.config().getConfig("ai");
         var providers = new LinkedHashMap<String, Provider>();
-        for (var name : ConfigSource.names(ai.getConfig("providers"))) {
-            providers.put(name, provider(source, name, at(ai.getConfig("providers"), name)));
-        }
+        source.entries("ai.providers").forEach(entry -> providers.put(entry.name(), provider(entry)));
         var models = new LinkedHashMap<String, Served>();
-        var model = source.textOrNull("KONTOR_AI_MODEL", "ai.default");
-        var entries = FormerModels.applied(ai.getConfig("models"), model);
-        for (var name : ConfigSource.names(entries)) {
-            models.put(name, served(name, at(entries, name), providers));
+        var model = source.textOrNull("ai.default");
+        for (var entry : source.entries("ai.models", FormerModels.applied(source.section("ai.models"), model))) {
+            models.put(entry.name(), served(entry, providers));
         }
         return new AiSettings(
                 model,
                 providers,
                 models,
-                ai.getDuration("timeout"),
+                source.duration("ai.timeout"),
                 environment == Environment.PRODUCTION ? Offline.REFUSED : Offline.ANSWERS);
     }
 
-    // A name such as gpt-4.1 must not be parsed as a path.
-    private static Config at(Config config, String name) {
-        return config.getConfig(ConfigUtil.joinPath(name));
-    }
-
-    private static Provider provider(ConfigSource source, String name, Config config) {
-        var variables = AiSettings.variable(name);
-        var url = source.variable(variables + "_URL", "ai.providers." + name + ".url");
-        var structured = config.hasPath("structured") ? config.getString("structured") : "schema";
-        var kind = ConfigSource.oneOf(config.getString("kind"), "kind of ai.providers." + name, Provider.Kind.class);
+    private static Provider provider(ConfigSource entry) {
+        var of = " of ai.providers." + entry.name();
+        var kind = ConfigSource.oneOf(entry.text("kind"), "kind" + of, Provider.Kind.class);
         return new Provider(
                 kind,
-                http(url != null ? url : text(config, "url"), name),
-                source.secretIn(variables + "_KEY", config.hasPath("key-file") ? config.getString("key-file") : ""),
-                ConfigSource.oneOf(structured, "structured of ai.providers." + name, Provider.Structured.class),
-                ConfigSource.oneOf(
-                        config.hasPath("limit") ? config.getString("limit") : "auto",
-                        "limit of ai.providers." + name,
-                        Provider.Limit.class),
-                tokens(config, "reasoning-tokens", "ai.providers." + name),
-                context(config, name, kind));
+                http(entry.textOrNull("url"), entry.name()),
+                entry.secret("key-file"),
+                ConfigSource.oneOf(entry.text("structured"), "structured" + of, Provider.Structured.class),
+                ConfigSource.oneOf(entry.text("limit"), "limit" + of, Provider.Limit.class),
+                tokens(entry.number("reasoning-tokens"), "reasoning-tokens" + of),
+                context(tokens(entry.number("context-tokens"), "context-tokens" + of), entry.name(), kind));
     }
 
-    private static int context(Config config, String name, Provider.Kind kind) {
-        var tokens = tokens(config, "context-tokens", "ai.providers." + name);
+    private static int context(int tokens, String name, Provider.Kind kind) {
         if (tokens > 0 && kind != Provider.Kind.OLLAMA) {
             throw new KontorException(
                     Code.INVALID_CONFIGURATION,
@@ -74,12 +55,10 @@ final class AiSection {
         return tokens;
     }
 
-    private static int tokens(Config config, String key, String where) {
-        var tokens = config.hasPath(key) ? config.getInt(key) : 0;
+    private static int tokens(int tokens, String setting) {
         if (tokens < 0) {
             throw new KontorException(
-                    Code.INVALID_CONFIGURATION,
-                    key + " of " + where + " is " + tokens + "; expected 0 or more, such as 8192");
+                    Code.INVALID_CONFIGURATION, setting + " is " + tokens + "; expected 0 or more, such as 8192");
         }
         return tokens;
     }
@@ -94,37 +73,34 @@ final class AiSection {
         return url;
     }
 
-    private static Served served(String name, Config config, Map<String, Provider> providers) {
-        var provider = config.getString("provider");
+    private static Served served(ConfigSource entry, Map<String, Provider> providers) {
+        var name = entry.name();
+        var provider = entry.text("provider");
         if (!providers.containsKey(provider)) {
             throw new KontorException(
                     Code.INVALID_CONFIGURATION,
                     "the model '" + name + "' names the provider '" + provider + "'; ai.providers has "
                             + String.join(", ", providers.keySet()));
         }
-        var real = text(config, "name");
+        var real = entry.textOrNull("name");
         return new Served(
                 provider,
                 real == null ? name : real,
-                price(config, "input-price"),
-                price(config, "output-price"),
-                tokens(config, "reasoning-tokens", "ai.models." + name));
+                price(entry, "input-price"),
+                price(entry, "output-price"),
+                tokens(entry.number("reasoning-tokens"), "reasoning-tokens of ai.models." + name));
     }
 
-    private static @Nullable String text(Config config, String key) {
-        return !config.hasPath(key) || config.getString(key).isBlank() ? null : config.getString(key);
-    }
-
-    private static @Nullable BigDecimal price(Config config, String key) {
-        if (!config.hasPath(key)) {
+    private static @Nullable BigDecimal price(ConfigSource entry, String key) {
+        if (!entry.has(key)) {
             return null;
         }
         try {
-            return NumberText.decimal(config.getString(key));
+            return NumberText.decimal(entry.text(key));
         } catch (NumberFormatException e) {
             throw new KontorException(
                     Code.INVALID_CONFIGURATION,
-                    key + " is '" + config.getString(key) + "'; expected a number, such as 1.25",
+                    key + " is '" + entry.text(key) + "'; expected a number, such as 1.25",
                     e);
         }
     }

@@ -36,17 +36,17 @@ final class ClusterSection {
     }
 
     private ClusterSettings read(String store, Environment environment) {
-        var service = source.textOrNull("KONTOR_CLUSTER_SERVICE", "cluster.service");
-        int port = source.number("KONTOR_CLUSTER_PORT", "cluster.port");
+        var service = source.textOrNull("cluster.service");
+        int port = source.number("cluster.port");
         var host = host(service);
-        var bind = source.textOrNull("KONTOR_CLUSTER_BIND", "cluster.bind");
+        var bind = source.textOrNull("cluster.bind");
         var listening = bind != null ? bind : service != null ? ANY : host;
         var seeds = service == null ? given(host, port, environment) : derived(service, host, port);
         var tls = tls();
         if (tls == null) {
             refuseOpen(listening);
         }
-        var version = source.textOrNull("KONTOR_APP_VERSION", "cluster.app-version");
+        var version = source.textOrNull("cluster.app-version");
         return new ClusterSettings(
                 host,
                 port,
@@ -55,12 +55,12 @@ final class ClusterSection {
                 tls,
                 version == null ? "0.0.0" : version,
                 store,
-                source.config().getDuration("cluster.join-within"));
+                source.duration("cluster.join-within"));
     }
 
     // The name under which other nodes reach this one. A StatefulSet's pod uses its own name under the service's.
     private String host(@Nullable String service) {
-        var host = source.textOrNull("KONTOR_CLUSTER_HOST", "cluster.host");
+        var host = source.textOrNull("cluster.host");
         if (host != null || service == null) {
             return host == null ? LOCAL : host;
         }
@@ -74,7 +74,7 @@ final class ClusterSection {
     }
 
     private List<String> given(String host, int port, Environment environment) {
-        var text = source.text("KONTOR_CLUSTER_SEEDS", "cluster.seeds");
+        var text = source.text("cluster.seeds");
         var seeds = Arrays.stream(text.split(","))
                 .map(String::strip)
                 .filter(seed -> !seed.isEmpty())
@@ -101,7 +101,7 @@ final class ClusterSection {
     // The pods of a StatefulSet are numbered and named under its service. Pod 0 comes first, so it may form the
     // cluster.
     private List<String> derived(String service, String host, int port) {
-        int size = source.number("KONTOR_CLUSTER_SIZE", "cluster.size");
+        int size = source.number("cluster.size");
         if (size < 1) {
             throw refused(
                     "cluster.service is given without KONTOR_CLUSTER_SIZE or cluster.size; expected how many nodes there"
@@ -120,26 +120,19 @@ final class ClusterSection {
     }
 
     private @Nullable Tls tls() {
-        var keys = source.textOrNull("KONTOR_CLUSTER_TLS_KEYSTORE", "cluster.tls.keystore");
-        var trusted = source.textOrNull("KONTOR_CLUSTER_TLS_TRUSTSTORE", "cluster.tls.truststore");
+        var keys = source.textOrNull("cluster.tls.keystore");
+        var trusted = source.textOrNull("cluster.tls.truststore");
         if (keys == null && trusted == null) {
             return null;
         }
-        var keysPassword = password("KEYSTORE", "keystore");
-        var trustedPassword = password("TRUSTSTORE", "truststore");
+        var keysPassword = source.secret("cluster.tls.keystore-password-file");
+        var trustedPassword = source.secret("cluster.tls.truststore-password-file");
         if (keys == null || trusted == null || keysPassword == null || trustedPassword == null) {
             throw refused(
                     "TLS between nodes needs a key store and a trust store, each with its password: give"
                             + " KONTOR_CLUSTER_TLS_KEYSTORE, _KEYSTORE_PASSWORD_FILE, _TRUSTSTORE and _TRUSTSTORE_PASSWORD_FILE");
         }
         return new Tls(readable(keys), keysPassword, readable(trusted), trustedPassword);
-    }
-
-    private @Nullable String password(String variable, String key) {
-        return source.secretIn(
-                "KONTOR_CLUSTER_TLS_" + variable + "_PASSWORD",
-                source.text(
-                        "KONTOR_CLUSTER_TLS_" + variable + "_PASSWORD_FILE", "cluster.tls." + key + "-password-file"));
     }
 
     private static Path readable(String file) {
@@ -151,7 +144,7 @@ final class ClusterSection {
     }
 
     private void refuseOpen(String bind) {
-        if (source.flag("KONTOR_CLUSTER_INSECURE_NETWORK", "cluster.insecure-network")) {
+        if (source.flag("cluster.insecure-network")) {
             return;
         }
         if (!isLoopback(bind)) {

@@ -10,8 +10,8 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import kontor.kernel.text.NumberText;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -30,17 +30,14 @@ final class ConfigCheck {
     private static final Set<String> YES_OR_NO = Set.of("true", "false", "yes", "no", "on", "off");
     private static final int MIN_BARE_BYTES = 1024;
     private static final int MAX_PORT = 65_535;
-    /** Sections whose entries have user-chosen names. An entry may have any key that a default entry has. */
-    private static final Set<String> NAMED = Set.of("ai.providers", "ai.models");
 
-    private static final String CREDENTIALS = "fetch.credentials";
-    private static final Set<String> OF_CREDENTIALS = Set.of("header", "prefix", "variable", "file");
-
+    private final Declaration declaration;
     private final ConfigObject defaults;
     private final List<String> problems = new ArrayList<>();
 
-    private ConfigCheck(ConfigObject defaults) {
-        this.defaults = defaults;
+    private ConfigCheck(Declaration declaration) {
+        this.declaration = declaration;
+        this.defaults = declaration.defaults().root();
     }
 
     /**
@@ -48,14 +45,13 @@ final class ConfigCheck {
      *
      * @param all the file's values merged over the defaults, resolved
      */
-    static void check(ConfigFile file, Config all, Config defaults) {
-        var known = defaults.getConfig(ROOT).root();
-        var check = new ConfigCheck(known);
+    static void check(ConfigFile file, Config all, Declaration declaration) {
+        var check = new ConfigCheck(declaration);
         for (var entry : all.root().entrySet()) {
             check.outside(file, entry.getKey(), entry.getValue());
         }
         if (all.root().get(ROOT) instanceof ConfigObject own) {
-            check.object("", own, known);
+            check.object("", own, check.defaults);
         }
         if (!check.problems.isEmpty()) {
             throw new KontorException(
@@ -95,27 +91,17 @@ final class ConfigCheck {
     private void inner(String at, ConfigValue value, ConfigObject known) {
         if (!(value instanceof ConfigObject object)) {
             problem("kontor." + at, value, "has a value; expected keys, as in kontor." + at + " { … }");
-        } else if (at.equals(AccessSection.ROLES)) {
+        } else if (!declaration.named().containsKey(at)) {
+            object(at, object, known);
+        } else if (at.equals("http.roles")) {
             problems.addAll(AccessSection.problems(object));
-        } else if (at.equals(CREDENTIALS)) {
-            object.forEach((name, entry) -> named(at, name, entry, OF_CREDENTIALS));
-        } else if (at.equals("webhooks")) {
-            object.forEach((name, entry) -> named(at, name, entry, WebhookSection.KEYS));
-        } else if (at.equals(SqlSection.SQL)) {
-            object.forEach((name, entry) -> named(at, name, entry, SqlSection.KEYS));
-        } else if (at.equals(ProvisionSection.SECRETS)) {
-            object.forEach((name, entry) -> named(at, name, entry, ProvisionSection.KEYS));
-        } else if (at.equals(ProvisionSection.SETTINGS)) {
+        } else if (at.equals("settings")) {
             object.forEach((name, entry) -> setting(at + "." + name, entry));
-        } else if (NAMED.contains(at)) {
-            var keys = known.values().stream()
-                    .flatMap(entry -> ((ConfigObject) entry).keySet().stream())
-                    .collect(Collectors.toSet());
-            object.forEach((name, entry) -> named(at, name, entry, keys));
-        } else if (known.isEmpty()) {
+        } else if (declaration.ofEntries(at).isEmpty()) {
             object.forEach((name, entry) -> text(at + ".\"" + name + "\"", entry));
         } else {
-            object(at, object, known);
+            var keys = new TreeSet<>(declaration.ofEntries(at).keySet());
+            object.forEach((name, entry) -> named(at, name, entry, keys));
         }
     }
 
@@ -130,7 +116,7 @@ final class ConfigCheck {
                 text(path + "." + key, value);
             } else {
                 problem("there is no key kontor." + path + "." + key + place(value) + "; expected "
-                        + String.join(", ", known.stream().sorted().toList()));
+                        + String.join(", ", known));
             }
         });
     }

@@ -24,10 +24,9 @@ public record ConfigReport(
         return List.copyOf(all.values());
     }
 
-    /** Returns the values that differ from the defaults. */
-    static List<Setting> values(Config all, Config defaults) {
-        var usual = defaults.getConfig("kontor");
-        return all.getConfig("kontor").entrySet().stream()
+    /** Returns the values that differ from the defaults. Both arguments are relative to {@code kontor}. */
+    static List<Setting> values(Config all, Config usual) {
+        return all.entrySet().stream()
                 .filter(entry -> !usual.hasPath(entry.getKey())
                         || !usual.getValue(entry.getKey()).equals(entry.getValue()))
                 .map(entry -> new Setting(

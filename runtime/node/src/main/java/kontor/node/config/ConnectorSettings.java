@@ -77,7 +77,7 @@ public record ConnectorSettings(
 
     // A misspelt folder would go unnoticed, because mails would use the businesses' own templates.
     private static @Nullable Path templates(ConfigSource source) {
-        var folder = ConfigSource.pathOrNull(source.config().getString("templates"), "kontor.templates");
+        var folder = ConfigSource.pathOrNull(source.text("templates"), "kontor.templates");
         if (folder != null && !Files.isDirectory(folder)) {
             throw new KontorException(
                     Code.INVALID_CONFIGURATION,

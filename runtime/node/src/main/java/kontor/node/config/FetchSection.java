@@ -1,6 +1,5 @@
 package kontor.node.config;
 
-import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -14,37 +13,29 @@ final class FetchSection {
     private FetchSection() {}
 
     static FetchSettings read(ConfigSource source) {
-        var fetch = source.config().getConfig("fetch");
         var credentials = new LinkedHashMap<String, Credential>();
-        for (var host : ConfigSource.names(fetch.getConfig("credentials"))) {
-            credentials.put(
-                    host,
-                    credential(source, host, fetch.getConfig("credentials").getConfig(ConfigUtil.joinPath(host))));
-        }
+        source.entries("fetch.credentials").forEach(entry -> credentials.put(entry.name(), credential(entry)));
         var rewrite = new LinkedHashMap<String, String>();
-        for (var from : ConfigSource.names(fetch.getConfig("rewrite"))) {
-            rewrite.put(from, fetch.getConfig("rewrite").getString(ConfigUtil.joinPath(from)));
+        var prefixes = source.section("fetch.rewrite");
+        for (var from : prefixes.root().keySet()) {
+            rewrite.put(from, prefixes.getString(ConfigUtil.joinPath(from)));
         }
         return new FetchSettings(
-                fetch.getDuration("timeout"),
-                Math.toIntExact(fetch.getBytes("max-answer")),
-                fetch.getStringList("allow"),
+                source.duration("fetch.timeout"),
+                Math.toIntExact(source.bytes("fetch.max-answer")),
+                source.list("fetch.allow"),
                 Map.copyOf(credentials),
                 Map.copyOf(rewrite));
     }
 
-    private static Credential credential(ConfigSource source, String host, Config config) {
-        var value = source.secretIn(text(config, "variable", ""), text(config, "file", ""));
+    private static Credential credential(ConfigSource entry) {
+        var value = entry.secret("file");
         if (value == null) {
             throw new KontorException(
                     Code.INVALID_CONFIGURATION,
-                    "fetch.credentials for '" + host
+                    "fetch.credentials for '" + entry.name()
                             + "' has no value; name an environment variable that is set, or a file");
         }
-        return new Credential(text(config, "header", "Authorization"), text(config, "prefix", "") + value);
-    }
-
-    private static String text(Config config, String key, String usual) {
-        return config.hasPath(key) ? config.getString(key) : usual;
+        return new Credential(entry.text("header"), entry.text("prefix") + value);
     }
 }

@@ -21,11 +21,12 @@ final class HttpKeys {
 
     /** Returns the keys by name; empty if neither the variable nor the file is set. */
     static Map<String, String> read(ConfigSource source) {
-        var given = source.variable("KONTOR_HTTP_KEYS", "http.keys-file");
+        var variable = source.contentVariableOf("http.keys-file");
+        var given = source.variable(variable, "http.keys-file");
         if (given != null) {
-            return required(keys(given, "KONTOR_HTTP_KEYS"), "KONTOR_HTTP_KEYS");
+            return required(keys(given, variable), variable);
         }
-        var file = ConfigSource.pathOrNull(source.config().getString("http.keys-file"), "http.keys-file");
+        var file = ConfigSource.pathOrNull(source.text("http.keys-file"), "http.keys-file");
         if (file == null) {
             return Map.of();
         }

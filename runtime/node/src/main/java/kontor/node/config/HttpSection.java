@@ -8,21 +8,20 @@ final class HttpSection {
     private HttpSection() {}
 
     static IngressSettings read(ConfigSource source, List<String> madeUp) {
-        var limits = source.config().getConfig("http.limits");
         return new IngressSettings(
-                source.text("KONTOR_HTTP_HOST", "http.host"),
-                source.number("KONTOR_HTTP_PORT", "http.port"),
+                source.text("http.host"),
+                source.number("http.port"),
                 HttpKeys.read(source),
                 new IngressSettings.Limits(
-                        limits.getBytes("envelope").intValue(),
-                        limits.getBytes("batch").intValue(),
-                        limits.getInt("batch-events"),
-                        limits.getBytes("headers").intValue(),
-                        limits.getInt("connections"),
-                        limits.getStringList("api-headers"),
-                        limits.getInt("waiters"),
-                        limits.getInt("streams"),
-                        limits.getInt("per-second")),
+                        (int) source.bytes("http.limits.envelope"),
+                        (int) source.bytes("http.limits.batch"),
+                        source.number("http.limits.batch-events"),
+                        (int) source.bytes("http.limits.headers"),
+                        source.number("http.limits.connections"),
+                        source.list("http.limits.api-headers"),
+                        source.number("http.limits.waiters"),
+                        source.number("http.limits.streams"),
+                        source.number("http.limits.per-second")),
                 JwtSection.read(source),
                 madeUp,
                 AccessSection.read(source));

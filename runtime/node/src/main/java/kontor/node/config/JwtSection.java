@@ -15,7 +15,7 @@ final class JwtSection {
     private JwtSection() {}
 
     static @Nullable JwtSettings read(ConfigSource source) {
-        var issuer = source.text("KONTOR_JWT_ISSUER", "http.jwt.issuer").strip();
+        var issuer = source.text("http.jwt.issuer").strip();
         var keys = keys(source);
         if (keys == null) {
             if (!issuer.isEmpty()) {
@@ -27,27 +27,24 @@ final class JwtSection {
         }
         return new JwtSettings(
                 issuer,
-                source.text("KONTOR_JWT_AUDIENCE", "http.jwt.audience").strip(),
+                source.text("http.jwt.audience").strip(),
                 keys,
-                source.text("KONTOR_JWT_ACCOUNT_CLAIM", "http.jwt.account-claim")
-                        .strip(),
-                source.duration("KONTOR_JWT_CLOCK_SKEW", "http.jwt.clock-skew"));
+                source.text("http.jwt.account-claim").strip(),
+                source.duration("http.jwt.clock-skew"));
     }
 
     private static @Nullable Keys keys(ConfigSource source) {
-        var algorithms = Set.copyOf(source.config().getStringList("http.jwt.algorithms"));
+        var algorithms = Set.copyOf(source.list("http.jwt.algorithms"));
         var given = new ArrayList<Keys>();
-        var file = ConfigSource.pathOrNull(
-                source.text("KONTOR_JWT_KEYS_FILE", "http.jwt.keys-file"), "http.jwt.keys-file");
+        var file = ConfigSource.pathOrNull(source.text("http.jwt.keys-file"), "http.jwt.keys-file");
         if (file != null) {
             given.add(new Keys.Given(ConfigSource.content(file), algorithms));
         }
-        var url = source.textOrNull("KONTOR_JWT_URL", "http.jwt.url");
+        var url = source.textOrNull("http.jwt.url");
         if (url != null) {
             given.add(new Keys.Published(uri(url), algorithms));
         }
-        var secret =
-                source.secretText("KONTOR_JWT_SECRET", source.text("KONTOR_JWT_SECRET_FILE", "http.jwt.secret-file"));
+        var secret = source.secretLines("http.jwt.secret-file");
         if (secret != null) {
             given.add(new Keys.Shared(secret));
         }

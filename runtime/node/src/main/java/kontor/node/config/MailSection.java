@@ -8,18 +8,18 @@ final class MailSection {
     private MailSection() {}
 
     static @Nullable MailSettings read(ConfigSource source) {
-        var host = source.textOrNull("KONTOR_SMTP_HOST", "mail.host");
+        var host = source.textOrNull("mail.host");
         if (host == null) {
             return null;
         }
         return new MailSettings(
                 host,
-                source.number("KONTOR_SMTP_PORT", "mail.port"),
-                source.choice("KONTOR_SMTP_SECURITY", "mail.security", MailSettings.Security.class),
-                source.textOrNull("KONTOR_SMTP_USER", "mail.user"),
-                source.secret("KONTOR_SMTP_PASSWORD", "mail.password-file"),
-                source.text("KONTOR_MAIL_FROM", "mail.from"),
-                source.config().getDuration("mail.timeout"),
-                source.config().getInt("mail.connections"));
+                source.number("mail.port"),
+                source.choice("mail.security", MailSettings.Security.class),
+                source.textOrNull("mail.user"),
+                source.secret("mail.password-file"),
+                source.text("mail.from"),
+                source.duration("mail.timeout"),
+                source.number("mail.connections"));
     }
 }

@@ -2,13 +2,11 @@ package kontor.node.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import kontor.ingress.IngressSettings;
 import kontor.pekko.ClusterSettings;
@@ -21,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node's configuration: {@code kontor.conf} overrides the defaults, and environment variables override both.
- * {@code conf/kontor.conf} explains every key. Each section is read by a class of its own.
+ * {@code kontor-defaults.conf} declares every key. Each section is read by a class of its own. A new key gets no
+ * component: the code that needs it reads it from {@link #source}, as {@link #provisions} does.
  *
  * @param environment development or production
  * @param data the data folder
@@ -40,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *     KON-1204, because commands that only use the store do not join the cluster
  * @param report the settings that override defaults, with their origins
  * @param personal the configured keys for personal data; see {@link #personalKeys}
- * @param provisions the settings and secrets of the businesses
+ * @param source every declared key
  */
 public record NodeConfig(
         Environment environment,
@@ -59,9 +58,9 @@ public record NodeConfig(
         @Nullable Supplier<ClusterSettings> cluster,
         ConfigReport report,
         PersonalSettings personal,
-        ProvisionSettings provisions) {
+        ConfigSource source) {
 
-    /** Creates a configuration without settings and secrets for the businesses. */
+    /** Creates a configuration whose other keys have their defaults. */
     public NodeConfig(
             Environment environment,
             Path data,
@@ -96,7 +95,7 @@ public record NodeConfig(
                 cluster,
                 report,
                 personal,
-                ProvisionSettings.NONE);
+                ConfigSource.DEFAULTS);
     }
 
     /** Creates a configuration without a report, and without settings for personal data. */
@@ -174,14 +173,14 @@ public record NodeConfig(
      */
     public static NodeConfig load(@Nullable Path file, Map<String, String> environment) {
         try {
-            var defaults = ConfigFactory.parseResources(NodeConfig.class.getClassLoader(), "kontor-defaults.conf");
+            var defaults = Declaration.OF_NODE.defaults();
             if (file == null) {
-                return read(defaults, null, List.of(), environment);
+                return read(defaults, null, environment);
             }
             var read = new ConfigFile(file);
-            var all = read.config().withFallback(defaults).resolve();
-            ConfigCheck.check(read, all, defaults);
-            return read(all, read, ConfigReport.values(all, defaults), environment);
+            var all = read.config().withFallback(defaults.atKey("kontor")).resolve();
+            ConfigCheck.check(read, all, Declaration.OF_NODE);
+            return read(all.getConfig("kontor"), read, environment);
         } catch (ConfigException e) {
             throw new KontorException(
                     Code.INVALID_CONFIGURATION,
@@ -190,15 +189,13 @@ public record NodeConfig(
         }
     }
 
-    private static NodeConfig read(
-            Config all, @Nullable ConfigFile file, List<Setting> inFile, Map<String, String> variables) {
-        var config = all.getConfig("kontor");
-        var source = new ConfigSource(config, variables, new ConcurrentSkipListMap<>());
-        var environment = source.choice("KONTOR_ENV", "environment", Environment.class);
+    private static NodeConfig read(Config keys, @Nullable ConfigFile file, Map<String, String> variables) {
+        var source = new ConfigSource(Declaration.OF_NODE, keys, variables);
+        var environment = source.choice("environment", Environment.class);
         var cassandra = StoreSection.read(source, environment);
         var connectors = ConnectorSettings.read(source, environment);
         var personal = PersonalSection.read(source);
-        var remarks = Variables.unread(variables, config);
+        var remarks = Variables.unread(Declaration.OF_NODE, source);
         if (file != null) {
             remarks.addAll(file.remarks());
         }
@@ -206,33 +203,37 @@ public record NodeConfig(
         if (open != null) {
             remarks.add(open);
         }
-        return new NodeConfig(
+        var inFile = ConfigReport.values(keys, Declaration.OF_NODE.defaults());
+        var config = new NodeConfig(
                 environment,
-                source.path("KONTOR_DATA", "data"),
-                config.getStringList("businesses").stream()
+                source.path("data"),
+                source.list("businesses").stream()
                         .map(jar -> ConfigSource.required(jar, "businesses"))
                         .toList(),
                 HttpSection.read(source, connectors.madeUp(environment)),
-                node(config, cassandra != null),
+                node(source, cassandra != null),
                 connectors,
-                retention(config),
-                config.getBoolean("store.accept-loss"),
+                retention(source),
+                source.flag("store.accept-loss"),
                 false,
-                config.getDuration("shutdown"),
+                source.duration("shutdown"),
                 TracingSection.read(source),
-                source.choice("KONTOR_LOG", "log", LogForm.class),
+                source.choice("log", LogForm.class),
                 cassandra,
                 cassandra == null
                         ? null
                         : () -> ClusterSection.read(source, "cassandra/" + cassandra.keyspace(), environment),
                 new ConfigReport(file == null ? null : file.description(), inFile, source.used(), remarks),
                 personal,
-                ProvisionSection.read(source));
+                source);
+        // Refuses invalid entries at the start.
+        var _ = config.provisions();
+        return config;
     }
 
     // Users often write "0" to mean "forever".
-    private static Duration retention(Config config) {
-        var retention = config.getDuration("retention");
+    private static Duration retention(ConfigSource source) {
+        var retention = source.duration("retention");
         if (retention.isZero()) {
             throw new KontorException(
                     Code.INVALID_CONFIGURATION,
@@ -241,17 +242,21 @@ public record NodeConfig(
         return retention;
     }
 
-    private static NodeSettings node(Config config, boolean clustered) {
-        var runs = config.getConfig("runs");
+    private static NodeSettings node(ConfigSource source, boolean clustered) {
         return new NodeSettings(
-                config.getInt("shards"),
-                runs.getInt("in-memory-per-shard"),
-                runs.getInt("each.page"),
-                runs.getInt("each.pages-in-flight"),
-                runs.getDuration("timer-horizon"),
-                config.getDuration("entities.idle"),
-                config.getDuration("entities.patience"),
+                source.number("shards"),
+                source.number("runs.in-memory-per-shard"),
+                source.number("runs.each.page"),
+                source.number("runs.each.pages-in-flight"),
+                source.duration("runs.timer-horizon"),
+                source.duration("entities.idle"),
+                source.duration("entities.patience"),
                 clustered);
+    }
+
+    /** Returns the settings, secrets and data sources of the businesses. */
+    public ProvisionSettings provisions() {
+        return ProvisionSection.read(source);
     }
 
     /** Returns whether this is a production node, on which nothing may be simulated. */
@@ -326,6 +331,6 @@ public record NodeConfig(
                 cluster,
                 report,
                 personal,
-                provisions);
+                source);
     }
 }

@@ -7,20 +7,20 @@ import kontor.store.personal.PersonalSettings;
 
 /** Reads {@code personal}: the folder of the keys for personal data, and the master keys that encrypt them. */
 final class PersonalSection {
-    private static final String KEYS = "KONTOR_PERSONAL_KEYS";
-    private static final String MASTER_KEY = "KONTOR_PERSONAL_MASTER_KEY";
     private static final int MIN_KEY_LENGTH = 32;
 
     private PersonalSection() {}
 
     static PersonalSettings read(ConfigSource source) {
-        var folder = ConfigSource.pathOrNull(source.text(KEYS, "personal.keys"), KEYS + " or kontor.personal.keys");
-        var secret = source.secretText(MASTER_KEY, source.config().getString("personal.master-key-file"));
+        var folder = ConfigSource.pathOrNull(
+                source.text("personal.keys"), source.variableOf("personal.keys") + " or kontor.personal.keys");
+        var secret = source.secretLines("personal.master-key-file");
         var masterKeys = secret == null ? List.<String>of() : List.of(secret.split("[\\s,]+"));
         if (masterKeys.stream().anyMatch(key -> key.length() < MIN_KEY_LENGTH)) {
             throw new KontorException(
                     Code.INVALID_CONFIGURATION,
-                    MASTER_KEY + " or personal.master-key-file has a key of fewer than " + MIN_KEY_LENGTH
+                    source.contentVariableOf("personal.master-key-file")
+                            + " or personal.master-key-file has a key of fewer than " + MIN_KEY_LENGTH
                             + " characters; make one with: openssl rand -hex 32");
         }
         return new PersonalSettings(folder, masterKeys);

@@ -2,15 +2,11 @@ package kontor.node.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.typesafe.config.Config;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -21,12 +17,6 @@ import kontor.sdk.spi.Code;
 
 /** Reads {@code settings} and {@code secrets}. */
 final class ProvisionSection {
-    static final String SETTINGS = "settings";
-    static final String SECRETS = "secrets";
-
-    /** The keys of a secret. */
-    static final Set<String> KEYS = Set.of("file", "variable");
-
     /** A number whose text can be restored from its value, as that of the postcode 01067 cannot. */
     private static final Pattern PLAIN_NUMBER = Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?");
 
@@ -36,28 +26,15 @@ final class ProvisionSection {
 
     static ProvisionSettings read(ConfigSource source) {
         var secrets = new TreeMap<String, Supplier<String>>();
-        entries(source.config()).forEach((name, entry) -> secrets.put(name, reader(source, name, entry)));
+        source.entries("secrets").forEach(entry -> secrets.put(entry.name(), reader(entry)));
         return new ProvisionSettings(
-                new Settings(group(source.config().getObject(SETTINGS))), secrets, SqlSection.read(source));
+                new Settings(group(source.section("settings").root())), secrets, SqlSection.read(source));
     }
 
-    /** Returns the variables that secrets name. */
-    static List<String> variables(Config config) {
-        return entries(config).values().stream()
-                .map(entry -> text(entry, "variable"))
-                .toList();
-    }
-
-    private static Map<String, Config> entries(Config config) {
-        var entries = new TreeMap<String, Config>();
-        config.getObject(SECRETS).forEach((name, entry) -> entries.put(name, ((ConfigObject) entry).toConfig()));
-        return entries;
-    }
-
-    private static Supplier<String> reader(ConfigSource source, String name, Config entry) {
-        var variable = text(entry, "variable");
-        var file = text(entry, "file");
-        if (variable.isEmpty() && file.isEmpty()) {
+    private static Supplier<String> reader(ConfigSource entry) {
+        var name = entry.name();
+        var variable = entry.text("variable").strip();
+        if (variable.isEmpty() && entry.text("file").isBlank()) {
             throw refused(name, "has no source; give it a file or a variable");
         }
         // Not quoted: it may be the secret itself, as after variable = ${TOKEN}.
@@ -67,7 +44,7 @@ final class ProvisionSection {
         return () -> {
             String value;
             try {
-                value = source.secretText(variable, file);
+                value = entry.secretLines("file");
             } catch (KontorException e) {
                 throw refused(name, "cannot be read: " + e.getMessage());
             }
@@ -76,10 +53,6 @@ final class ProvisionSection {
             }
             return value;
         };
-    }
-
-    private static String text(Config entry, String key) {
-        return entry.hasPath(key) ? entry.getString(key).strip() : "";
     }
 
     private static KontorException refused(String name, String problem) {

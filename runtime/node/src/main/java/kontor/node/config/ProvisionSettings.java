@@ -21,9 +21,6 @@ import kontor.kernel.sql.Databases;
  */
 public record ProvisionSettings(
         Settings settings, Map<String, Supplier<String>> secrets, Map<String, SqlSettings> sql) {
-    /** No settings and no secrets. */
-    public static final ProvisionSettings NONE = new ProvisionSettings(Settings.NONE, Map.of(), Map.of());
-
     /** Returns the configured names of each kind. */
     public Map<Configured, Set<String>> names() {
         return Map.of(

@@ -20,7 +20,7 @@ public record Setting(String key, String value, String origin) {
 
     /** Returns a value without the password that the URL of a data source may have. */
     static String shown(String key, String value) {
-        var isUrl = key.startsWith(SqlSection.SQL + ".") && key.endsWith(".url");
+        var isUrl = key.startsWith("sql.") && key.endsWith(".url");
         return isUrl ? new JdbcUrl(value).toString() : value;
     }
 

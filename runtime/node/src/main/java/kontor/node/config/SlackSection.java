@@ -8,12 +8,9 @@ final class SlackSection {
     private SlackSection() {}
 
     static @Nullable SlackSettings read(ConfigSource source) {
-        var token = source.secret("KONTOR_SLACK_TOKEN", "slack.token-file");
+        var token = source.secret("slack.token-file");
         return token == null
                 ? null
-                : new SlackSettings(
-                        token,
-                        source.text("KONTOR_SLACK_URL", "slack.url"),
-                        source.config().getDuration("slack.timeout"));
+                : new SlackSettings(token, source.text("slack.url"), source.duration("slack.timeout"));
     }
 }

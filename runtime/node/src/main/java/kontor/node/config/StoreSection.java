@@ -28,29 +28,27 @@ final class StoreSection {
 
     /** Returns the Cassandra settings, or null if the store is embedded. */
     static @Nullable CassandraSettings read(ConfigSource source, Environment environment) {
-        if (source.choice("KONTOR_STORE", "store.kind", Kind.class) == Kind.EMBEDDED) {
+        if (source.choice("store.kind", Kind.class) == Kind.EMBEDDED) {
             return null;
         }
-        var config = source.config().getConfig("store.cassandra");
         var development = environment == Environment.DEVELOPMENT;
-        int copies = source.number("KONTOR_CASSANDRA_REPLICATION", "store.cassandra.replication");
+        int copies = source.number("store.cassandra.replication");
         // In development a node creates the tables when it starts; otherwise ./kontor schema does, once for all nodes.
         return new CassandraSettings(
-                contactPoints(source.text("KONTOR_CASSANDRA_CONTACT_POINTS", "store.cassandra.contact-points")),
-                source.text("KONTOR_CASSANDRA_DATACENTER", "store.cassandra.datacenter"),
-                source.text("KONTOR_CASSANDRA_KEYSPACE", "store.cassandra.keyspace"),
+                contactPoints(source.text("store.cassandra.contact-points")),
+                source.text("store.cassandra.datacenter"),
+                source.text("store.cassandra.keyspace"),
                 credentials(source),
-                source.choice("KONTOR_CASSANDRA_TLS", "store.cassandra.tls", Tls.class),
+                source.choice("store.cassandra.tls", Tls.class),
                 Replication.network(copies > 0 ? copies : development ? 1 : 3),
-                config.getDuration("timeout"),
-                config.getBytes("queue"),
+                source.duration("store.cassandra.timeout"),
+                source.bytes("store.cassandra.queue"),
                 development,
                 authority(source));
     }
 
     private static @Nullable Path authority(ConfigSource source) {
-        var file = ConfigSource.pathOrNull(
-                source.text("KONTOR_CASSANDRA_CA_FILE", "store.cassandra.ca-file"), "store.cassandra.ca-file");
+        var file = ConfigSource.pathOrNull(source.text("store.cassandra.ca-file"), "store.cassandra.ca-file");
         if (file != null && !Files.isReadable(file)) {
             throw new KontorException(
                     Code.INVALID_CONFIGURATION,
@@ -63,7 +61,7 @@ final class StoreSection {
     static @Nullable String warning(ConfigSource source, @Nullable CassandraSettings settings) {
         if (settings == null
                 || settings.tls() != Tls.OFF
-                || source.flag("KONTOR_CLUSTER_INSECURE_NETWORK", "cluster.insecure-network")
+                || source.flag("cluster.insecure-network")
                 || settings.contactPoints().stream().allMatch(StoreSection::isThisMachine)) {
             return null;
         }
@@ -77,10 +75,8 @@ final class StoreSection {
     }
 
     private static @Nullable Credentials credentials(ConfigSource source) {
-        var user = source.textOrNull("KONTOR_CASSANDRA_USER", "store.cassandra.user");
-        var password = source.secretIn(
-                "KONTOR_CASSANDRA_PASSWORD",
-                source.text("KONTOR_CASSANDRA_PASSWORD_FILE", "store.cassandra.password-file"));
+        var user = source.textOrNull("store.cassandra.user");
+        var password = source.secret("store.cassandra.password-file");
         if ((user == null) != (password == null)) {
             throw new KontorException(
                     Code.INVALID_CONFIGURATION,

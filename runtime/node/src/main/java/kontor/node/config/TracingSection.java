@@ -19,17 +19,16 @@ final class TracingSection {
     private TracingSection() {}
 
     static TracingSettings read(ConfigSource source) {
-        var config = source.config().getConfig("tracing");
         var properties = new HashMap<String, String>();
-        var endpoint = config.getString("otlp-endpoint").strip();
+        var endpoint = source.text("tracing.otlp-endpoint").strip();
         if (!endpoint.isEmpty()) {
             properties.put(ENDPOINT, endpoint);
         }
-        properties.put("otel.service.name", config.getString("service"));
+        properties.put("otel.service.name", source.text("tracing.service"));
         properties.put("otel.traces.sampler", "parentbased_traceidratio");
-        properties.put("otel.traces.sampler.arg", Double.toString(sample(config.getDouble("sample"))));
-        properties.put("otel.bsp.max.queue.size", Integer.toString(config.getInt("queue")));
-        var headers = ConfigSource.pathOrNull(config.getString("headers-file"), "tracing.headers-file");
+        properties.put("otel.traces.sampler.arg", Double.toString(sample(source.fraction("tracing.sample"))));
+        properties.put("otel.bsp.max.queue.size", Integer.toString(source.number("tracing.queue")));
+        var headers = ConfigSource.pathOrNull(source.text("tracing.headers-file"), "tracing.headers-file");
         if (headers != null) {
             properties.put("otel.exporter.otlp.headers", headers(ConfigSource.content(headers)));
         }

@@ -11,23 +11,17 @@ final class VendorSections {
     private VendorSections() {}
 
     static @Nullable StripeSettings stripe(ConfigSource source) {
-        var key = source.secret("KONTOR_STRIPE_KEY", "stripe.key-file");
+        var key = source.secret("stripe.key-file");
         return key == null
                 ? null
-                : new StripeSettings(
-                        key,
-                        source.text("KONTOR_STRIPE_URL", "stripe.url"),
-                        source.config().getDuration("stripe.timeout"));
+                : new StripeSettings(key, source.text("stripe.url"), source.duration("stripe.timeout"));
     }
 
     static @Nullable ShippoSettings shippo(ConfigSource source) {
-        var key = source.secret("KONTOR_SHIPPO_KEY", "shippo.key-file");
+        var key = source.secret("shippo.key-file");
         return key == null
                 ? null
-                : new ShippoSettings(
-                        key,
-                        source.text("KONTOR_SHIPPO_URL", "shippo.url"),
-                        source.config().getDuration("shippo.timeout"));
+                : new ShippoSettings(key, source.text("shippo.url"), source.duration("shippo.timeout"));
     }
 
     /**

@@ -1,16 +1,11 @@
 package kontor.node.config;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigUtil;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kontor.connectors.webhook.HmacFormat;
 import kontor.connectors.webhook.HmacFormat.Place;
 import kontor.connectors.webhook.ReceiverSettings;
@@ -33,15 +28,8 @@ final class WebhookSection {
             "type-header",
             "type-field");
 
-    /** The keys of an entry. */
-    static final Set<String> KEYS = Stream.concat(
-                    Stream.of("scheme", "secret-file", "secret-variable", "tolerance", "same-body", "empty-answer"),
-                    OF_HMAC.stream())
-            .collect(Collectors.toUnmodifiableSet());
-
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
     private static final Pattern HEADER = Pattern.compile("[A-Za-z0-9._-]*");
-    private static final Duration TOLERANCE = Duration.ofMinutes(5);
 
     private enum Algorithm {
         SHA1,
@@ -55,32 +43,27 @@ final class WebhookSection {
         NEW
     }
 
-    private final ConfigSource source;
+    private final ConfigSource entry;
     private final String path;
-    private final Config entry;
 
-    private WebhookSection(ConfigSource source, String name) {
-        this.source = source;
-        this.path = "kontor.webhooks." + name;
-        this.entry = source.config().getConfig(ConfigUtil.joinPath("webhooks", name));
-        if (!NAME.matcher(name).matches()) {
+    private WebhookSection(ConfigSource entry) {
+        this.entry = entry;
+        this.path = "kontor.webhooks." + entry.name();
+        if (!NAME.matcher(entry.name()).matches()) {
             throw refused("", "has a name that does not fit a path; use up to 64 letters, digits, '.', '-' and '_'");
         }
     }
 
     static WebhookSettings read(ConfigSource source) {
         var incoming = new TreeMap<String, ReceiverSettings>();
-        for (var name : source.config().getObject("webhooks").keySet()) {
-            incoming.put(name, new WebhookSection(source, name).settings());
-        }
-        var outgoing = source.config().getConfig("subscriptions");
-        if (outgoing.getDuration("timeout").toMillis() == 0) {
+        source.entries("webhooks").forEach(entry -> incoming.put(entry.name(), new WebhookSection(entry).settings()));
+        if (source.duration("subscriptions.timeout").toMillis() == 0) {
             throw new KontorException(
                     Code.INVALID_CONFIGURATION, "kontor.subscriptions.timeout is 0; expected one such as 20 seconds");
         }
         return new WebhookSettings(
                 Map.copyOf(incoming),
-                new SenderSettings(outgoing.getStringList("allow"), outgoing.getDuration("timeout")));
+                new SenderSettings(source.list("subscriptions.allow"), source.duration("subscriptions.timeout")));
     }
 
     private ReceiverSettings settings() {
@@ -91,13 +74,12 @@ final class WebhookSection {
                 format,
                 new ReloadingSecrets<>(() -> secrets(scheme), System::nanoTime),
                 tolerance(format),
-                ConfigSource.oneOf(text("same-body", "duplicate"), path + ".same-body", SameBody.class)
-                        == SameBody.DUPLICATE,
-                entry.hasPath("empty-answer") && entry.getBoolean("empty-answer"));
+                ConfigSource.oneOf(text("same-body"), path + ".same-body", SameBody.class) == SameBody.DUPLICATE,
+                entry.flag("empty-answer"));
     }
 
     private Scheme scheme() {
-        var given = text("scheme", "");
+        var given = text("scheme");
         var plain = given.toLowerCase(Locale.ROOT).replaceAll("[-_ ]", "");
         return plain.equals("standardwebhooks")
                 ? Scheme.STANDARD
@@ -106,7 +88,7 @@ final class WebhookSection {
 
     private HmacFormat preset(Scheme scheme) {
         for (var key : OF_HMAC) {
-            if (entry.hasPath(key)) {
+            if (entry.has(key)) {
                 throw refused("." + key, "belongs to scheme = hmac; remove it");
             }
         }
@@ -119,8 +101,9 @@ final class WebhookSection {
             throw refused(".header", "is missing; name the header that has the signature, such as X-Signature");
         }
         var timestamp = header("timestamp-header");
-        var id = place("id");
-        var signed = text("signed", timestamp.isEmpty() ? HmacFormat.BODY : "{timestamp}.{body}");
+        var id = place("id-header", "id-field");
+        var signed =
+                entry.has("signed") ? text("signed") : timestamp.isEmpty() ? HmacFormat.BODY : "{timestamp}.{body}";
         if (signed.split(Pattern.quote(HmacFormat.BODY), -1).length != 2) {
             throw refused(".signed", "is '" + signed + "'; expected {body} once, as in \"{timestamp}.{body}\"");
         }
@@ -131,23 +114,23 @@ final class WebhookSection {
         if (signed.contains(HmacFormat.ID) && id.header().isEmpty()) {
             throw refused(".signed", "has {id}; name its header in id-header");
         }
-        var algorithm =
-                ConfigSource.oneOf(text("algorithm", "sha256").replace("-", ""), path + ".algorithm", Algorithm.class);
-        var prefix = entry.hasPath("prefix") ? entry.getString("prefix") : "";
-        return new HmacFormat(header, prefix, "Hmac" + algorithm, timestamp, signed, id, List.of(place("type")));
+        var algorithm = ConfigSource.oneOf(text("algorithm").replace("-", ""), path + ".algorithm", Algorithm.class);
+        var prefix = entry.text("prefix");
+        return new HmacFormat(
+                header, prefix, "Hmac" + algorithm, timestamp, signed, id, List.of(place("type-header", "type-field")));
     }
 
-    private Place place(String of) {
-        var header = header(of + "-header");
-        var field = text(of + "-field", "");
+    private Place place(String headerKey, String fieldKey) {
+        var header = header(headerKey);
+        var field = text(fieldKey);
         if (!header.isEmpty() && !field.isEmpty()) {
-            throw refused("", "has " + of + "-header and " + of + "-field; keep one");
+            throw refused("", "has " + headerKey + " and " + fieldKey + "; keep one");
         }
         return new Place(header, field.isEmpty() || field.startsWith("/") ? field : "/" + field.replace('.', '/'));
     }
 
     private String header(String key) {
-        var name = text(key, "");
+        var name = text(key);
         if (!HEADER.matcher(name).matches()) {
             throw refused("." + key, "is '" + name + "'; expected the name of a header, such as X-Signature");
         }
@@ -155,21 +138,21 @@ final class WebhookSection {
     }
 
     private Duration tolerance(HmacFormat format) {
-        if (!entry.hasPath("tolerance")) {
-            return TOLERANCE;
+        if (!entry.has("tolerance")) {
+            return entry.duration("tolerance");
         }
         if (!format.hasTimestamp()) {
             throw refused(".tolerance", "has no effect, because no time is signed; remove it");
         }
-        var given = text("tolerance", "");
-        if (given.matches("[\\d.]+") || !entry.getDuration("tolerance").isPositive()) {
+        var given = text("tolerance");
+        if (given.matches("[\\d.]+") || !entry.duration("tolerance").isPositive()) {
             throw refused(".tolerance", "is " + given + "; expected a time above 0 with its unit, such as 5 minutes");
         }
-        return entry.getDuration("tolerance");
+        return entry.duration("tolerance");
     }
 
     private List<String> secrets(Scheme scheme) {
-        var text = source.secretText(text("secret-variable", ""), text("secret-file", ""));
+        var text = entry.secretLines("secret-file");
         if (text == null) {
             throw refused("", "has no secret; name a secret-file, or a secret-variable that is set");
         }
@@ -181,8 +164,8 @@ final class WebhookSection {
         return secrets;
     }
 
-    private String text(String key, String usual) {
-        return entry.hasPath(key) ? entry.getString(key).strip() : usual;
+    private String text(String key) {
+        return entry.text(key).strip();
     }
 
     private KontorException refused(String key, String problem) {

@@ -1,6 +1,6 @@
 /**
  * Turns the configuration file and the environment into a node's settings, with one small class per section. Begin with
- * {@link kontor.node.config.NodeConfig}.
+ * {@code kontor-defaults.conf}, which declares the keys, and {@link kontor.node.config.NodeConfig}.
  */
 @NullMarked
 package kontor.node.config;

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import kontor.sdk.KontorException;
 import org.junit.jupiter.api.Test;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Variables, keys and secrets as people set and save them. */
 class EnvironmentTest {
     private static final String KEY = "0123456789abcdef0";
-    private static final Path EXPLAINED = Path.of("../../conf/kontor.conf");
+    private static final Path EXPLAINED = Path.of("../../docs/configuration.md");
 
     @TempDir
     private Path folder;
@@ -78,15 +77,13 @@ class EnvironmentTest {
 
     @Test
     void everyVariableThatIsExplainedIsKnown() throws IOException {
-        var explained = new TreeSet<String>();
+        var explained = new TreeMap<String, String>();
         Pattern.compile("\\bKONTOR_[A-Z0-9_]*[A-Z0-9]\\b")
                 .matcher(Files.readString(EXPLAINED))
                 .results()
-                .map(found -> found.group())
-                .filter(name -> !name.matches(
-                        "KONTOR_(OPENAI|ANTHROPIC|OLLAMA)_(KEY|URL)|KONTOR_JWT|KONTOR_SQL_BOOKS_(URL|USER|PASSWORD)"))
-                .forEach(explained::add);
-        assertThat(Variables.KNOWN).containsAll(explained);
+                .forEach(found -> explained.put(found.group(), ""));
+        assertThat(explained).containsKeys("KONTOR_HTTP_PORT", "KONTOR_CONF", "KONTOR_OLLAMA_URL");
+        assertThat(NodeConfig.load(null, explained).report().remarks()).isEmpty();
     }
 
     @Test

@@ -156,8 +156,9 @@ class NodeConfigTest {
     @Test
     void theExplainedConfigurationHoldsTheDefaults() {
         var explained = Path.of("../../conf/kontor.conf");
-        var defaults = ConfigFactory.parseResources(NodeConfig.class.getClassLoader(), "kontor-defaults.conf");
+        var keys = ConfigFactory.parseFile(explained.toFile()).getConfig("kontor");
 
-        assertThat(ConfigFactory.parseFile(explained.toFile())).isEqualTo(defaults);
+        assertThat(new Declaration(keys.atKey("kontor")).keys()).containsAllEntriesOf(Declaration.OF_NODE.keys());
+        assertThat(keys.withFallback(Declaration.OF_NODE.defaults())).isEqualTo(Declaration.OF_NODE.defaults());
     }
 }
