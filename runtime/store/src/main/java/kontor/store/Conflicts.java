@@ -2,7 +2,8 @@ package kontor.store;
 
 import kontor.kernel.rows.WriteConflicts;
 
-/** An alias of {@link WriteConflicts} for the stores. */
+/** @deprecated Use {@link WriteConflicts}. */
+@Deprecated
 public final class Conflicts extends WriteConflicts {
     private Conflicts() {}
 }

@@ -58,6 +58,7 @@ import kontor.store.cassandra.shard.read.RunReads;
 import kontor.store.cassandra.shard.read.ShardReads;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
+import kontor.store.spi.DocumentJournal;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,7 +87,7 @@ public final class CassandraStore extends BackendStore implements JournalStore {
     private final NounTables nouns;
     private final ShardLogs logs;
     private final UniqueTable unique;
-    private final CassandraJournal journal;
+    private final PlainJournal journal;
     private final EntityReads entities;
     private final CassandraEmbeddings embeddings;
     private final Rebuild rebuild;
@@ -96,6 +97,9 @@ public final class CassandraStore extends BackendStore implements JournalStore {
     private final MessageReads messageReads;
     private final RunReads runReads;
     private final Pruning pruning;
+
+    /** Whether the store was opened {@link #asItIs}, and so leaves stale rows to the nodes. */
+    private volatile boolean inspected;
 
     private CassandraStore(
             CqlSession session,
@@ -117,7 +121,7 @@ public final class CassandraStore extends BackendStore implements JournalStore {
                 BATCH,
                 metrics);
         this.unique = new UniqueTable(cql, retries);
-        this.journal = new CassandraJournal(cql, retries, pendingWrites);
+        this.journal = new DocumentJournal(new CassandraDocuments(cql, retries, pendingWrites));
         this.entities = new EntityReads(cql, nouns);
         this.embeddings = new CassandraEmbeddings(cql, nouns);
         this.rebuild = new Rebuild(cql, nouns, unique);
@@ -160,7 +164,9 @@ public final class CassandraStore extends BackendStore implements JournalStore {
      * missing.
      */
     public static CassandraStore asItIs(CassandraSettings settings, Collection<NounModel> models, int shards) {
-        return connect(settings.asItIs(), models, shards, Meters.NONE);
+        var store = connect(settings.asItIs(), models, shards, Meters.NONE);
+        store.inspected = true;
+        return store;
     }
 
     private static CassandraStore connect(
@@ -483,7 +489,9 @@ public final class CassandraStore extends BackendStore implements JournalStore {
     public void adopt(Collection<NounModel> models) {
         nouns.use(await(NounTables.open(cql, models, createsSchema)).inOrder());
         await(settled());
-        refresh();
+        if (!inspected) {
+            refresh();
+        }
     }
 
     @Override
@@ -533,7 +541,7 @@ public final class CassandraStore extends BackendStore implements JournalStore {
 
     @Override
     public String kind() {
-        return "cassandra";
+        return CassandraProvider.NAME;
     }
 
     @Override

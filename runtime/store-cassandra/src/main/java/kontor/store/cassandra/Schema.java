@@ -39,7 +39,7 @@ final class Schema {
     private static List<String> ddl() {
         var all = new ArrayList<String>();
         all.addAll(CassandraLog.ddl());
-        all.addAll(CassandraJournal.ddl());
+        all.addAll(CassandraDocuments.ddl());
         all.addAll(UniqueTable.ddl());
         all.addAll(EntityTables.ddl());
         all.addAll(ShardTables.ddl());

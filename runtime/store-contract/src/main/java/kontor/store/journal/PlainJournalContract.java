@@ -69,4 +69,38 @@ public interface PlainJournalContract {
         assertThat(got(journal().load("jar", firstTwo))).isEmpty();
         assertThat(got(journal().load("jar", new Bounds(1, 3, 0, 0)))).isPresent();
     }
+
+    private List<Long> snapshots() {
+        return LongStream.rangeClosed(1, 5)
+                .filter(number -> got(journal().load("actor", new Bounds(number, number, 0, Long.MAX_VALUE)))
+                        .isPresent())
+                .boxed()
+                .toList();
+    }
+
+    @Test
+    default void boundsInTimeChooseSnapshotsWhateverTheirOrder() {
+        var times = List.of(10, 50, 20, 60, 5);
+        for (int number = 1; number <= 5; number++) {
+            got(journal().save(new Snapshot("actor", number, times.get(number - 1), bytes(number), bytes(7))));
+        }
+        var early = new Bounds(0, Long.MAX_VALUE, 10, 20);
+        var newest = got(journal().load("actor", early)).orElseThrow();
+        assertThat(newest).usingRecursiveComparison().isEqualTo(new Snapshot("actor", 3, 20, bytes(3), bytes(7)));
+
+        got(journal().deleteSnapshots("actor", early));
+        assertThat(snapshots()).containsExactly(2L, 4L, 5L);
+        got(journal().deleteSnapshots("actor", new Bounds(3, 4, 0, Long.MAX_VALUE)));
+        assertThat(snapshots()).containsExactly(2L, 5L);
+    }
+
+    @Test
+    default void eventsOfWhichOneIsTakenAreAllRefused() {
+        append(2);
+
+        assertThatThrownBy(() -> append(1, 2, 3)).cause().asString().contains("KON-3009");
+
+        assertThat(read(0, 9, 9)).containsExactly(2L);
+        assertThat(got(journal().highest("catalog"))).isEqualTo(2);
+    }
 }

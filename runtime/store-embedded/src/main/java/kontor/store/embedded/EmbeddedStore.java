@@ -70,6 +70,7 @@ import kontor.store.embedded.table.VectorTable;
 import kontor.store.embedded.table.WriterTables;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
+import kontor.store.spi.DocumentJournal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,7 +118,7 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
         var tables = new WriterTables(db, shards, lag, embeddings::changed);
         this.writer = new LogWriter(tables, log, wal, Sqlite.checkpointer(file), queue, settings, metrics);
         this.housekeeping = new Housekeeping(folder, nouns, writer, readers);
-        this.plain = new EmbeddedJournal(writer, readers);
+        this.plain = new DocumentJournal(new EmbeddedDocuments(writer, readers));
         this.forPeople =
                 new EmbeddedStore(this, new ReaderPool(() -> Sqlite.reader(file, settings), lag, settings, metrics));
     }
@@ -566,7 +567,12 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
 
     @Override
     public String kind() {
-        return "embedded";
+        return EmbeddedProvider.NAME;
+    }
+
+    @Override
+    public boolean shared() {
+        return false;
     }
 
     @Override

@@ -28,7 +28,7 @@ final class EncryptionState {
     EncryptionState(JournalStore store, PersonalSettings settings, boolean ofNode) {
         this.store = store;
         this.ofNode = ofNode;
-        this.keys = new KeyCache(settings, store.plain(), store.kind().equals("cassandra"), ofNode);
+        this.keys = new KeyCache(settings, store.plain(), store.shared(), ofNode);
         begin(false);
     }
 

@@ -55,6 +55,11 @@ abstract class ForwardingStore implements JournalStore {
     }
 
     @Override
+    public boolean shared() {
+        return inner.shared();
+    }
+
+    @Override
     public String kind() {
         return inner.kind();
     }

@@ -15,6 +15,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The operations that a node needs from a store in addition to the kernel's port. */
 public interface JournalStore extends Store, AutoCloseable {
+    /**
+     * Returns whether other nodes may use this store at the same time, so that nothing read from it can be cached without a lease. The default
+     * is the safe answer: it only costs time.
+     */
+    default boolean shared() {
+        return true;
+    }
+
     /** Completes when every write submitted so far is durable or refused. */
     CompletionStage<Void> settled();
 

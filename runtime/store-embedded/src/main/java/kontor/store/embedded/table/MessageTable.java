@@ -4,7 +4,7 @@ import java.sql.SQLException;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
-import kontor.store.Conflicts;
+import kontor.kernel.rows.WriteConflicts;
 import kontor.store.embedded.schema.JsonColumns;
 import kontor.store.embedded.schema.SqliteSchema;
 import kontor.store.embedded.schema.TimeColumns;
@@ -65,7 +65,7 @@ final class MessageTable {
                 runs == 0 ? null : firstRun,
                 runs == 0 ? null : runs);
         if (added == 0) {
-            throw Conflicts.identity(message.source(), message.id());
+            throw WriteConflicts.identity(message.source(), message.id());
         }
         last = position;
         updateBlock(position, TimeColumns.clampedNanos(message.accepted()));

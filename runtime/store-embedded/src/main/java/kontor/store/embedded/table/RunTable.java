@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
+import kontor.kernel.rows.WriteConflicts;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
-import kontor.store.Conflicts;
 import kontor.store.embedded.schema.JsonColumns;
 import kontor.store.embedded.schema.RowMappers;
 import kontor.store.embedded.schema.TimeColumns;
@@ -138,7 +138,7 @@ public final class RunTable {
     }
 
     private CachedRun require(String run) throws SQLException {
-        return find(run).orElseThrow(() -> Conflicts.unknown("run", run));
+        return find(run).orElseThrow(() -> WriteConflicts.unknown("run", run));
     }
 
     private Optional<CachedRun> find(String run) throws SQLException {

@@ -11,36 +11,35 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import kontor.sdk.KontorException;
-import kontor.sdk.spi.Code;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.cql.Parallel;
 import kontor.store.cassandra.cql.Retries;
-import kontor.store.journal.PlainJournal;
+import kontor.store.journal.PlainJournal.Entry;
+import kontor.store.journal.PlainJournal.Packed;
+import kontor.store.spi.Documents;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the events and snapshots of plain persistent actors. An actor's events are one partition, so a conditional
+ * The documents of a keyspace. An actor's events are one partition, so a conditional
  * batch adds several of them atomically; these actors are few, and have few events. {@code k_actor} lists the actors in
  * order.
  */
-final class CassandraJournal implements PlainJournal {
+final class CassandraDocuments implements Documents {
     private static final String COLUMNS = "sequence, time, serializer, type, payload, meta_serializer, meta_type, meta";
-    private static final int PAGE = 500;
+    private static final String RANGE = " WHERE actor = ? AND sequence >= ? AND sequence <= ?";
 
     private final Cql cql;
     private final Retries retries;
     private final PendingWrites pendingWrites;
     private final Set<String> listed = ConcurrentHashMap.newKeySet();
-    private final ConcurrentHashMap<String, CompletableFuture<Void>> lastWrites = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<String, CompletableFuture<Boolean>> lastWrites = new ConcurrentHashMap<>();
 
-    CassandraJournal(Cql cql, Retries retries, PendingWrites pendingWrites) {
+    CassandraDocuments(Cql cql, Retries retries, PendingWrites pendingWrites) {
         this.cql = cql;
         this.retries = retries;
         this.pendingWrites = pendingWrites;
@@ -57,24 +56,19 @@ final class CassandraJournal implements PlainJournal {
                   WITH CLUSTERING ORDER BY (sequence DESC)""");
     }
 
-    // --- events
-
     @Override
-    public CompletionStage<Void> append(List<Entry> entries) {
-        if (entries.isEmpty()) {
-            return CompletableFuture.completedStage(null);
-        }
+    public CompletionStage<Boolean> insert(List<Entry> entries) {
         var actor = entries.getFirst().actor();
         return inOrder(actor, () -> listed(actor).thenCompose(_ -> retries.retry(() -> insertAll(entries))));
     }
 
     // An actor's writes run one at a time, because the last one sets the highest sequence.
-    private CompletionStage<Void> inOrder(String actor, Supplier<CompletionStage<Void>> write) {
+    private CompletionStage<Boolean> inOrder(String actor, Supplier<CompletionStage<Boolean>> write) {
         var next = lastWrites.compute(
                 actor,
                 (_, before) -> before == null
                         ? write.get().toCompletableFuture()
-                        : before.exceptionally(_ -> null).thenCompose(_ -> write.get()));
+                        : before.exceptionally(_ -> false).thenCompose(_ -> write.get()));
         next.whenComplete((_, _) -> lastWrites.remove(actor, next));
         return pendingWrites.add(next);
     }
@@ -87,7 +81,7 @@ final class CassandraJournal implements PlainJournal {
                 .thenAccept(_ -> listed.add(actor));
     }
 
-    private CompletionStage<Void> insertAll(List<Entry> entries) {
+    private CompletionStage<Boolean> insertAll(List<Entry> entries) {
         var last = entries.getLast();
         var stages = new ArrayList<CompletionStage<BoundStatement>>();
         for (var entry : entries) {
@@ -97,18 +91,19 @@ final class CassandraJournal implements PlainJournal {
         return Parallel.all(stages)
                 .thenCompose(this::conditional)
                 .thenCompose(
-                        answer -> answer.wasApplied() ? CompletableFuture.completedStage(null) : conflict(entries));
+                        answer -> answer.wasApplied() ? CompletableFuture.completedStage(true) : isStored(entries));
     }
 
     // The stored events may be this very write, if the response to an earlier attempt was lost.
-    private CompletionStage<Void> conflict(List<Entry> entries) {
+    private CompletionStage<Boolean> isStored(List<Entry> entries) {
         var first = entries.getFirst();
-        return read(first.actor(), first.sequence(), entries.getLast().sequence(), entries.size())
-                .thenCompose(stored -> same(stored, entries)
-                        ? CompletableFuture.completedStage(null)
-                        : CompletableFuture.failedStage(new KontorException(
-                                Code.WRITE_CONFLICT,
-                                "event " + first.sequence() + " of '" + first.actor() + "' is in the store already")));
+        return scan(
+                        Table.EVENTS,
+                        first.actor(),
+                        first.sequence(),
+                        entries.getLast().sequence(),
+                        entries.size())
+                .thenApply(stored -> same(stored, entries));
     }
 
     private static boolean same(List<Entry> stored, List<Entry> written) {
@@ -147,24 +142,20 @@ final class CassandraJournal implements PlainJournal {
     }
 
     @Override
-    public CompletionStage<List<Entry>> read(String actor, long from, long to, int limit) {
-        return cql.all(
-                        "SELECT writer, manifest, " + COLUMNS + " FROM k_journal WHERE actor = ? AND sequence >= ?"
-                                + " AND sequence <= ? LIMIT ?",
-                        actor,
-                        from,
-                        to,
-                        limit)
-                .thenApply(rows -> rows.stream().map(row -> entry(actor, row)).toList());
+    public CompletionStage<List<Entry>> scan(Table table, String actor, long from, long to, int limit) {
+        var columns = table == Table.EVENTS ? ", writer, manifest FROM k_journal" : " FROM k_snapshot";
+        return cql.all("SELECT " + COLUMNS + columns + RANGE + " LIMIT ?", actor, from, to, limit)
+                .thenApply(rows ->
+                        rows.stream().map(row -> entry(table, actor, row)).toList());
     }
 
-    private static Entry entry(String actor, Row row) {
+    private static Entry entry(Table table, String actor, Row row) {
         return new Entry(
                 actor,
                 row.getLong("sequence"),
                 row.getLong("time"),
-                text(row, "writer"),
-                text(row, "manifest"),
+                table == Table.EVENTS ? text(row, "writer") : "",
+                table == Table.EVENTS ? text(row, "manifest") : "",
                 payload(row),
                 meta(row));
     }
@@ -190,30 +181,33 @@ final class CassandraJournal implements PlainJournal {
         return bytes;
     }
 
-    // Conditional, like the inserts: another clock could give a plain delete an earlier timestamp than theirs.
     @Override
-    public CompletionStage<Void> delete(String actor, long upTo) {
-        return inOrder(actor, () -> deleteUpTo(actor, upTo));
+    public CompletionStage<Void> delete(Table table, String actor, long from, long to) {
+        return switch (table) {
+            case EVENTS -> inOrder(actor, () -> deleteEvents(actor, from, to)).thenRun(() -> {});
+            case SNAPSHOTS -> pendingWrites.add(deleteSnapshots(actor, from, to));
+        };
     }
 
-    private CompletionStage<Void> deleteUpTo(String actor, long upTo) {
+    // Conditional, like the inserts: another clock could give a plain delete an earlier timestamp than theirs.
+    private CompletionStage<Boolean> deleteEvents(String actor, long from, long to) {
         return highest(actor)
                 .thenCompose(highest -> highest == 0
-                        ? CompletableFuture.completedStage(null)
-                        : retries.retry(() -> deleteUpTo(actor, upTo, highest))
-                                // Another node has appended in the meantime.
-                                .thenCompose(applied ->
-                                        applied ? CompletableFuture.completedStage(null) : deleteUpTo(actor, upTo)));
+                        ? CompletableFuture.completedStage(true)
+                        : retries.retry(() -> deleteEvents(actor, from, to, highest)))
+                // Another node may have appended in the meantime.
+                .thenCompose(
+                        applied -> applied ? CompletableFuture.completedStage(true) : deleteEvents(actor, from, to));
     }
 
-    private CompletionStage<Boolean> deleteUpTo(String actor, long upTo, long highest) {
+    private CompletionStage<Boolean> deleteEvents(String actor, long from, long to, long highest) {
         return Parallel.all(List.of(
                         cql.bound(
                                 "UPDATE k_journal SET highest = ? WHERE actor = ? IF highest = ?",
                                 highest,
                                 actor,
                                 highest),
-                        cql.bound("DELETE FROM k_journal WHERE actor = ? AND sequence <= ?", actor, upTo)))
+                        cql.bound("DELETE FROM k_journal" + RANGE, actor, from, to)))
                 .thenCompose(this::conditional)
                 .thenApply(AsyncResultSet::wasApplied);
     }
@@ -234,18 +228,13 @@ final class CassandraJournal implements PlainJournal {
     }
 
     @Override
-    public CompletionStage<List<String>> actors(@Nullable String after, int limit) {
-        return cql.all(
-                        "SELECT actor FROM k_actor WHERE slot = 0 AND actor > ? LIMIT ?",
-                        after == null ? "" : after,
-                        limit)
+    public CompletionStage<List<String>> names(String after, int limit) {
+        return cql.all("SELECT actor FROM k_actor WHERE slot = 0 AND actor > ? LIMIT ?", after, limit)
                 .thenApply(rows -> rows.stream().map(row -> text(row, "actor")).toList());
     }
 
-    // --- snapshots
-
     @Override
-    public CompletionStage<Void> save(Snapshot snapshot) {
+    public CompletionStage<Void> put(Entry snapshot) {
         var meta = snapshot.meta();
         return pendingWrites.add(retries.retry(() -> cql.run(
                 "INSERT INTO k_snapshot (actor, " + COLUMNS + ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
@@ -260,49 +249,15 @@ final class CassandraJournal implements PlainJournal {
                 meta == null ? null : ByteBuffer.wrap(meta.bytes()))));
     }
 
-    @Override
-    public CompletionStage<Optional<Snapshot>> load(String actor, Bounds bounds) {
-        return within("sequence, time", actor, bounds)
-                .thenCompose(rows -> rows.isEmpty()
-                        ? CompletableFuture.completedStage(Optional.empty())
-                        : cql.first(
-                                        "SELECT " + COLUMNS + " FROM k_snapshot WHERE actor = ? AND sequence = ?",
-                                        actor,
-                                        rows.getFirst().getLong("sequence"))
-                                .thenApply(found -> found.map(row -> snapshot(actor, row))));
-    }
-
-    private static Snapshot snapshot(String actor, Row row) {
-        return new Snapshot(actor, row.getLong("sequence"), row.getLong("time"), payload(row), meta(row));
-    }
-
-    /** Returns the snapshots within the bounds, newest first. */
-    private CompletionStage<List<Row>> within(String columns, String actor, Bounds bounds) {
-        var found = new ArrayList<Row>();
-        return cql.page(
-                        "SELECT " + columns + " FROM k_snapshot WHERE actor = ? AND sequence >= ? AND sequence <= ?",
-                        PAGE,
-                        actor,
-                        bounds.minSequence(),
-                        bounds.maxSequence())
-                .thenCompose(page -> Cql.each(page, row -> {
-                    long time = row.getLong("time");
-                    if (time >= bounds.minTime() && time <= bounds.maxTime()) {
-                        found.add(row);
-                    }
-                }))
-                .thenApply(_ -> found);
-    }
-
-    @Override
-    public CompletionStage<Void> deleteSnapshots(String actor, Bounds bounds) {
-        return pendingWrites.add(within("sequence, time", actor, bounds)
+    // Row by row: the tombstone of a range would also hide what a node with a slower clock puts there later.
+    private CompletionStage<Void> deleteSnapshots(String actor, long from, long to) {
+        return cql.all("SELECT sequence FROM k_snapshot" + RANGE, actor, from, to)
                 .thenCompose(rows -> Parallel.each(
                         rows,
                         8,
                         row -> retries.retry(() -> cql.run(
                                 "DELETE FROM k_snapshot WHERE actor = ? AND sequence = ?",
                                 actor,
-                                row.getLong("sequence"))))));
+                                row.getLong("sequence")))));
     }
 }

@@ -3,40 +3,48 @@ package kontor.store.embedded;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import kontor.kernel.port.Futures;
 import kontor.sdk.KontorException;
-import kontor.store.Conflicts;
+import kontor.sdk.spi.Code;
 import kontor.store.embedded.log.LogWriter;
 import kontor.store.embedded.log.TableChange;
 import kontor.store.embedded.query.ReaderPool;
 import kontor.store.embedded.sqlite.SqlConnection;
-import kontor.store.journal.PlainJournal;
+import kontor.store.journal.PlainJournal.Entry;
+import kontor.store.journal.PlainJournal.Packed;
+import kontor.store.spi.Documents;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
-/** The plain journal of the embedded store: events in {@code k_journal}, snapshots in {@code k_snapshot}. */
-final class EmbeddedJournal implements PlainJournal {
-    private static final String BOUNDS = " WHERE actor = ? AND sequence BETWEEN ? AND ? AND time BETWEEN ? AND ?";
+/** The documents of the embedded store: events in {@code k_journal}, snapshots in {@code k_snapshot}. */
+final class EmbeddedDocuments implements Documents {
+    private static final String RANGE = " WHERE actor = ? AND sequence BETWEEN ? AND ?";
     private final LogWriter writer;
     private final ReaderPool readers;
 
-    EmbeddedJournal(LogWriter writer, ReaderPool readers) {
+    EmbeddedDocuments(LogWriter writer, ReaderPool readers) {
         this.writer = writer;
         this.readers = readers;
     }
 
     @Override
-    public CompletionStage<Void> append(List<Entry> entries) {
+    public CompletionStage<Boolean> insert(List<Entry> entries) {
         long bytes = entries.stream()
                 .mapToLong(entry -> 200 + entry.payload().bytes().length)
                 .sum();
         return writer.submit(
-                entries.stream()
-                        .<TableChange>map(entry -> tables -> insert(tables.db, entry))
-                        .toList(),
-                bytes);
+                        entries.stream()
+                                .<TableChange>map(entry -> tables -> insert(tables.db, entry))
+                                .toList(),
+                        bytes)
+                .thenApply(_ -> true)
+                .exceptionallyCompose(failure -> Futures.cause(failure) instanceof KontorException refusal
+                                && Code.WRITE_CONFLICT.is(refusal.code())
+                        ? CompletableFuture.completedStage(false)
+                        : CompletableFuture.failedStage(failure));
     }
 
     private static void insert(SqlConnection db, Entry entry) throws SQLException {
@@ -57,36 +65,35 @@ final class EmbeddedJournal implements PlainJournal {
                     entry.meta() == null ? null : entry.meta().bytes());
         } catch (SQLiteException e) {
             if (e.getResultCode() == SQLiteErrorCode.SQLITE_CONSTRAINT_PRIMARYKEY) {
-                throw new KontorException(
-                        Conflicts.CODE,
-                        "event " + entry.sequence() + " of '" + entry.actor() + "' is in the store already");
+                // The writer takes back the whole of a refused write, and carries on.
+                throw new KontorException(Code.WRITE_CONFLICT, "the number is taken", e);
             }
             throw e;
         }
-        highest(db, entry.actor(), entry.sequence());
-    }
-
-    private static void highest(SqlConnection db, String actor, long sequence) throws SQLException {
         db.update(
                 "INSERT INTO k_actor(actor, highest) VALUES(?1, ?2)"
                         + " ON CONFLICT(actor) DO UPDATE SET highest = max(highest, ?2)",
-                actor,
-                sequence);
+                entry.actor(),
+                entry.sequence());
     }
 
     @Override
-    public CompletionStage<List<Entry>> read(String actor, long from, long to, int limit) {
+    public CompletionStage<List<Entry>> scan(Table table, String actor, long from, long to, int limit) {
+        var rows = switch (table) {
+            case EVENTS -> "writer, manifest FROM k_journal" + RANGE + " ORDER BY sequence";
+            case SNAPSHOTS -> "'', '' FROM k_snapshot" + RANGE + " ORDER BY sequence DESC";
+        };
         return readers.read(db -> db.list(
-                "SELECT sequence, time, writer, manifest, serializer, type, payload, meta_serializer, meta_type, meta"
-                        + " FROM k_journal WHERE actor = ? AND sequence BETWEEN ? AND ? ORDER BY sequence LIMIT ?",
+                "SELECT sequence, time, serializer, type, payload, meta_serializer, meta_type, meta, " + rows
+                        + " LIMIT ?",
                 row -> new Entry(
                         actor,
                         row.getLong(1),
                         row.getLong(2),
-                        row.getString(3),
-                        row.getString(4),
-                        new Packed(row.getInt(5), row.getString(6), row.getBytes(7)),
-                        meta(row, 8)),
+                        row.getString(9),
+                        row.getString(10),
+                        new Packed(row.getInt(3), row.getString(4), row.getBytes(5)),
+                        meta(row, 6)),
                 actor,
                 from,
                 to,
@@ -99,11 +106,9 @@ final class EmbeddedJournal implements PlainJournal {
     }
 
     @Override
-    public CompletionStage<Void> delete(String actor, long upTo) {
-        return writer.submit(
-                List.of(tables ->
-                        tables.db.update("DELETE FROM k_journal WHERE actor = ? AND sequence <= ?", actor, upTo)),
-                100);
+    public CompletionStage<Void> delete(Table table, String actor, long from, long to) {
+        var sql = "DELETE FROM " + (table == Table.EVENTS ? "k_journal" : "k_snapshot") + RANGE;
+        return writer.submit(List.of(tables -> tables.db.update(sql, actor, from, to)), 100);
     }
 
     @Override
@@ -112,16 +117,16 @@ final class EmbeddedJournal implements PlainJournal {
     }
 
     @Override
-    public CompletionStage<List<String>> actors(@Nullable String after, int limit) {
+    public CompletionStage<List<String>> names(String after, int limit) {
         return readers.read(db -> db.list(
                 "SELECT actor FROM k_actor WHERE actor > ? ORDER BY actor LIMIT ?",
                 row -> row.getString(1),
-                after == null ? "" : after,
+                after,
                 limit));
     }
 
     @Override
-    public CompletionStage<Void> save(Snapshot snapshot) {
+    public CompletionStage<Void> put(Entry snapshot) {
         return writer.submit(
                 List.of(tables -> tables.db.update(
                         "INSERT OR REPLACE INTO k_snapshot(actor, sequence, time, serializer, type, payload,"
@@ -136,36 +141,5 @@ final class EmbeddedJournal implements PlainJournal {
                         snapshot.meta() == null ? null : snapshot.meta().manifest(),
                         snapshot.meta() == null ? null : snapshot.meta().bytes())),
                 200L + snapshot.payload().bytes().length);
-    }
-
-    @Override
-    public CompletionStage<Optional<Snapshot>> load(String actor, Bounds bounds) {
-        return readers.read(db -> db.first(
-                "SELECT sequence, time, serializer, type, payload, meta_serializer, meta_type, meta FROM k_snapshot"
-                        + BOUNDS + " ORDER BY sequence DESC LIMIT 1",
-                row -> new Snapshot(
-                        actor,
-                        row.getLong(1),
-                        row.getLong(2),
-                        new Packed(row.getInt(3), row.getString(4), row.getBytes(5)),
-                        meta(row, 6)),
-                actor,
-                bounds.minSequence(),
-                bounds.maxSequence(),
-                bounds.minTime(),
-                bounds.maxTime()));
-    }
-
-    @Override
-    public CompletionStage<Void> deleteSnapshots(String actor, Bounds bounds) {
-        return writer.submit(
-                List.of(tables -> tables.db.update(
-                        "DELETE FROM k_snapshot" + BOUNDS,
-                        actor,
-                        bounds.minSequence(),
-                        bounds.maxSequence(),
-                        bounds.minTime(),
-                        bounds.maxTime())),
-                100);
     }
 }

@@ -1,0 +1,32 @@
+package kontor.store.spi;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The node's configuration, by the keys under {@code kontor} that {@code kontor-defaults.conf} declares. A key's variable overrides it. An
+ * invalid value is refused with KON-1001.
+ */
+public interface StoreOptions {
+    String text(String key);
+
+    int number(String key);
+
+    boolean flag(String key);
+
+    Duration duration(String key);
+
+    long bytes(String key);
+
+    /** Returns an enum constant, ignoring case. */
+    <E extends Enum<E>> E choice(String key, Class<E> type);
+
+    /** Returns the readable file that a key names, or null if it names none. */
+    @Nullable
+    Path readable(String key);
+
+    /** Returns a secret from its variable or from the file that a key names, or null if neither is set. */
+    @Nullable
+    String secret(String fileKey);
+}

@@ -1,0 +1,22 @@
+package kontor.store.spi;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.ServiceLoader;
+
+/** A kind of store. Its module lists it in {@code META-INF/services}, and {@code kontor.store.kind} chooses it by name. */
+public interface StoreProvider {
+    /** Returns the name, in lower case. */
+    String name();
+
+    /** Reads the store's settings, without connecting. Refused with KON-1001 or KON-30xx if one is invalid. */
+    ConfiguredStore configure(StoreOptions source, boolean production);
+
+    /** Returns the providers on Kontor's class path, ordered by name. A business's jars cannot add one. */
+    static List<StoreProvider> all() {
+        return ServiceLoader.load(StoreProvider.class, StoreProvider.class.getClassLoader()).stream()
+                .map(ServiceLoader.Provider::get)
+                .sorted(Comparator.comparing(StoreProvider::name))
+                .toList();
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Internal: the interfaces through which a kind of store is configured, opened and examined. Begin with
+ * {@link kontor.store.spi.StoreProvider}, and see docs/internals/adding-a-store.md.
+ */
+@NullMarked
+package kontor.store.spi;
+
+import org.jspecify.annotations.NullMarked;
